@@ -18,17 +18,26 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Compares two Protobuf schemas by the rules of Confluent's registry: fields by number and encoding, messages by name. Names of
- * fields, constants of enums, reserved numbers, options and services may change.
+ * Compares two Protobuf schemas by the rules of Confluent's registry: fields by number and encoding, messages by their name in
+ * their package. Names of fields, constants of enums, reserved numbers, options and services may change.
  */
 final class ProtobufCompatibility {
-    private final Map<String, DescriptorProto> readerMessages;
-    private final Map<String, DescriptorProto> writerMessages;
+    /** Messages of one name in many packages can form many more pairs than there are messages. */
+    private static final int MAX_FIELDS = 1_000_000;
+
+    /** @param localName without the package */
+    private record Message(String localName, DescriptorProto descriptor) {}
+
+    /** The full names of two messages. */
+    private record Pair(String reader, String writer) {}
+
+    private final Map<String, Message> readerMessages;
+    private final Map<String, Message> writerMessages;
     private final List<String> reasons = new ArrayList<>();
     /** Messages can contain themselves, and chains of them can be longer than the stack. */
-    private final Queue<String> toCompare = new ArrayDeque<>();
+    private final Queue<Pair> toCompare = new ArrayDeque<>();
 
-    private final Set<String> seen = new HashSet<>();
+    private final Set<Pair> seen = new HashSet<>();
 
     private ProtobufCompatibility(List<FileDescriptorProto> reader, List<FileDescriptorProto> writer) {
         readerMessages = messages(reader);
@@ -46,17 +55,19 @@ final class ProtobufCompatibility {
         return new ProtobufCompatibility(readerFiles, writerFiles).compareFiles(reader, writer);
     }
 
-    private static Map<String, DescriptorProto> messages(List<FileDescriptorProto> files) {
-        Map<String, DescriptorProto> messages = new LinkedHashMap<>();
+    private static Map<String, Message> messages(List<FileDescriptorProto> files) {
+        Map<String, Message> messages = new LinkedHashMap<>();
         files.forEach(file -> collect(
-                file.getPackage().isEmpty() ? "" : "." + file.getPackage(), file.getMessageTypeList(), messages));
+                file.getPackage().isEmpty() ? "" : "." + file.getPackage(), "", file.getMessageTypeList(), messages));
         return messages;
     }
 
-    private static void collect(String scope, List<DescriptorProto> types, Map<String, DescriptorProto> messages) {
+    private static void collect(
+            String inPackage, String scope, List<DescriptorProto> types, Map<String, Message> messages) {
         for (DescriptorProto type : types) {
-            messages.put(scope + "." + type.getName(), type);
-            collect(scope + "." + type.getName(), type.getNestedTypeList(), messages);
+            String localName = scope + "." + type.getName();
+            messages.put(inPackage + localName, new Message(localName, type));
+            collect(inPackage, localName, type.getNestedTypeList(), messages);
         }
     }
 
@@ -64,23 +75,41 @@ final class ProtobufCompatibility {
         Set<String> readerNames = messages(List.of(reader)).keySet();
         messages(List.of(writer)).forEach((name, message) -> {
             if (readerNames.contains(name)) {
-                compareLater(name);
-            } else if (!Normalizer.isMapEntry(message)) {
+                compareLater(new Pair(name, name));
+            } else if (!Normalizer.isMapEntry(message.descriptor())) {
                 reasons.add("the message " + name.substring(1) + " is missing");
             }
         });
+        int fields = 0;
         while (!toCompare.isEmpty()) {
-            String name = toCompare.remove();
-            compareMessages(name.substring(1), readerMessages.get(name), writerMessages.get(name));
+            Pair pair = toCompare.remove();
+            DescriptorProto readerMessage = readerMessages.get(pair.reader()).descriptor();
+            DescriptorProto writerMessage = writerMessages.get(pair.writer()).descriptor();
+            fields += readerMessage.getFieldCount() + writerMessage.getFieldCount();
+            if (fields > MAX_FIELDS) {
+                return List.of("the schemas are too complex to be compared");
+            }
+            compareMessages(pair.reader().substring(1), readerMessage, writerMessage);
         }
         return reasons;
     }
 
-    private void compareLater(String name) {
-        DescriptorProto writer = writerMessages.get(name);
-        if (writer != null && !Normalizer.isMapEntry(writer) && readerMessages.containsKey(name) && seen.add(name)) {
-            toCompare.add(name);
+    private void compareLater(Pair pair) {
+        Message writer = writerMessages.get(pair.writer());
+        if (writer != null
+                && !Normalizer.isMapEntry(writer.descriptor())
+                && readerMessages.containsKey(pair.reader())
+                && seen.add(pair)) {
+            toCompare.add(pair);
         }
+    }
+
+    /** An imported message may move to another package: records contain no names. */
+    private boolean hasSameName(Pair pair) {
+        Message reader = readerMessages.get(pair.reader());
+        Message writer = writerMessages.get(pair.writer());
+        return pair.reader().equals(pair.writer())
+                || reader != null && writer != null && reader.localName().equals(writer.localName());
     }
 
     private void compareMessages(String message, DescriptorProto reader, DescriptorProto writer) {
@@ -156,12 +185,12 @@ final class ProtobufCompatibility {
 
     private void compareTypes(String name, FieldDescriptorProto readerField, FieldDescriptorProto writerField) {
         boolean isMessage = readerField.getType() == Type.TYPE_MESSAGE || readerField.getType() == Type.TYPE_GROUP;
-        if (encoding(readerField) != encoding(writerField)
-                || (isMessage && !readerField.getTypeName().equals(writerField.getTypeName()))) {
+        Pair types = new Pair(readerField.getTypeName(), writerField.getTypeName());
+        if (encoding(readerField) != encoding(writerField) || (isMessage && !hasSameName(types))) {
             reasons.add(name + " has the type " + ProtoPrinter.type(readerField) + ", but the records have "
                     + ProtoPrinter.type(writerField));
         } else if (isMessage) {
-            compareLater(readerField.getTypeName());
+            compareLater(types);
         }
     }
 
@@ -178,9 +207,9 @@ final class ProtobufCompatibility {
     }
 
     /** Null if the field is no map. */
-    private static DescriptorProto mapEntry(Map<String, DescriptorProto> messages, FieldDescriptorProto field) {
-        DescriptorProto type = messages.get(field.getTypeName());
-        return type != null && Normalizer.isMapEntry(type) ? type : null;
+    private static DescriptorProto mapEntry(Map<String, Message> messages, FieldDescriptorProto field) {
+        Message type = messages.get(field.getTypeName());
+        return type != null && Normalizer.isMapEntry(type.descriptor()) ? type.descriptor() : null;
     }
 
     private static Map<Integer, FieldDescriptorProto> byNumber(DescriptorProto message) {

@@ -104,4 +104,28 @@ class ProtobufCompatibilityTest {
                 List.of(),
                 Map.of("o.proto", "message Other { optional " + type + " v = 1; }")));
     }
+
+    @Test
+    void shouldCompareAnImportedMessageThatMovesToAnotherPackage() throws InvalidSchemaException {
+        ProtobufSchema old = importing("a", "Place", "int32");
+
+        assertEquals(List.of(), importing("b.c", "Place", "int64").reasonsAgainstReading(old));
+        assertEquals(
+                List.of("field 1 'v' of b.Place has the type string, but the records have int32"),
+                importing("b", "Place", "string").reasonsAgainstReading(old));
+        assertEquals(
+                List.of("field 1 'o' of M has the type .b.Town, but the records have .a.Place"),
+                importing("b", "Town", "int32").reasonsAgainstReading(old));
+    }
+
+    private static ProtobufSchema importing(String inPackage, String name, String type) throws InvalidSchemaException {
+        return ProtobufSchema.parse(new SchemaText(
+                SchemaType.PROTOBUF,
+                "import 'o.proto'; message M { optional %s.%s o = 1; }".formatted(inPackage, name),
+                List.of(),
+                Map.of(
+                        "o.proto",
+                        "package %s; message %s { optional %s v = 1; optional %2$s next = 2; }"
+                                .formatted(inPackage, name, type))));
+    }
 }
