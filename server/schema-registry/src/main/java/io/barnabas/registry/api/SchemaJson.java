@@ -46,15 +46,14 @@ final class SchemaJson {
                 request.hasNonNull("schema") ? request.get("schema").asText() : "",
                 references(request.path("references")),
                 Contracts.checked(request.path("metadata"), request.path("ruleSet")));
-        return new NewSchema(
-                content,
-                request.path("id").asInt(-1),
-                request.path("version").asInt(),
-                call.flag("normalize"),
-                new TagChanges(
-                        tags(request.path("schemaTagsToAdd")),
-                        tags(request.path("schemaTagsToRemove")),
-                        request.path("propagateSchemaTags").asBoolean()));
+        TagChanges tags = new TagChanges(
+                tags(request.path("schemaTagsToAdd")),
+                tags(request.path("schemaTagsToRemove")),
+                request.path("propagateSchemaTags").asBoolean());
+        // A change of tags must reach the latest version, even if an older one has the same tags.
+        int version = request.path("version")
+                .asInt(tags.toAdd().isEmpty() && tags.toRemove().isEmpty() ? 0 : Schemas.LATEST);
+        return new NewSchema(content, request.path("id").asInt(-1), version, call.flag("normalize"), tags);
     }
 
     /**

@@ -9,6 +9,7 @@ import io.barnabas.schema.ParsedSchema;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -39,7 +40,7 @@ final class Compatibility {
         Contract contract = draft.content().contract();
         ParsedSchema candidate = validated(draft);
         List<SchemaVersion> group = inGroup(previous, config.group(), contract);
-        List<String> reasons = config.validatesFields() ? reservations(candidate, contract, group) : List.of();
+        List<String> reasons = config.validatesFields() ? reservations(candidate, contract, previous) : List.of();
         CompatibilityLevel level = config.level();
         if (!reasons.isEmpty() || level == CompatibilityLevel.NONE) {
             return reasons;
@@ -71,12 +72,12 @@ final class Compatibility {
         return schema;
     }
 
-    /** A schema that names no group must be compatible with all versions. */
+    /** The versions that lack the property are a group too. */
     private static List<SchemaVersion> inGroup(List<SchemaVersion> versions, String property, Contract contract) {
-        String group = property.isEmpty() ? null : contract.property(property);
+        String group = contract.property(property);
         return versions.stream()
-                .filter(version -> group == null
-                        || group.equals(version.content().contract().property(property)))
+                .filter(version -> property.isEmpty()
+                        || Objects.equals(group, version.content().contract().property(property)))
                 .toList();
     }
 

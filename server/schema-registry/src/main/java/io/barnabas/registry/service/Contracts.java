@@ -3,13 +3,16 @@ package io.barnabas.registry.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.registry.model.Contract;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /** Checks metadata and rules in requests. Clients cannot read a version whose contract has another shape. */
 public final class Contracts {
     private static final Set<String> KINDS = Set.of("TRANSFORM", "CONDITION");
-    private static final Set<String> MODES = Set.of("UPGRADE", "DOWNGRADE", "UPDOWN", "WRITE", "READ", "WRITEREAD");
+    private static final List<String> MIGRATION_MODES = List.of("UPGRADE", "DOWNGRADE", "UPDOWN");
+    private static final String DEFAULT_MODE = "WRITEREAD";
+    private static final List<String> OTHER_MODES = List.of("WRITE", "READ", DEFAULT_MODE);
 
     private Contracts() {}
 
@@ -45,10 +48,14 @@ public final class Contracts {
             }
             if (!rule.path("type").isTextual()
                     || !isOneOf(rule.path("kind"), KINDS)
-                    || !isOneOf(rule.path("mode"), MODES)
                     || !isList(rule.path("tags"))
                     || !isMap(rule.path("params"), JsonNode::isValueNode)) {
-                throw invalidRules("the rule " + rule.get("name") + " has a wrong type, kind, mode, tags or params");
+                throw invalidRules("the rule " + rule.get("name") + " has a wrong type, kind, tags or params");
+            }
+            // Clients never execute a rule whose mode belongs to another list.
+            List<String> modes = list.equals("migrationRules") ? MIGRATION_MODES : OTHER_MODES;
+            if (!modes.contains(rule.path("mode").asText(DEFAULT_MODE))) {
+                throw invalidRules("the rule " + rule.get("name") + " in " + list + " needs one of the modes " + modes);
             }
         }
     }

@@ -6,14 +6,18 @@ import io.barnabas.registry.model.Content;
 import io.barnabas.registry.model.Contract;
 import io.barnabas.registry.model.SchemaVersion;
 import io.barnabas.registry.model.Subject;
+import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.SchemaReference;
+import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.avro.AvroSchema;
+import io.barnabas.schema.parser.SchemaParser;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +28,7 @@ import java.util.stream.Stream;
 
 /** Finds the version that means the same as a schema, however the client and the registry that stored it have spelled it. */
 final class Matches {
-    private static final Fingerprint UNREADABLE = new Fingerprint(null, null, null, false);
+    private static final Fingerprint UNREADABLE = new Fingerprint(null, null, null, null, false);
 
     private final SchemaTexts texts;
     /** Each stored version is parsed once. An entry goes when the registry's state forgets its version. */
@@ -34,10 +38,15 @@ final class Matches {
      * Hashes of the forms of a text.
      *
      * @param resolved with its references written out; null unless it is Avro
+     * @param resolvedNormalized the same, normalized; null unless it is Avro with references
      * @param mayBeReordered whether its registry may have sorted the keys without being asked, as Karapace does
      */
     private record Fingerprint(
-            ByteBuffer canonical, ByteBuffer normalized, ByteBuffer resolved, boolean mayBeReordered) {}
+            ByteBuffer canonical,
+            ByteBuffer normalized,
+            ByteBuffer resolved,
+            ByteBuffer resolvedNormalized,
+            boolean mayBeReordered) {}
 
     Matches(SchemaTexts texts) {
         this.texts = texts;
@@ -49,20 +58,28 @@ final class Matches {
      * @param versions the newest first
      */
     Optional<SchemaVersion> registered(Draft draft, List<SchemaVersion> versions) {
+        return inSameForm(draft, versions)
+                .or(() -> byContract(draft, withReferences(draft, versions), isComplete(draft)));
+    }
+
+    /** The answer to a lookup. It creates nothing, so it takes more versions. */
+    Optional<SchemaVersion> lookUp(Draft draft, List<SchemaVersion> versions) {
+        return inSameForm(draft, versions)
+                .or(() -> byContract(draft, withSameSchema(draft, versions, true), contract -> true))
+                .or(() -> byContract(draft, withReferences(draft, versions), contract -> true));
+    }
+
+    private Optional<SchemaVersion> inSameForm(Draft draft, List<SchemaVersion> versions) {
         Content sent = draft.content().withContract(draft.sent());
         // Most requests repeat a stored text, and need no parsing.
         return withContract(versions, draft.sent())
                 .filter(version -> version.content().withContract(draft.sent()).equals(sent))
                 .findFirst()
-                .or(() -> byContract(draft, withSameSchema(draft, versions, false), contract -> draft.config()
-                        .complete(contract)
-                        .equals(contract)));
+                .or(() -> byContract(draft, withSameSchema(draft, versions, false), isComplete(draft)));
     }
 
-    /** The answer to a lookup. It creates nothing, so it takes more versions. */
-    Optional<SchemaVersion> lookUp(Draft draft, List<SchemaVersion> versions) {
-        return registered(draft, versions)
-                .or(() -> byContract(draft, withSameSchema(draft, versions, true), contract -> true));
+    private static Predicate<Contract> isComplete(Draft draft) {
+        return contract -> draft.config().complete(contract).equals(contract);
     }
 
     /** @param suffices whether a version with another contract will do for a request without one */
@@ -77,10 +94,13 @@ final class Matches {
                         .findFirst());
     }
 
+    /** Those with exactly this contract come before those that differ in {@link Contract#VERSION}. */
     private static Stream<SchemaVersion> withContract(List<SchemaVersion> versions, Contract contract) {
         Contract wanted = unnumbered(contract);
         return versions.stream()
-                .filter(version -> unnumbered(version.content().contract()).equals(wanted));
+                .filter(version -> unnumbered(version.content().contract()).equals(wanted))
+                .sorted(Comparator.comparing(
+                        version -> !version.content().contract().equals(contract)));
     }
 
     private static Contract unnumbered(Contract contract) {
@@ -109,6 +129,21 @@ final class Matches {
                 .toList();
     }
 
+    /**
+     * The versions with references that an Avro schema has written out, with its properties in any order. They are tried last, because a
+     * subject can also have the written-out schema, under another id.
+     */
+    private List<SchemaVersion> withReferences(Draft draft, List<SchemaVersion> versions) {
+        Content content = draft.content();
+        if (!content.references().isEmpty() || !content.type().equals(SchemaType.AVRO.name())) {
+            return List.of();
+        }
+        ByteBuffer wanted = fingerprint(draft.subject(), content).normalized();
+        return versions.stream()
+                .filter(version -> wanted.equals(fingerprint(version).resolvedNormalized()))
+                .toList();
+    }
+
     private Fingerprint fingerprint(SchemaVersion version) {
         Fingerprint known = fingerprints.get(version);
         if (known == null) {
@@ -132,9 +167,24 @@ final class Matches {
                         canonical,
                         normalized,
                         hash(avro.resolvedText()),
+                        content.references().isEmpty() ? null : resolvedNormalized(avro),
                         !content.text().equals(avro.canonicalText()))
                 : new Fingerprint(
-                        canonical, normalized, null, schema.type() == SchemaType.JSON && canonical.equals(normalized));
+                        canonical,
+                        normalized,
+                        null,
+                        null,
+                        schema.type() == SchemaType.JSON && canonical.equals(normalized));
+    }
+
+    private static ByteBuffer resolvedNormalized(AvroSchema avro) {
+        try {
+            return hash(SchemaParser.parse(SchemaText.of(SchemaType.AVRO, avro.resolvedText()))
+                    .normalizedText());
+        } catch (InvalidSchemaException e) {
+            // Written out, it exceeds a limit. So no request can have this form.
+            return null;
+        }
     }
 
     private static ByteBuffer hash(String text) {

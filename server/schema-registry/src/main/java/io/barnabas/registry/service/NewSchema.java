@@ -10,7 +10,7 @@ import java.util.Set;
  *
  * @param content without a text, it means the latest schema of the subject. So does the version -1 in a reference
  * @param id the id that it must have; -1 for any
- * @param version the version that it must have; 0 for any, and -1 for any that is noted in its metadata
+ * @param version the version that it must have; 0 for any, and -1 for the latest
  * @param normalize whether the request asks for normalization
  */
 public record NewSchema(Content content, int id, int version, boolean normalize, TagChanges tags) {

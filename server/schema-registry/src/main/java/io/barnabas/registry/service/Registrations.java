@@ -100,9 +100,14 @@ public final class Registrations {
     }
 
     private Optional<SchemaVersion> existing(Draft draft, NewSchema schema) {
+        if (demandsNewVersion(draft, schema)) {
+            return Optional.empty();
+        }
         int number = schema.version() > 0 ? schema.version() : statedVersion(draft);
         List<SchemaVersion> versions = candidates(draft.subject(), 0, false).stream()
+                .limit(schema.version() == Schemas.LATEST ? 1 : Long.MAX_VALUE)
                 .filter(version -> schema.id() < 0 || schema.id() == version.id())
+                .filter(version -> schema.version() != Schemas.LATEST || needsNoNumber(version, draft))
                 .toList();
         Function<IntPredicate, Optional<SchemaVersion>> among = numbers -> matches.registered(
                 draft,
@@ -112,6 +117,19 @@ public final class Registrations {
         Optional<SchemaVersion> named = number > 0 ? among.apply(other -> other == number) : Optional.empty();
         // A client that edits a version and sends it back also sends its old number in the metadata.
         return schema.version() > 0 ? named : named.or(() -> among.apply(other -> other > number));
+    }
+
+    /** A number in the request is a compare-and-set, except in an import, which may be repeated. */
+    private static boolean demandsNewVersion(Draft draft, NewSchema schema) {
+        String stated = draft.sent().property(Contract.VERSION);
+        return schema.id() < 0 && (schema.version() > 0 || stated != null && stated.matches("0|-[0-9]+"));
+    }
+
+    /** Whether the latest version will do for the version -1. A request that would inherit its contract gets a numbered copy. */
+    private static boolean needsNoNumber(SchemaVersion latest, Draft draft) {
+        Contract contract = latest.content().contract();
+        return contract.property(Contract.VERSION) != null
+                || contract.equals(draft.sent().withoutEmptyParts());
     }
 
     /**

@@ -158,7 +158,7 @@ class ContractDialogueTest extends Dialogues {
                 POST /subjects/s/versions {USER1,"version":3}
                   200 ...{"id":3,"metadata":{"properties":{"confluent:version":"3"}}}
                 POST /subjects/s/versions {USER1,"version":3}
-                  200 ...{"id":3}
+                  422 ...{"error_code":42201}
                 POST /subjects/s/versions {USER1,"version":5}
                   422 ...{"error_code":42201}
                 POST /subjects/s/versions {USER1,"metadata":{"properties":{"confluent:version":"5"}}}
@@ -178,7 +178,7 @@ class ContractDialogueTest extends Dialogues {
         play(
                 """
                 POST /subjects/s/versions {USER2,"schemaTagsToAdd":[MAIL]}
-                  200 ...{"id":1}
+                  200 ...{"id":1,"metadata":{"properties":{"confluent:version":"1"}}}
                 POST /subjects/s/versions/1/tags {"tagsToAdd":[ID]}
                   200 ...{"id":2,"version":2}
                 GET /subjects/s/versions/2?findTags=PII
@@ -220,5 +220,89 @@ class ContractDialogueTest extends Dialogues {
                   200 [{"subject":":.x:old","version":1,"id":1,USER2},{REAL,"aliases":["older","ready"]}]
                 """
                         .replace("REAL", "\"subject\":\"real\",\"version\":1,\"id\":1,USER1"));
+    }
+
+    @Test
+    void shouldTreatVersionsWithoutAGroupAsAGroup() throws Exception {
+        play(
+                """
+                POST /subjects/s/versions {USER1}
+                  200 {"id":1}
+                PUT /config/s {"compatibilityGroup":"major"}
+                  200 ...{}
+                POST /subjects/s/versions {OTHER,"metadata":{"properties":{"major":"2"}}}
+                  200 ...{"id":2}
+                POST /subjects/s/versions {OTHER,"metadata":{"properties":{"owner":"ann"}}}
+                  409 ...{"error_code":409}
+                POST /subjects/s/versions {USER2,"metadata":{}}
+                  200 {"id":3}
+                """);
+    }
+
+    @Test
+    void shouldRefuseARuleWhoseModeDoesNotFitItsList() throws Exception {
+        play(
+                """
+                PUT /config {"defaultRuleSet":{"migrationRules":[{RULE,"mode":"READ"}]}}
+                  422 ...{"error_code":42210}
+                POST /subjects/s/versions {USER1,"ruleSet":{"migrationRules":[{RULE}]}}
+                  422 ...{"error_code":42210}
+                POST /subjects/s/versions {USER1,"ruleSet":{"domainRules":[{RULE,"mode":"UPGRADE"}]}}
+                  422 ...{"error_code":42210}
+                POST /subjects/s/versions {USER1,"ruleSet":{"migrationRules":[{RULE,"mode":"UPDOWN"}]}}
+                  200 ...{"id":1}
+                """
+                        .replace("RULE", "\"name\":\"a\",\"type\":\"CEL\""));
+    }
+
+    @Test
+    void shouldPreferTheVersionWithoutANumberInItsMetadata() throws Exception {
+        play(
+                """
+                POST /subjects/s/versions {USER1}
+                  200 {"id":1}
+                POST /subjects/s/versions {USER1,"version":2}
+                  200 ...{"id":2}
+                POST /subjects/s {USER1}
+                  200 ...{"version":1}
+                POST /subjects/s {"schema":" {`name`:`User`,`type`:`record`,`fields`:[{`name`:`id`,`type`:`long`}]}"}
+                  200 ...{"version":1}
+                DELETE /subjects/s/versions/1
+                  200 1
+                POST /subjects/s {USER1}
+                  200 ...{"version":2}
+                """);
+    }
+
+    @Test
+    void shouldMakeASchemaTheLatestForVersionMinusOne() throws Exception {
+        play(
+                """
+                POST /subjects/s/versions {USER1}
+                  200 {"id":1}
+                POST /subjects/s/versions {USER1,"version":-1}
+                  200 {"id":1}
+                POST /subjects/s/versions {USER2,"metadata":{"properties":{"k":"v"}}}
+                  200 ...{"id":2}
+                POST /subjects/s/versions {USER2,"version":-1}
+                  200 ...{"version":3,"metadata":{"properties":{"confluent:version":"3","k":"v"}}}
+                POST /subjects/s/versions {USER1,"version":-1}
+                  200 ...{"version":4}
+                POST /subjects/s/versions {USER1,"version":-1}
+                  200 ...{"version":4}
+                """);
+    }
+
+    @Test
+    void shouldAlwaysAddAVersionIfTheMetadataHasANumberBelowOne() throws Exception {
+        play(
+                """
+                POST /subjects/s/versions {USER1}
+                  200 {"id":1}
+                POST /subjects/s/versions {USER1,"metadata":{"properties":{"confluent:version":"0"}}}
+                  200 ...{"id":2,"metadata":{"properties":{"confluent:version":"2"}}}
+                POST /subjects/s/versions {USER1,"metadata":{"properties":{"confluent:version":"-1"}}}
+                  200 ...{"id":3,"metadata":{"properties":{"confluent:version":"3"}}}
+                """);
     }
 }

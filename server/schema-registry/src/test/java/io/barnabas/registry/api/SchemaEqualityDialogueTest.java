@@ -206,4 +206,40 @@ class SchemaEqualityDialogueTest extends Dialogues {
                 """
                         .replace("GUID", "eac339b9-77ec-3bfe-7854-9b686ce3139c"));
     }
+
+    @Test
+    void shouldIgnoreTheOrderOfPropertiesWhenReferencesAreWrittenOut() throws Exception {
+        play(
+                """
+                POST /subjects/part/versions {"schema":"{PART,`y`:1,`x`:2}"}
+                  200 {"id":1}
+                POST /subjects/all/versions?normalize=true {"schema":"[`P`]","references":[{"name":"P","subject":"part","version":1}]}
+                  200 {"id":2}
+                POST /subjects/all?normalize=true {"schema":"[{PART,`x`:2,`y`:1}]"}
+                  200 ...{"id":2}
+                POST /subjects/all/versions {"schema":"[{PART,`x`:2,`y`:1}]"}
+                  200 {"id":2}
+                POST /subjects/all {"schema":"[{PART,`x`:1,`y`:2}]"}
+                  404 ...{"error_code":40403}
+                """
+                        .replace("PART", "`type`:`fixed`,`name`:`P`,`size`:1"));
+    }
+
+    @Test
+    void shouldKeepTheIdOfAWrittenOutVersionBesideOneWithReferences() throws Exception {
+        play(
+                """
+                POST /subjects/part/versions {"schema":"{PART,`y`:1,`x`:2}"}
+                  200 {"id":1}
+                POST /subjects/all/versions {"schema":"[{PART,`x`:2,`y`:1}]"}
+                  200 {"id":2}
+                POST /subjects/all/versions {"schema":"[`P`]","references":[{"name":"P","subject":"part","version":1}]}
+                  200 {"id":3}
+                POST /subjects/all/versions {"schema":"[ {PART,`x`:2,`y`:1} ]"}
+                  200 {"id":2}
+                POST /subjects/all/versions {"schema":"[ {PART,`y`:1,`x`:2} ]"}
+                  200 {"id":3}
+                """
+                        .replace("PART", "`type`:`fixed`,`name`:`P`,`size`:1"));
+    }
 }
