@@ -1,6 +1,7 @@
 package io.barnabas.http;
 
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -9,9 +10,11 @@ import java.util.Map;
  * @param headers in addition to those that every response has
  */
 public record Response(int status, String contentType, Map<String, String> headers, Body body) {
-    /** The same response with other headers. */
-    public Response withHeaders(Map<String, String> newHeaders) {
-        return new Response(status, contentType, newHeaders, body);
+    /** The same response with more headers. They replace those of the same name. */
+    public Response withHeaders(Map<String, String> more) {
+        Map<String, String> all = new LinkedHashMap<>(headers);
+        all.putAll(more);
+        return new Response(status, contentType, all, body);
     }
 
     /** One line of text. */

@@ -66,6 +66,15 @@ public record AvroSchema(Schema schema, String canonicalText) implements ParsedS
         }
     }
 
+    /**
+     * Checks that each default has the type of its field, also in the referenced types that the schema uses.
+     *
+     * @throws InvalidSchemaException if one has not
+     */
+    public void validateDefaults() throws InvalidSchemaException {
+        AvroDefaults.validate(schema);
+    }
+
     @Override
     public Set<String> topLevelFields() {
         return schema.getType() == Schema.Type.RECORD

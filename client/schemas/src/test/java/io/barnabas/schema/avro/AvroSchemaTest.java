@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AvroSchemaTest {
     private static final String ONE = record("{\"name\":\"a\",\"type\":\"string\"}");
@@ -175,5 +177,44 @@ class AvroSchemaTest {
                 .contains("levels"));
         assertThrows(InvalidSchemaException.class, () -> parse("\"" + "a".repeat(2_000_000) + "\""));
         assertThrows(InvalidSchemaException.class, () -> parse("\"int\"" + " ".repeat(2 << 20)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "'int'                           | 1         | 'one'",
+                "'string'                        | 'a'       | null",
+                "['string','null']               | null      | 1",
+                "{'type':'array','items':'long'} | [1]       | [1,'a']",
+                "{'type':'map','values':'float'} | {'k':1.5} | {'k':true}",
+                "['null','R']                    | {'id':1}  | {'a':null}"
+            })
+    void shouldValidateDefaultsOnRequest(String type, String right, String wrong) throws InvalidSchemaException {
+        String fields = "{'name':'id','type':'int'},{'name':'a','type':" + type + ",'default':%s}";
+        String nested = "{'type':'array','items':['null'," + record(fields) + "]}";
+
+        validateDefaults(nested.formatted(right));
+        InvalidSchemaException failure =
+                assertThrows(InvalidSchemaException.class, () -> validateDefaults(nested.formatted(wrong)));
+
+        assertEquals("Invalid Avro schema: the default of n.R.a does not have the field's type", failure.getMessage());
+    }
+
+    @Test
+    void shouldGiveUpOnADefaultThatHasTooManyReadings() {
+        String other = "{'type':'record','name':'S','fields':[{'name':'a','type':['R','S']}]}";
+        String value = "{'a':".repeat(60) + "1" + "}".repeat(60);
+
+        InvalidSchemaException failure = assertThrows(
+                InvalidSchemaException.class,
+                () -> validateDefaults(record("{'name':'a','type':['R'," + other + "],'default':" + value + "}")));
+
+        assertEquals("Invalid Avro schema: the default of n.R.a is too complex to be checked", failure.getMessage());
+    }
+
+    private static void validateDefaults(String text) throws InvalidSchemaException {
+        ((AvroSchema) parse(text.replace('\'', '"'))).validateDefaults();
     }
 }

@@ -9,8 +9,10 @@ import io.barnabas.http.Response;
 import io.barnabas.http.Site;
 import io.barnabas.registry.access.Cors;
 import io.barnabas.registry.access.Users;
+import io.barnabas.registry.config.ResponseHeaders;
 import io.barnabas.registry.service.RegistryError;
 import io.barnabas.registry.service.RegistryException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
@@ -33,6 +35,7 @@ final class RegistrySite implements Site, AutoCloseable {
 
     private final Router router;
     private final Cors cors;
+    private final ResponseHeaders headers;
     /** Null if no login is necessary. */
     private final Users users;
 
@@ -40,9 +43,10 @@ final class RegistrySite implements Site, AutoCloseable {
     /** They may wait for an election. Requests that only read must not wait for them. */
     private final ThreadPoolExecutor changers = DaemonThreads.pool("registry-changes", THREADS, MAX_WAITING, IDLE_S);
 
-    RegistrySite(Router router, Cors cors, Users users) {
+    RegistrySite(Router router, Cors cors, ResponseHeaders headers, Users users) {
         this.router = router;
         this.cors = cors;
+        this.headers = headers;
         this.users = users;
     }
 
@@ -69,8 +73,8 @@ final class RegistrySite implements Site, AutoCloseable {
         return response(Answer.error(status, status, message), TYPES.get(0));
     }
 
-    private static Response response(Answer answer, String type) {
-        return new Response(answer.status(), type, Map.of(), answer.body());
+    private Response response(Answer answer, String type) {
+        return new Response(answer.status(), type, headers.at(Instant.now()), answer.body());
     }
 
     /** The response to a request that gets no thread, or null. Does not block. */
@@ -80,7 +84,7 @@ final class RegistrySite implements Site, AutoCloseable {
             return refusal(403, refusal);
         }
         if (cors.isPreflight(request)) {
-            return Response.text(200, "", cors.headers(request));
+            return Response.text(200, "", headers.at(Instant.now())).withHeaders(cors.headers(request));
         }
         if (users != null && !users.accept(request.header("Authorization"))) {
             return refusal(401, "Unauthorized")

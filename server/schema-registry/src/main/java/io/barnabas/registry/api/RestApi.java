@@ -37,6 +37,7 @@ public final class RestApi implements AutoCloseable {
         this.site = new RegistrySite(
                 router,
                 new Cors(config.allowedOrigin(), config.allowedMethods(), ownNames()),
+                config.responseHeaders(),
                 config.needsLogin() ? Users.ofRealm(config.realm(), config.roles()) : null);
     }
 
@@ -48,16 +49,18 @@ public final class RestApi implements AutoCloseable {
     /** Adds the routes. The ports are open before, because the election needs their numbers. */
     public void serve(Store store, Election election, String clusterId) {
         LeaderGate leader = new LeaderGate(election::awaitLeader, store, tls);
-        addRoutes(
-                router,
-                store,
-                leader,
-                new Settings(store, config.compatibilityLevel(), config.validatesFields(), config.modesCanChange()));
+        addRoutes(router, store, leader, config);
         new MetadataRoutes(clusterId, config.groupId()).addTo(router);
         router.complete();
     }
 
-    static void addRoutes(Router router, Store store, LeaderGate leader, Settings settings) {
+    static void addRoutes(Router router, Store store, LeaderGate leader, RegistryConfig config) {
+        Settings settings = new Settings(
+                store,
+                config.compatibilityLevel(),
+                config.validatesFields(),
+                config.validatesAvroDefaults(),
+                config.modesCanChange());
         SchemaTexts texts = new SchemaTexts(store);
         new SchemaRoutes(store, settings, new SchemaView(texts)).addTo(router);
         new SubjectRoutes(store, settings, texts, leader).addTo(router);

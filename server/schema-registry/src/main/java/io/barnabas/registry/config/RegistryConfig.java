@@ -236,6 +236,10 @@ public final class RegistryConfig {
         return flag(RegistryKeys.VALIDATE_FIELDS);
     }
 
+    public boolean validatesAvroDefaults() {
+        return flag(RegistryKeys.VALIDATE_AVRO_DEFAULTS);
+    }
+
     public boolean modesCanChange() {
         return flag(RegistryKeys.MODES_CAN_CHANGE);
     }
@@ -286,5 +290,10 @@ public final class RegistryConfig {
 
     public String allowedMethods() {
         return string(RegistryKeys.ALLOWED_METHODS);
+    }
+
+    /** @throws ConfigException if a rule for headers cannot be used */
+    public ResponseHeaders responseHeaders() {
+        return new ResponseHeaders(string(RegistryKeys.RESPONSE_HEADERS));
     }
 }

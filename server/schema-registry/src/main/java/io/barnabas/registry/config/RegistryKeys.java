@@ -34,6 +34,7 @@ final class RegistryKeys {
     static final String LEVEL = "schema.compatibility.level";
     static final String OLD_LEVEL = "avro.compatibility.level";
     static final String VALIDATE_FIELDS = "schema.validate.fields";
+    static final String VALIDATE_AVRO_DEFAULTS = "schema.providers.avro.validate.defaults";
     static final String MODES_CAN_CHANGE = "mode.mutability";
     static final String ELIGIBLE = "leader.eligibility";
     static final String OLD_ELIGIBLE = "master.eligibility";
@@ -44,6 +45,7 @@ final class RegistryKeys {
     static final String OLD_CLIENT_CERTIFICATE = "ssl.client.auth";
     static final String ALLOWED_ORIGIN = "access.control.allow.origin";
     static final String ALLOWED_METHODS = "access.control.allow.methods";
+    static final String RESPONSE_HEADERS = "response.http.headers.config";
     static final String EXTENSIONS = "resource.extension.class";
     static final String OLD_EXTENSIONS = "schema.registry.resource.extension.class";
 
@@ -68,6 +70,7 @@ final class RegistryKeys {
                 string(LEVEL, null, HIGH, "The compatibility level of subjects without one of their own."),
                 string(OLD_LEVEL, "backward", LOW, "Old name of " + LEVEL + "."),
                 bool(VALIDATE_FIELDS, false, LOW, "The default of a subject's setting validateFields."),
+                bool(VALIDATE_AVRO_DEFAULTS, false, LOW, "Whether new Avro schemas need defaults of the right type."),
                 bool(MODES_CAN_CHANGE, true, LOW, "Whether clients may change modes."),
                 bool(ELIGIBLE, true, MEDIUM, "Whether this registry may become the leader."),
                 bool(OLD_ELIGIBLE, true, LOW, "Old name of " + ELIGIBLE + "."),
@@ -78,6 +81,7 @@ final class RegistryKeys {
                 bool(OLD_CLIENT_CERTIFICATE, false, LOW, "Old form of " + CLIENT_CERTIFICATE + "."),
                 string(ALLOWED_ORIGIN, "", LOW, "Web sites whose pages may use the registry; * for all."),
                 string(ALLOWED_METHODS, "", LOW, "The methods that these pages may use."),
+                string(RESPONSE_HEADERS, "", LOW, "Headers of all responses, such as set X-Frame-Options: DENY."),
                 list(EXTENSIONS, List.of(), LOW, "Not supported."),
                 list(OLD_EXTENSIONS, List.of(), LOW, "Not supported.")));
         keys.addAll(TlsKeys.ofClients());

@@ -6,6 +6,7 @@ import io.barnabas.registry.model.SchemaVersion;
 import io.barnabas.schema.CompatibilityLevel;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
+import io.barnabas.schema.avro.AvroSchema;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,9 +24,12 @@ final class Compatibility {
     private static final String RESERVED_PREFIX = "$$";
 
     private final SchemaTexts texts;
+    private final boolean validatesAvroDefaults;
 
-    Compatibility(SchemaTexts texts) {
+    /** @param validatesAvroDefaults whether to check them also without normalization */
+    Compatibility(SchemaTexts texts, boolean validatesAvroDefaults) {
         this.texts = texts;
+        this.validatesAvroDefaults = validatesAvroDefaults;
     }
 
     /**
@@ -62,6 +66,9 @@ final class Compatibility {
         ParsedSchema schema = texts.parse(draft.subject(), draft.content());
         try {
             schema.validateAsNew();
+            if (schema instanceof AvroSchema avro && (validatesAvroDefaults || draft.normalize())) {
+                avro.validateDefaults();
+            }
         } catch (InvalidSchemaException e) {
             throw SchemaTexts.invalid(draft.subject(), draft.content(), e);
         }

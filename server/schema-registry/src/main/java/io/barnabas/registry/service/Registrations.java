@@ -38,7 +38,7 @@ public final class Registrations {
         this.settings = settings;
         this.texts = texts;
         this.matches = new Matches(texts);
-        this.compatibility = new Compatibility(texts);
+        this.compatibility = new Compatibility(texts, settings.validatesAvroDefaults());
     }
 
     private Draft draft(Subject subject, NewSchema schema) {

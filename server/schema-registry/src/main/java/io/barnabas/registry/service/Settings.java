@@ -34,14 +34,25 @@ public final class Settings {
 
     private final Store store;
     private final Config defaults;
+    private final boolean validatesAvroDefaults;
     private final boolean modesCanChange;
 
     /** @param validatesFields the default of {@link Config#VALIDATE_FIELDS} */
-    public Settings(Store store, CompatibilityLevel defaultLevel, boolean validatesFields, boolean modesCanChange) {
+    public Settings(
+            Store store,
+            CompatibilityLevel defaultLevel,
+            boolean validatesFields,
+            boolean validatesAvroDefaults,
+            boolean modesCanChange) {
         this.store = store;
+        this.validatesAvroDefaults = validatesAvroDefaults;
         this.modesCanChange = modesCanChange;
         ObjectNode fields = copyOf(null).put(Config.LEVEL, defaultLevel.name());
         this.defaults = new Config(validatesFields ? fields.put(Config.VALIDATE_FIELDS, true) : fields);
+    }
+
+    boolean validatesAvroDefaults() {
+        return validatesAvroDefaults;
     }
 
     static void throwIfReadOnly(Subject subject, Mode mode) {

@@ -10,17 +10,16 @@ import io.barnabas.http.HostNames;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.registry.access.Cors;
+import io.barnabas.registry.config.RegistryConfig;
 import io.barnabas.registry.election.Identity;
 import io.barnabas.registry.election.Leader;
 import io.barnabas.registry.model.Content;
 import io.barnabas.registry.model.Contract;
 import io.barnabas.registry.model.SchemaVersion;
 import io.barnabas.registry.model.Subject;
-import io.barnabas.registry.service.Settings;
 import io.barnabas.registry.storage.Change;
 import io.barnabas.registry.storage.MemoryTopic;
 import io.barnabas.registry.storage.Store;
-import io.barnabas.schema.CompatibilityLevel;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -41,19 +40,22 @@ abstract class Dialogues {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     final Store store = MemoryTopic.newStore();
-    private final RegistrySite site = newSite(store);
+    private RegistrySite site = newSite(Map.of());
 
-    private static RegistrySite newSite(Store store) {
+    /** Continues with other settings and the same topic. */
+    void restartWith(Map<String, String> settings) {
+        site.close();
+        site = newSite(settings);
+    }
+
+    private RegistrySite newSite(Map<String, String> settings) {
+        RegistryConfig config = new RegistryConfig(settings);
         Router router = new Router();
         Leader self = new Leader(new Identity("http", "a", 1, true), true);
-        RestApi.addRoutes(
-                router,
-                store,
-                new LeaderGate(timeoutMs -> Optional.of(self), store, null),
-                new Settings(store, CompatibilityLevel.BACKWARD, false, true));
+        RestApi.addRoutes(router, store, new LeaderGate(timeoutMs -> Optional.of(self), store, null), config);
         new MetadataRoutes("cluster", "group").addTo(router);
         router.complete();
-        return new RegistrySite(router, new Cors("", "", new HostNames(List.of())), null);
+        return new RegistrySite(router, new Cors("", "", new HostNames(List.of())), config.responseHeaders(), null);
     }
 
     @AfterEach

@@ -8,11 +8,14 @@ import io.barnabas.http.Request;
 import io.barnabas.registry.access.Cors;
 import io.barnabas.registry.access.Users;
 import io.barnabas.registry.config.RegistryConfig;
+import io.barnabas.registry.config.ResponseHeaders;
 import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.schema.client.SchemaRegistryException;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,8 +80,11 @@ class RestApiTest {
     @Test
     void shouldRefuseStrangersWithoutAPlaceInTheQueue() {
         // Given a site whose queues take nothing, as if they were full
-        RegistrySite site =
-                new RegistrySite(new Router(), new Cors("", "", null), Users.ofRealm("Registry", List.of("admin")));
+        RegistrySite site = new RegistrySite(
+                new Router(),
+                new Cors("", "", null),
+                new ResponseHeaders(""),
+                Users.ofRealm("Registry", List.of("admin")));
         site.close();
         List<Integer> statuses = new ArrayList<>();
 
@@ -89,5 +95,29 @@ class RestApiTest {
 
         // Then
         assertEquals(List.of(401), statuses);
+    }
+
+    @Test
+    void shouldSendTheConfiguredHeadersAlsoWithARefusal() throws Exception {
+        // Given
+        RegistryConfig config = new RegistryConfig(Map.of(
+                "listeners", "http://127.0.0.1:0",
+                "authentication.method", "BASIC",
+                "authentication.realm", "Registry",
+                "response.http.headers.config", "set X-Frame-Options: DENY, \"add Cache-Control: private, no-cache\""));
+        try (RestApi api = new RestApi(config)) {
+            int port = api.bind(config.listeners().get(0)).port();
+
+            // When
+            Map<String, List<String>> headers = URI.create("http://127.0.0.1:" + port + "/subjects")
+                    .toURL()
+                    .openConnection(Proxy.NO_PROXY)
+                    .getHeaderFields();
+
+            // Then
+            assertEquals(List.of("DENY"), headers.get("X-Frame-Options"));
+            assertEquals(List.of("private, no-cache"), headers.get("Cache-Control"));
+            assertEquals(1, headers.get("WWW-Authenticate").size());
+        }
     }
 }

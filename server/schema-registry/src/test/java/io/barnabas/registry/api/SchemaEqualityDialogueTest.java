@@ -4,10 +4,14 @@ import io.barnabas.registry.storage.Change;
 import io.barnabas.registry.storage.Store;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** When two schemas are the same, and how ids and GUIDs name them. */
 class SchemaEqualityDialogueTest extends Dialogues {
+    private static final String WRONG_DEFAULT =
+            "\"schema\":\"{`type`:`record`,`name`:`R`,`fields`:[{`name`:`n`,`type`:`int`,`default`:`none`}]}\"";
+
     @Test
     void shouldIgnoreTheOrderOfKeysOnlyWithNormalization() throws Exception {
         play(
@@ -241,5 +245,45 @@ class SchemaEqualityDialogueTest extends Dialogues {
                   200 {"id":3}
                 """
                         .replace("PART", "`type`:`fixed`,`name`:`P`,`size`:1"));
+    }
+
+    @Test
+    void shouldCheckAvroDefaultsOfNewSchemasWithNormalization() throws Exception {
+        play(
+                """
+                POST /subjects/old/versions {BAD}
+                  200 {"id":1}
+                PUT /config {"normalize":true}
+                  200 ...{}
+                POST /subjects/old/versions {BAD}
+                  200 {"id":1}
+                POST /subjects/new/versions {BAD}
+                  422 ...{"error_code":42201}
+                POST /compatibility/subjects/new/versions {BAD}
+                  422 ...{"error_code":42201}
+                PUT /mode/new {"mode":"IMPORT"}
+                  200 ...{}
+                POST /subjects/new/versions {BAD,"id":7}
+                  200 {"id":7}
+                """
+                        .replace("BAD", WRONG_DEFAULT));
+    }
+
+    @Test
+    void shouldCheckAvroDefaultsWithoutNormalizationIfConfigured() throws Exception {
+        send("POST", "/subjects/old/versions", "{" + WRONG_DEFAULT.replace("`", "\\\"") + "}");
+
+        restartWith(Map.of("schema.providers.avro.validate.defaults", "true"));
+
+        play(
+                """
+                POST /subjects/old/versions {BAD}
+                  200 {"id":1}
+                POST /subjects/new/versions {BAD}
+                  422 ...{"error_code":42201}
+                POST /subjects/old/versions {"schema":"{`type`:`record`,`name`:`R`,`fields`:[]}"}
+                  200 {"id":2}
+                """
+                        .replace("BAD", WRONG_DEFAULT));
     }
 }

@@ -113,7 +113,7 @@ class RegistryConfigTest {
                 "kafkastore.security.protocoll",
                 "csrf.prevention.enable",
                 "metadata.encoder.secret",
-                "schema.providers.avro.validate.defaults",
+                "schema.providers.json.validate.defaults",
                 "dos.filter.enabled")) {
             ConfigException failure = assertThrows(ConfigException.class, () -> config(name, "true"), name);
             assertTrue(failure.getMessage().contains(name), failure.getMessage());
