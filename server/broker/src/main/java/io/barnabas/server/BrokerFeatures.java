@@ -6,6 +6,7 @@ import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.share.ShareStateStore;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.balancer.Balancer;
+import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.MasterKeyConfig;
 import io.barnabas.server.config.StoredGroupConfigs;
@@ -105,7 +106,7 @@ public final class BrokerFeatures {
     private final BrokerPorts ports;
     /** It leaves a margin, because after a failover this broker also loads the groups and transactions of others. */
     private final CoordinatorMemory coordinatorMemory =
-            new CoordinatorMemory(Runtime.getRuntime().maxMemory() / 4);
+            new CoordinatorMemory(HeapBudget.STATE.bytes());
 
     private final List<Feature> all;
     private ClusterFeatures clusterFeatures;

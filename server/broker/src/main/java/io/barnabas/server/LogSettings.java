@@ -1,5 +1,6 @@
 package io.barnabas.server;
 
+import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.LogCleanerConfigs;
@@ -17,9 +18,14 @@ public final class LogSettings {
     private LogSettings() {}
 
     public static CleanerSettings cleaner(KafkaConfig config) {
+        long mapBytes = config.get(LogCleanerConfigs.LOG_CLEANER_DEDUPE_BUFFER_SIZE);
+        if (!config.isSet(LogCleanerConfigs.LOG_CLEANER_DEDUPE_BUFFER_SIZE)) {
+            // The default would be half of a small heap. A smaller map only needs more passes.
+            mapBytes = Math.min(mapBytes, HeapBudget.CLEANER.bytes());
+        }
         return new CleanerSettings(
                 config.get(LogCleanerConfigs.LOG_CLEANER_THREADS),
-                config.get(LogCleanerConfigs.LOG_CLEANER_DEDUPE_BUFFER_SIZE),
+                mapBytes,
                 config.get(LogCleanerConfigs.LOG_CLEANER_IO_BUFFER_LOAD_FACTOR),
                 config.get(LogCleanerConfigs.LOG_CLEANER_IO_BUFFER_SIZE),
                 config.get(LogCleanerConfigs.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND),

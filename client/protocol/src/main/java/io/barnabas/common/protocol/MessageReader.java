@@ -88,7 +88,8 @@ public final class MessageReader {
         heapBytes += (long) Math.max(count, 0) * bytesEach;
         if (heapBytes > maxHeapBytes) {
             throw new SchemaException("The message needs more than the " + maxHeapBytes
-                    + " bytes of heap that one request may have, at " + field);
+                    + " bytes of heap that one request may have, at " + field
+                    + ". Name fewer topics or partitions in one request, or give the broker more heap");
         }
     }
 

@@ -3,6 +3,7 @@ package io.barnabas.server.fetch;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
+import io.barnabas.server.config.HeapBudget;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -25,8 +26,6 @@ public final class FetchSessionCache {
     /** The minimum age or idle time of a session before a session of the same kind can evict it. */
     static final long MIN_EVICTION_MS = 120_000;
 
-    private static final int SHARE_OF_HEAP = 16;
-
     private final int slots;
     private final long maxBytes;
     private final IntSupplier randomIds;
@@ -40,7 +39,7 @@ public final class FetchSessionCache {
      * @param randomIds random session ids, so that no client uses another one's session by chance
      */
     public FetchSessionCache(int slots, IntSupplier randomIds) {
-        this(slots, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP, randomIds);
+        this(slots, HeapBudget.FETCH_SESSIONS.bytes(), randomIds);
     }
 
     FetchSessionCache(int slots, long maxBytes, IntSupplier randomIds) {

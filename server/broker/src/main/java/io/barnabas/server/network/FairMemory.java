@@ -16,7 +16,7 @@ import java.util.Set;
  * group wait for the last one.
  */
 final class FairMemory {
-    /** The small parts of all users may exceed the capacity by half, which is enough for 32 of them. */
+    /** The small parts of all users may exceed the capacity by an eighth, which is enough for 8 of them. */
     private static final int SMALL_PARTS = 64;
 
     private final long capacity;
@@ -50,7 +50,7 @@ final class FairMemory {
 
     private boolean fits(KafkaPrincipal user, long bytes) {
         long freeBytes = capacity - usedBytes;
-        long smallPartBytes = Math.min(capacity / SMALL_PARTS, freeBytes + capacity / 2);
+        long smallPartBytes = Math.min(capacity / SMALL_PARTS, freeBytes + capacity / 8);
         return held.getOrDefault(user, 0L) + bytes <= Math.max(freeBytes, smallPartBytes);
     }
 

@@ -1,6 +1,7 @@
 package io.barnabas.server.network;
 
 import io.barnabas.common.Time;
+import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.network.SocketServerConfig.RequestLimits;
 import io.netty.util.internal.PlatformDependent;
 import java.util.List;
@@ -42,10 +43,10 @@ record MemoryPools(
 
     /** Pools with a capacity of {@code queued.max.request.bytes} for each kind of client. */
     static MemoryPools of(RequestLimits limits, Time time) {
-        return of(limits, Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory(), time);
+        return of(limits, HeapBudget.sharedBytes(), PlatformDependent.maxDirectMemory(), time);
     }
 
-    static MemoryPools of(RequestLimits limits, long maxHeapBytes, long maxDirectBytes, Time time) {
+    static MemoryPools of(RequestLimits limits, long sharedHeapBytes, long maxDirectBytes, Time time) {
         long bytes = limits.queuedMaxRequestBytes() > 0
                 ? limits.queuedMaxRequestBytes()
                 : RequestMemory.defaultCapacity(maxDirectBytes);
@@ -53,8 +54,8 @@ record MemoryPools(
                 new Halves(bytes, time),
                 new Halves(bytes, time),
                 new Halves(Long.MAX_VALUE, time),
-                new FairMemory(maxHeapBytes / 4),
-                new FairMemory(maxHeapBytes / 32),
+                new FairMemory(HeapBudget.REQUESTS.of(sharedHeapBytes)),
+                new FairMemory(HeapBudget.UNSENT_RESPONSES.of(sharedHeapBytes)),
                 new FairMemory(maxDirectBytes / 4));
     }
 

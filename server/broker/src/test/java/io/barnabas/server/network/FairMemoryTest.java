@@ -45,7 +45,7 @@ class FairMemoryTest {
             taken += takeAll(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, "user-" + user));
         }
 
-        assertEquals(150, taken);
+        assertEquals(112, taken);
     }
 
     @Test

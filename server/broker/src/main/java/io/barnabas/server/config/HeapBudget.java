@@ -1,0 +1,42 @@
+package io.barnabas.server.config;
+
+/**
+ * The parts of a broker's heap that clients can fill. They are in one place because their sum, with all reserves, must stay below
+ * the heap. docs/sizing.md adds them up.
+ */
+public enum HeapBudget {
+    /** Groups, offsets, transactional ids and producer ids. Their reserve is half as much again. */
+    STATE(16),
+    /** The objects of requests in progress. Their reserve is an eighth of it. */
+    REQUESTS(16),
+    SMALL_REQUESTS(1),
+    UNSENT_RESPONSES(1),
+    CONNECTIONS(6),
+    FETCH_SESSIONS(4),
+    /** Unless {@code log.cleaner.dedupe.buffer.size} is set. */
+    CLEANER(4);
+
+    /** A broker needs this much for itself, however small its heap is. */
+    private static final long BASE_BYTES = 48 << 20;
+
+    private final int sixtyFourths;
+
+    HeapBudget(int sixtyFourths) {
+        this.sixtyFourths = sixtyFourths;
+    }
+
+    /** The bytes of this process's heap that the budgets divide. */
+    public static long sharedBytes() {
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        return Math.max(heapBytes - BASE_BYTES, heapBytes / 2);
+    }
+
+    /** This part of {@link #sharedBytes}. */
+    public long bytes() {
+        return of(sharedBytes());
+    }
+
+    public long of(long sharedBytes) {
+        return sharedBytes / 64 * sixtyFourths;
+    }
+}
