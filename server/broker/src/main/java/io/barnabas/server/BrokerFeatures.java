@@ -2,11 +2,9 @@ package io.barnabas.server;
 
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.coordination.ProducerIdAllocator;
-import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.share.ShareStateStore;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.balancer.Balancer;
-import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.MasterKeyConfig;
 import io.barnabas.server.config.StoredGroupConfigs;
@@ -104,10 +102,6 @@ public final class BrokerFeatures {
     private final MetadataCache metadataCache;
     private final ReplicaManager replicaManager;
     private final BrokerPorts ports;
-    /** It leaves a margin, because after a failover this broker also loads the groups and transactions of others. */
-    private final CoordinatorMemory coordinatorMemory =
-            new CoordinatorMemory(HeapBudget.STATE.bytes());
-
     private final List<Feature> all;
     private ClusterFeatures clusterFeatures;
     private StoredGroupConfigs groupConfigs;
@@ -257,7 +251,8 @@ public final class BrokerFeatures {
                 brokerId,
                 config,
                 metadataCache,
-                new ModernServices(groupConfigs, shareStates, ports.executors().assignors(), coordinatorMemory),
+                new ModernServices(
+                        groupConfigs, shareStates, ports.executors().assignors(), replicaManager.coordinatorMemory()),
                 shardThreads(ports.executors().groupLoader()),
                 ports.uuids(),
                 ports.metrics());
@@ -305,7 +300,7 @@ public final class BrokerFeatures {
                         endPoints,
                         metadataCache,
                         executors.coordinatorTimers()),
-                coordinatorMemory,
+                replicaManager.coordinatorMemory(),
                 ports.metrics());
         transactions.start(replicaManager);
         return new Feature(

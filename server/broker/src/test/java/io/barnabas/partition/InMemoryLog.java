@@ -57,6 +57,16 @@ public final class InMemoryLog extends FakePartitionLog {
     }
 
     @Override
+    public int producerEntries() {
+        return producers == null ? 0 : producers.entryCount();
+    }
+
+    @Override
+    public boolean hasProducer(long producerId) {
+        return producers != null && producers.lastEntry(producerId).isPresent();
+    }
+
+    @Override
     public void awaitRetry(long producerId, short producerEpoch, int sequence) {
         if (producers != null) {
             producers.awaitRetry(producerId, producerEpoch, sequence, 0);

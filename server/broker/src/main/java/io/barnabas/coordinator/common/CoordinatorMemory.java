@@ -3,40 +3,54 @@ package io.barnabas.coordinator.common;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * The estimated heap that groups, committed offsets and transactional ids take in all active shards of a broker. They outlive the
- * requests that made them, by days or for ever. Any thread may call it.
+ * requests that made them, by days or for ever. The state of producers counts against the same limit. Any thread may call it.
  */
 public final class CoordinatorMemory {
     private final long limitBytes;
+    private final LongSupplier producerBytes;
     private final AtomicLong bytes = new AtomicLong();
 
     /** @param limitBytes beyond it, requests make no new groups or ids. These are still loaded, and may grow by half, so it needs a margin */
-    public CoordinatorMemory(long limitBytes) {
+    public CoordinatorMemory(long limitBytes, LongSupplier producerBytes) {
         this.limitBytes = limitBytes;
+        this.producerBytes = producerBytes;
+    }
+
+    /** Without producers. */
+    public CoordinatorMemory(long limitBytes) {
+        this(limitBytes, () -> 0);
     }
 
     void add(long change) {
         bytes.addAndGet(change);
     }
 
-    long bytes() {
+    /** The bytes of the coordinators alone. */
+    public long bytes() {
         return bytes.get();
     }
 
+    long totalBytes() {
+        return bytes.get() + producerBytes.getAsLong();
+    }
+
     /** A flood of new groups or ids must not stop the known ones, so these have a reserve. */
-    boolean hasRoom(long moreBytes, boolean isKnown) {
-        long total = bytes.get() + moreBytes;
+    public boolean hasRoom(long moreBytes, boolean isKnown) {
+        long total = totalBytes() + moreBytes;
         return (isKnown ? total - total / 3 : total) < limitBytes;
     }
 
     /** @throws ApiException GROUP_MAX_SIZE_REACHED */
     public void throwIfFull() {
-        if (bytes.get() >= limitBytes) {
+        if (totalBytes() >= limitBytes) {
             throw new ApiException(
                     Errors.GROUP_MAX_SIZE_REACHED,
-                    "The groups, offsets and transactional ids of this broker take " + (bytes.get() >> 20)
+                    "The groups, offsets, transactional ids and producer ids of this broker take "
+                            + (totalBytes() >> 20)
                             + " MiB, which is all that its heap allows. Delete unused groups, or give the brokers more heap.");
         }
     }

@@ -41,9 +41,9 @@ public final class ShardMemory {
         boolean hasRoom = ofBroker.hasRoom(moreBytes, isKnown);
         if (!hasRoom && nowMs >= nextWarningMs) {
             nextWarningMs = nowMs + WARNING_INTERVAL_MS;
-            warn.accept("Refusing requests of " + id + ". Groups, offsets and transactional ids take "
-                    + (ofBroker.bytes() >> 20) + " MiB, and the heap allows no more. Delete unused groups, lower"
-                    + " transactional.id.expiration.ms, or give the brokers more heap");
+            warn.accept("Refusing requests of " + id + ". Groups, offsets, transactional ids and producer ids take "
+                    + (ofBroker.totalBytes() >> 20) + " MiB, and the heap allows no more. Delete unused groups, lower"
+                    + " transactional.id.expiration.ms or producer.id.expiration.ms, or give the brokers more heap");
         }
         return hasRoom;
     }

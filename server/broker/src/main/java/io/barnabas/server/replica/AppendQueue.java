@@ -71,6 +71,7 @@ final class AppendQueue implements Runnable {
         }
         try {
             PartitionAppend.appendAll(hosted, group);
+            hosted.countProducers();
         } finally {
             if (size.addAndGet(-taken) > 0) {
                 hosted.executeAlways(this);

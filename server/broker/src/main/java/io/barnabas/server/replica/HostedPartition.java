@@ -22,6 +22,7 @@ final class HostedPartition implements OwnedPartition {
     private final PartitionListener listener;
     private final PartitionOwner owner;
     private final TopicTraffic traffic;
+    private final ProducerMemory producerMemory;
     private final WaitList produceWaits = new WaitList();
     private final WaitList logEndWaits = new WaitList();
     private final WaitList visibleWaits = new WaitList();
@@ -31,6 +32,7 @@ final class HostedPartition implements OwnedPartition {
     private final PendingDuplicates duplicates = new PendingDuplicates(this);
     private final List<AppendCheck> checks;
     private final Map<Integer, FollowerFetch> waitingFollowerFetches = new ConcurrentHashMap<>(2);
+    private int producerEntries;
     private volatile Uuid topicId = Uuid.ZERO_UUID;
     /** The replicas that a reassignment adds. Null while there is no reassignment. */
     private volatile List<Integer> addedReplicas;
@@ -41,15 +43,23 @@ final class HostedPartition implements OwnedPartition {
      * @param owner runs the partition's events
      * @param traffic counts its records, with those of the topic's other partitions
      * @param listener notified of roles and high watermarks; may be null
-     * @param firstCheck of every append, shared by all partitions
+     * @param producerMemory the first check of every append, because the later ones may remember its producer
+     * @param secondCheck shared by all partitions
      */
     HostedPartition(
             Partition partition,
             PartitionOwner owner,
             TopicTraffic traffic,
             PartitionListener listener,
-            AppendCheck firstCheck) {
-        this.checks = List.of(firstCheck, new PendingUnpacking(this), new PendingSchemas(this), verifications);
+            ProducerMemory producerMemory,
+            AppendCheck secondCheck) {
+        this.checks = List.of(
+                append -> append.checkProducerId(producerMemory),
+                secondCheck,
+                new PendingUnpacking(this),
+                new PendingSchemas(this),
+                verifications);
+        this.producerMemory = producerMemory;
         this.traffic = traffic;
         this.partition = partition;
         this.owner = owner;
@@ -147,8 +157,19 @@ final class HostedPartition implements OwnedPartition {
         return added != null && added.contains(brokerId);
     }
 
+    /** Reports new producers after appends. Runs as an event of the partition's owner. */
+    void countProducers() {
+        PartitionLog log = partition.log();
+        int before = producerEntries;
+        producerEntries = log == null ? 0 : log.producerEntries();
+        if (producerEntries > before) {
+            producerMemory.onGrowth(producerEntries - before);
+        }
+    }
+
     @Override
     public void onReplicated(int bytes) {
+        countProducers();
         traffic.markBroker(TrafficMetric.REPLICATION_BYTES_IN, bytes);
         if (isAdding(partition.localBrokerId())) {
             traffic.markBroker(TrafficMetric.REASSIGNMENT_BYTES_IN, bytes);

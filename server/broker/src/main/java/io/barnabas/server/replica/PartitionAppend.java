@@ -12,6 +12,7 @@ import io.barnabas.storage.log.LeaderAppend;
 import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.producer.ForgottenBatchException;
 import io.barnabas.storage.validation.AppendOrigin;
+import io.barnabas.storage.validation.RecordValidationException;
 import io.barnabas.storage.validation.SchemaIds;
 import java.util.ArrayList;
 import java.util.List;
@@ -203,6 +204,27 @@ public final class PartitionAppend {
         if (batch != null && batch.hasProducerId() && hosted.partition().state() instanceof Leader) {
             hosted.partition().log().awaitRetry(batch.producerId(), batch.producerEpoch(), batch.baseSequence());
         }
+        return rejectionWithoutState(refusal);
+    }
+
+    /** The check that refuses a producer that is new to the partition if there is no heap for it. The log keeps nothing of it. */
+    AppendCheck.Result checkProducerId(ProducerMemory memory) {
+        RecordBatch batch = memory.isTight() && !isMarker() ? records.firstBatch() : null;
+        if (batch == null
+                || !batch.hasProducerId()
+                || !(hosted.partition().state() instanceof Leader)
+                || hosted.partition().log().hasProducer(batch.producerId())
+                || memory.admit(operation.user())) {
+            return AppendCheck.Step.CONTINUE;
+        }
+        // All producers retry after this error, and none refreshes its metadata because of it.
+        return rejectionWithoutState(new RecordValidationException(
+                Errors.NOT_ENOUGH_REPLICAS,
+                "The broker has no heap for further producer ids. " + ProducerMemory.CURE,
+                List.of()));
+    }
+
+    private AppendCheck.Result rejectionWithoutState(ApiException refusal) {
         hosted.traffic().mark(TrafficMetric.TOTAL_PRODUCE_REQUESTS, 1);
         hosted.traffic().mark(TrafficMetric.FAILED_PRODUCE_REQUESTS, 1);
         return new AppendCheck.Reject(refusal);

@@ -5,6 +5,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.storage.log.PartitionLog;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -96,6 +97,16 @@ final class PartitionRegistry {
     void forEach(BiConsumer<TopicPartition, HostedPartition> action) {
         byTopic.forEach((topic, partitions) -> partitions.forEach(
                 (index, hosted) -> action.accept(hosted.partition().topicPartition(), hosted)));
+    }
+
+    /** The entries of the producer state of all logs. */
+    long producerEntries() {
+        long[] sum = {0};
+        forEach((tp, hosted) -> {
+            PartitionLog log = hosted.partition().log();
+            sum[0] += log == null ? 0 : log.producerEntries();
+        });
+        return sum[0];
     }
 
     /** The counters that all partitions of a topic share. */

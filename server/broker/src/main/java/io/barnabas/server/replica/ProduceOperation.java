@@ -98,6 +98,11 @@ public abstract class ProduceOperation {
         return "";
     }
 
+    /** Identifies the user of the producer, by {@code equals}. */
+    protected Object user() {
+        return "";
+    }
+
     /** Adds one partition's records. */
     public final PartitionAppend add(String topic, int partition, MemoryRecords records) {
         PartitionAppend append = new PartitionAppend(this, topic, partition, records);

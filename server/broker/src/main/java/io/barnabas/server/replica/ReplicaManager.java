@@ -12,6 +12,7 @@ import io.barnabas.common.message.UpdateMetadataResponseData;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.metadata.MetadataDelta;
 import io.barnabas.partition.Offline;
 import io.barnabas.partition.Partition;
@@ -59,6 +60,7 @@ public final class ReplicaManager {
     private final BrokerTraffic traffic;
     private final WaitCounter.All waits;
     private final RefusedFirstBatches refusedFirstBatches;
+    private final ProducerMemory producerMemory;
     private final DamagedReplicas damaged;
     private final long lagTimeMaxMs;
     private final Map<String, PartitionListener> partitionListeners = new ConcurrentHashMap<>();
@@ -103,6 +105,7 @@ public final class ReplicaManager {
         this.nowMs = steady(time);
         this.refusedFirstBatches = new RefusedFirstBatches(nowMs);
         this.partitions = new PartitionRegistry(metadataCache);
+        this.producerMemory = new ProducerMemory(config.stateBytes(), partitions::producerEntries, nowMs, metrics);
         this.traffic = new BrokerTraffic(metrics);
         this.waits = WaitCounter.All.register(metrics);
         ReplicaMetrics.register(metrics, partitions, config.maxTransactionTimeoutMs());
@@ -130,7 +133,13 @@ public final class ReplicaManager {
                 new PartitionOwner(networkThreads, time::nanoseconds, partition::log),
                 partitions.trafficOf(topic, traffic),
                 partitionListeners.get(topic),
+                producerMemory,
                 refusedFirstBatches);
+    }
+
+    /** The heap of this broker's coordinators, which they share with its producers. */
+    public CoordinatorMemory coordinatorMemory() {
+        return producerMemory.coordinators();
     }
 
     /** Wall-clock time that never jumps. A clock correction would otherwise remove all followers from the in-sync sets. */

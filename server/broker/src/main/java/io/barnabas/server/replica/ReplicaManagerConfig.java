@@ -1,5 +1,6 @@
 package io.barnabas.server.replica;
 
+import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.ReplicationConfigs;
 import io.barnabas.server.config.keys.TransactionConfigs;
@@ -11,19 +12,15 @@ import io.barnabas.server.config.keys.TransactionConfigs;
  * @param replicaLagTimeMaxMs replica.lag.time.max.ms
  * @param rackAwareReads whether consumers are sent to in-sync replicas in their own rack (KIP-392)
  * @param maxTransactionTimeoutMs transaction.max.timeout.ms
+ * @param stateBytes the heap for the state of producers and coordinators
  */
 public record ReplicaManagerConfig(
-        int brokerId, long replicaLagTimeMaxMs, boolean rackAwareReads, long maxTransactionTimeoutMs) {
+        int brokerId, long replicaLagTimeMaxMs, boolean rackAwareReads, long maxTransactionTimeoutMs, long stateBytes) {
     private static final long DEFAULT_MAX_TRANSACTION_TIMEOUT_MS = 900_000;
 
-    /** With Apache's limit for transactions. */
-    public ReplicaManagerConfig(int brokerId, long replicaLagTimeMaxMs, boolean rackAwareReads) {
-        this(brokerId, replicaLagTimeMaxMs, rackAwareReads, DEFAULT_MAX_TRANSACTION_TIMEOUT_MS);
-    }
-
-    /** Without reads from followers. */
+    /** With Apache's limit for transactions, and without reads from followers. */
     public ReplicaManagerConfig(int brokerId, long replicaLagTimeMaxMs) {
-        this(brokerId, replicaLagTimeMaxMs, false);
+        this(brokerId, replicaLagTimeMaxMs, false, DEFAULT_MAX_TRANSACTION_TIMEOUT_MS, HeapBudget.STATE.bytes());
     }
 
     /** As the broker is configured. */
@@ -32,6 +29,7 @@ public record ReplicaManagerConfig(
                 brokerId,
                 config.replication().lagTimeMaxMs(),
                 RackAwareReplicaSelector.CLASS_NAME.equals(config.get(ReplicationConfigs.REPLICA_SELECTOR_CLASS)),
-                config.get(TransactionConfigs.TRANSACTION_MAX_TIMEOUT_MS));
+                config.get(TransactionConfigs.TRANSACTION_MAX_TIMEOUT_MS),
+                HeapBudget.STATE.bytes());
     }
 }

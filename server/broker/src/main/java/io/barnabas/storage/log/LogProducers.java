@@ -23,6 +23,15 @@ final class LogProducers {
         }
     }
 
+    boolean contains(long producerId) {
+        log.lock.lock();
+        try {
+            return log.producers.manager().lastEntry(producerId).isPresent();
+        } finally {
+            log.lock.unlock();
+        }
+    }
+
     /** See {@link UnifiedLog#lastRecordsOfActiveProducers}. */
     Map<Long, LastRecord> lastRecords() {
         log.lock.lock();

@@ -173,6 +173,12 @@ public interface PartitionLog {
     /** Number of known idempotent and transactional producers. Takes no lock. */
     int producerCount();
 
+    /** Like {@link #producerCount}, with the producers that are being verified or whose retry is awaited. */
+    int producerEntries();
+
+    /** Whether the log has the state of this producer. */
+    boolean hasProducer(long producerId);
+
     /** Whether one transaction has held back {@code read_committed} for longer than this time. Takes no lock. */
     boolean isUnstableFor(long ms);
 

@@ -430,6 +430,16 @@ public final class UnifiedLog implements PartitionLog {
     }
 
     @Override
+    public int producerEntries() {
+        return state.producers.manager().entryCount();
+    }
+
+    @Override
+    public boolean hasProducer(long producerId) {
+        return producers.contains(producerId);
+    }
+
+    @Override
     public boolean isUnstableFor(long ms) {
         return state.offsets.isUnstableFor(ms);
     }

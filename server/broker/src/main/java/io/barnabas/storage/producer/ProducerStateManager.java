@@ -294,6 +294,11 @@ public final class ProducerStateManager {
         return producers.size();
     }
 
+    /** The known producers, and those that are being verified or whose retry is awaited. */
+    public int entryCount() {
+        return producers.size() + verifications.size() + retries.size();
+    }
+
     public boolean isEmpty() {
         return producers.isEmpty() && transactions.isEmpty();
     }

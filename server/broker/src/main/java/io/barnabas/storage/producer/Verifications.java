@@ -76,6 +76,10 @@ final class Verifications {
         byProducer.values().removeIf(verification -> nowMs - verification.startedMs >= maxAgeMs);
     }
 
+    int size() {
+        return byProducer.size();
+    }
+
     void clear() {
         byProducer.clear();
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.partition.Batches;
 import io.barnabas.partition.LeaderAndIsrState;
@@ -96,6 +97,7 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
                 new PartitionOwner(Runnable::run, () -> 0, partition::log),
                 null,
                 null,
+                new ProducerMemory(0, () -> 0, () -> 0, new Metrics()),
                 new RefusedFirstBatches(() -> 0));
         LeaderAndIsrState role = new LeaderAndIsrState(1, leader, 1, 1, List.of(isr), List.of(0, 1));
         return damaged.logFor(hosted, Uuid.ZERO_UUID, role, manager.getLog(TP).orElseThrow());

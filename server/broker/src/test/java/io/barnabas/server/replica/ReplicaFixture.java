@@ -22,6 +22,7 @@ import java.util.concurrent.Executor;
 
 /** A replica manager of broker 0 over logs in memory, and the requests tests make of it. */
 final class ReplicaFixture {
+    static final long STATE_BYTES = 640L * ProducerMemory.ENTRY_BYTES;
     static final Uuid TOPIC_ID = new Uuid(3, 4);
 
     final FakeLogs logs = new FakeLogs();
@@ -37,7 +38,7 @@ final class ReplicaFixture {
     final ReplicationQuotaManager alterLogDirsQuota = new ReplicationQuotaManager(11, 1_000, () -> nowMs);
     final Metrics metrics = new Metrics();
     final ReplicaManager manager = new ReplicaManager(
-            new ReplicaManagerConfig(0, 30_000, true),
+            new ReplicaManagerConfig(0, 30_000, true, 900_000, STATE_BYTES),
             logs,
             metadataCache,
             new RequestTimer(loop),
@@ -149,9 +150,15 @@ final class ReplicaFixture {
         int released;
         int completed;
         boolean abandoned;
+        String user = "";
 
         Produce(int acks) {
             super((short) acks, 1000, loop, 1);
+        }
+
+        @Override
+        protected Object user() {
+            return user;
         }
 
         /** Most tests look at one request at a time. */

@@ -107,6 +107,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
                         new PartitionOwner(Runnable::run, () -> 0, partition::log),
                         registry.trafficOf(tp.topic(), new BrokerTraffic(new Metrics())),
                         null,
+                        new ProducerMemory(0, () -> 0, () -> 0, new Metrics()),
                         new RefusedFirstBatches(() -> 0)));
     }
 

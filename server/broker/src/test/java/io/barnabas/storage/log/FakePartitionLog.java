@@ -93,6 +93,16 @@ public abstract class FakePartitionLog implements PartitionLog {
     }
 
     @Override
+    public int producerEntries() {
+        return 0;
+    }
+
+    @Override
+    public boolean hasProducer(long producerId) {
+        return false;
+    }
+
+    @Override
     public int producerCount() {
         return 0;
     }

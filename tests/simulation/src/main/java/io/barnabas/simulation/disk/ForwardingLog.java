@@ -196,6 +196,16 @@ public class ForwardingLog implements PartitionLog {
     }
 
     @Override
+    public int producerEntries() {
+        return log.producerEntries();
+    }
+
+    @Override
+    public boolean hasProducer(long producerId) {
+        return log.hasProducer(producerId);
+    }
+
+    @Override
     public int producerCount() {
         return log.producerCount();
     }

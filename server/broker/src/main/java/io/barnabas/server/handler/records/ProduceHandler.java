@@ -163,7 +163,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
                 && Permissions.isClusterAllowed(context, AclOperation.CLUSTER_ACTION);
     }
 
-    /** The client in the {@link UnpackingQueue}. Anonymous ones are told apart by their address. */
+    /** The user whose limits apply. Anonymous ones are told apart by their address. */
     static Object userOf(RequestContext context) {
         return context.principal().equals(KafkaPrincipal.ANONYMOUS) ? context.clientAddress() : context.principal();
     }
@@ -266,6 +266,11 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         @Override
         protected String connection() {
             return context.connectionId();
+        }
+
+        @Override
+        protected Object user() {
+            return userOf(context);
         }
 
         @Override
