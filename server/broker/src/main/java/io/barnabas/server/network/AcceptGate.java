@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Limits the connections of one listener. It refuses connections beyond {@code max.connections.per.ip} and beyond the
  * quota of their address (KIP-612). It stops
- * accepting while {@code max.connections} is reached or connections come too fast, and new ones then wait in the
+ * accepting while {@code max.connections} is reached, their part of the heap is used or connections come too fast, and new ones then wait in the
  * kernel's backlog. Other brokers are always accepted if they have a listener of their own: a client's connection is
  * closed for them. Any connection is refused if it would use the reserve of {@link FileDescriptors}.
  */
@@ -34,7 +34,12 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     /** Connections that are kept waiting before they are closed. Beyond this number they are closed at once. */
     private static final int MAX_REFUSED = 1_000;
 
+    private static final int HEAP_BYTES = 2 * 1024;
+    private static final int HEAP_BYTES_WITH_TLS = 12 * 1024;
+    private static final long WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+
     private final String listener;
+    private final int heapBytes;
     private final ConnectionQuotas quotas;
     private final ConnectionRateQuota rates;
     private final LongSupplier clockNs;
@@ -44,6 +49,7 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     private final Set<Channel> refused = new HashSet<>();
 
     private Runnable resume;
+    private long nextWarningNs;
 
     /**
      * @param rates limits of single addresses
@@ -52,13 +58,15 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
      * @param closeIdleClient closes the connection of some client that is idle
      */
     AcceptGate(
-            String listener,
+            ListenerEndpoint endpoint,
             ConnectionQuotas quotas,
             ConnectionRateQuota rates,
             LongSupplier clockNs,
             ListenerMetrics metrics,
             Runnable closeIdleClient) {
-        this.listener = listener;
+        this.listener = endpoint.listenerName();
+        this.heapBytes = endpoint.security().protocol().usesTls() ? HEAP_BYTES_WITH_TLS : HEAP_BYTES;
+        this.nextWarningNs = clockNs.getAsLong();
         this.quotas = quotas;
         this.rates = rates;
         this.clockNs = clockNs;
@@ -69,7 +77,12 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         Channel server = ctx.channel();
-        resume = () -> server.config().setAutoRead(true);
+        resume = () -> {
+            // Another listener may have taken the room.
+            if (!quotas.isFull(listener, resume)) {
+                server.config().setAutoRead(true);
+            }
+        };
     }
 
     @Override
@@ -94,7 +107,7 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
             closeLater(ctx.channel(), connection, refusalMs);
             return;
         }
-        if (!quotas.tryAdd(listener, address)) {
+        if (!quotas.tryAdd(listener, address, heapBytes)) {
             LOG.info(
                     "Rejected connection from {}, address already has the configured maximum of {} connections.",
                     address,
@@ -106,7 +119,7 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
         connection.attr(NUMBER).set(ACCEPTED.incrementAndGet());
         connection.closeFuture().addListener(future -> {
             FileDescriptors.PROCESS.release();
-            quotas.remove(listener, address);
+            quotas.remove(listener, address, heapBytes);
         });
         if (fromBroker && quotas.isExceeded()) {
             closeIdleClient.run();
@@ -145,23 +158,28 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
         long delayNs = quotas.delayNs(listener, clockNs.getAsLong());
         if (quotas.isFull(listener, resume)) {
             server.config().setAutoRead(false);
+            logFull();
+        } else if (delayNs > 0) {
+            metrics.delaysMs.update(TimeUnit.NANOSECONDS.toMillis(delayNs));
+            server.config().setAutoRead(false);
+            server.eventLoop().schedule(resume, delayNs, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void logFull() {
+        if (!quotas.isHeapFull(listener)) {
             LOG.info(
                     "Reached max.connections on listener {} with {} connections. New connections wait until "
                             + "one is closed",
                     listener,
                     quotas.total());
-        } else if (delayNs > 0) {
-            metrics.delaysMs.update(TimeUnit.NANOSECONDS.toMillis(delayNs));
-            server.config().setAutoRead(false);
-            server.eventLoop()
-                    .schedule(
-                            () -> {
-                                if (!quotas.isFull(listener, resume)) {
-                                    resume.run();
-                                }
-                            },
-                            delayNs,
-                            TimeUnit.NANOSECONDS);
+        } else if (clockNs.getAsLong() - nextWarningNs >= 0) {
+            nextWarningNs = clockNs.getAsLong() + WARNING_INTERVAL_NS;
+            LOG.warn(
+                    "The heap allows no more than {} connections. New connections on listener {} wait until one is"
+                            + " closed. Set max.connections.per.ip, or give the broker more heap",
+                    quotas.total(),
+                    listener);
         }
     }
 }

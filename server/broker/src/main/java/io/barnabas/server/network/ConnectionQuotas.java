@@ -10,9 +10,10 @@ import java.util.Map;
 
 /**
  * Counts connections, all, by address and by listener, against {@code max.connections}, {@code max.connections.per.ip} and
- * {@code max.connection.creation.rate}.
+ * {@code max.connection.creation.rate}. It also limits their heap, because these settings have no limit by default.
  */
 final class ConnectionQuotas {
+    private final long maxHeapBytes;
     private ConnectionLimits limits;
     private Map<InetAddress, Integer> overrides;
     private final Map<InetAddress, Integer> perIp = new HashMap<>();
@@ -21,13 +22,15 @@ final class ConnectionQuotas {
     private final Map<String, AcceptRate> listenerRates = new HashMap<>();
     private final List<Runnable> onRoom = new ArrayList<>();
     private int total;
+    private long heapBytes;
 
     /**
      * No connections yet.
      *
      * @throws IllegalArgumentException if a host of the overrides is unknown
      */
-    ConnectionQuotas(ConnectionLimits limits) {
+    ConnectionQuotas(ConnectionLimits limits, long maxHeapBytes) {
+        this.maxHeapBytes = maxHeapBytes;
         this.limits = limits;
         this.overrides = resolve(limits);
     }
@@ -61,7 +64,7 @@ final class ConnectionQuotas {
     }
 
     /** Counts a connection; false when its address has too many already. */
-    synchronized boolean tryAdd(String listener, InetAddress address) {
+    synchronized boolean tryAdd(String listener, InetAddress address, int bytes) {
         int count = perIp.getOrDefault(address, 0);
         if (count >= maxConnectionsPerIp(address)) {
             return false;
@@ -69,16 +72,18 @@ final class ConnectionQuotas {
         perIp.put(address, count + 1);
         perListener.merge(listener, 1, Integer::sum);
         total++;
+        heapBytes += bytes;
         return true;
     }
 
     /** A counted connection was closed. */
-    void remove(String listener, InetAddress address) {
+    void remove(String listener, InetAddress address, int bytes) {
         List<Runnable> toRun;
         synchronized (this) {
             perIp.computeIfPresent(address, (ip, count) -> count == 1 ? null : count - 1);
             perListener.merge(listener, -1, Integer::sum);
             total--;
+            heapBytes -= bytes;
             toRun = List.copyOf(onRoom);
             onRoom.clear();
         }
@@ -89,11 +94,17 @@ final class ConnectionQuotas {
     synchronized boolean isFull(String listener, Runnable whenRoom) {
         boolean full =
                 perListener.getOrDefault(listener, 0) >= limits.of(listener).maxConnections()
-                        || !isForBrokers(listener) && total >= limits.maxConnections();
+                        || !isForBrokers(listener) && total >= limits.maxConnections()
+                        || isHeapFull(listener);
         if (full && !onRoom.contains(whenRoom)) {
             onRoom.add(whenRoom);
         }
         return full;
+    }
+
+    /** Whether the heap allows no further connection. The last eighth is for a listener that only brokers use. */
+    synchronized boolean isHeapFull(String listener) {
+        return heapBytes >= (isForBrokers(listener) ? maxHeapBytes : maxHeapBytes - maxHeapBytes / 8);
     }
 
     /** Whether connections of other brokers have exceeded max.connections, so that a client's connection must be closed. */

@@ -59,8 +59,11 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     private volatile int reservedBytes;
     private MemoryLease lease;
     private final long heapBytes;
-    /** Null if the request's heap is not counted. */
+    private MemoryPools pools;
+    /** Null if the request is small, or its heap is not counted. */
     private FairMemory.Claim heap;
+
+    private boolean isSmall;
 
     private volatile int state = OPEN;
     private ApiMessage response;
@@ -263,14 +266,22 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         return heapBytes;
     }
 
-    /** Keeps the granted heap until {@link #releaseHeap}. */
-    void holdHeap(FairMemory.Claim granted) {
+    /**
+     * Keeps the granted heap until {@link #releaseHeap}.
+     *
+     * @param small whether it was taken from the {@link SmallRequestHeap}
+     */
+    void holdHeap(MemoryPools from, FairMemory.Claim granted, boolean small) {
+        pools = from;
         heap = granted;
+        isSmall = small;
     }
 
     void releaseHeap() {
         if (heap != null) {
             heap.release();
+        } else if (isSmall) {
+            pools.smallRequestHeap().release(heapBytes);
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
  * @param anonymous for clients of listeners that admit them without credentials
  * @param uncounted for connections before their authentication, which {@link LoginMemory} limits. It never makes them wait
  * @param requestHeap for the objects of requests and their responses, until the responses are encoded
+ * @param smallRequestHeap for the same objects of small requests, as long as it has room
  * @param responseHeap for the same objects while the responses are being sent
  * @param responseBuffers for the bytes of responses that are being sent
  */
@@ -21,6 +22,7 @@ record MemoryPools(
         Halves anonymous,
         Halves uncounted,
         FairMemory requestHeap,
+        SmallRequestHeap smallRequestHeap,
         FairMemory responseHeap,
         FairMemory responseBuffers) {
     /** 1 MiB of records, the default of max.request.size, and room for the fields around them. */
@@ -55,6 +57,7 @@ record MemoryPools(
                 new Halves(bytes, time),
                 new Halves(Long.MAX_VALUE, time),
                 new FairMemory(HeapBudget.REQUESTS.of(sharedHeapBytes)),
+                new SmallRequestHeap(HeapBudget.SMALL_REQUESTS.of(sharedHeapBytes)),
                 new FairMemory(HeapBudget.UNSENT_RESPONSES.of(sharedHeapBytes)),
                 new FairMemory(maxDirectBytes / 4));
     }

@@ -35,21 +35,20 @@ final class RequestDispatcher {
     private static final int VERSION_INDEX = 2;
     private static final int CORRELATION_INDEX = 4;
 
-    /** A request that needs less heap is not counted and never waits. That is about 60 partitions. */
-    private static final int FREE_HEAP_BYTES = 32 * 1024;
-
     /** A request for brokers from another sender gets this part of the usual limit. The threads of plugins read it uncounted. */
     private static final int UNAUTHORIZED_SHARES = 8;
 
     private final RequestHandlers handlers;
+    private final MemoryPools pools;
     private final FairMemory heap;
 
     /** Null unless requests wait for plugins. */
     private final PluginDispatcher plugins;
 
-    RequestDispatcher(RequestHandlers handlers, FairMemory heap, Time time) {
+    RequestDispatcher(RequestHandlers handlers, MemoryPools pools, Time time) {
         this.handlers = handlers;
-        this.heap = heap;
+        this.pools = pools;
+        this.heap = pools.requestHeap();
         this.plugins = handlers.authorizer().mayBlock() || handlers.quotas().hasCallback()
                 ? new PluginDispatcher(handlers, time)
                 : null;
@@ -96,9 +95,11 @@ final class RequestDispatcher {
         int start = frame.readerIndex();
         FairMemory.Claim claim = granted;
         InFlightRequest request;
+        boolean isSmall;
         try {
             request = read(connection, frame);
-            if (claim == null && isCounted(request)) {
+            isSmall = claim == null && pools.smallRequestHeap().tryTake(request.heapBytes());
+            if (claim == null && !isSmall && isCounted(request)) {
                 claim = heap.claim(request.principal(), request.heapBytes());
                 if (!connection.memory().takeOrPostpone(claim, frame.readerIndex(start), reservedBytes)) {
                     return;
@@ -112,7 +113,7 @@ final class RequestDispatcher {
             }
             throw e;
         }
-        request.holdHeap(claim);
+        request.holdHeap(pools, claim, isSmall);
         if (reservedBytes > 0) {
             request.reserved(reservedBytes, lease);
         }
@@ -124,8 +125,7 @@ final class RequestDispatcher {
      * requests of a login.
      */
     private boolean isCounted(InFlightRequest request) {
-        if (request.heapBytes() <= FREE_HEAP_BYTES
-                || !request.connection().gate().isPrincipalKnown()) {
+        if (!request.connection().gate().isPrincipalKnown()) {
             return false;
         }
         return handlers.authorizer().mayBlock()
@@ -264,7 +264,7 @@ final class RequestDispatcher {
                 frame,
                 frame.readableBytes(),
                 0,
-                FREE_HEAP_BYTES);
+                SmallRequestHeap.MAX_REQUEST_BYTES);
     }
 
     private RequestHandler<ApiMessage> handlerOf(ByteBuf frame) {

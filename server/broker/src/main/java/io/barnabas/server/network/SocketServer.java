@@ -3,6 +3,7 @@ package io.barnabas.server.network;
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.network.NetworkTransport;
+import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.handler.RequestHandlers;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
@@ -56,7 +57,7 @@ public final class SocketServer implements AutoCloseable {
                 time,
                 NetworkTransport.best(),
                 ConnectionSweeper.INTERVAL_MS,
-                new ConnectionQuotas(config.connectionLimits()),
+                new ConnectionQuotas(config.connectionLimits(), HeapBudget.CONNECTIONS.bytes()),
                 MemoryPools.of(config.requestLimits(), time));
     }
 
@@ -80,7 +81,7 @@ public final class SocketServer implements AutoCloseable {
         this.services = new ConnectionServices(
                 config,
                 handlers,
-                new RequestDispatcher(handlers, memory.requestHeap(), time),
+                new RequestDispatcher(handlers, memory, time),
                 new ResponseEncoder(memory.responseBuffers().share()),
                 memory,
                 new NetworkMetrics(networkThreads, idleTime, memory),
@@ -211,7 +212,7 @@ public final class SocketServer implements AutoCloseable {
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_BACKLOG, config.socketOptions().listenBacklog())
                 .handler(new AcceptGate(
-                        endpoint.listenerName(),
+                        endpoint,
                         quotas,
                         services.handlers().quotas().connections(),
                         services.time()::nanoseconds,

@@ -151,6 +151,61 @@ class RequestHeapTest {
     }
 
     @Test
+    void shouldLetSmallRequestsWaitWhenThereAreTooMany() throws InterruptedException {
+        // Given 26 KB for each request: 10 fit into the heap for small requests, and 80 into the user's part
+        server = builder(SMALL_HEAP).start();
+
+        // When
+        for (int i = 0; i < 100; i++) {
+            describe(anonymous(), 98);
+        }
+
+        // Then
+        await(() -> server.waitingRequests() + begun.size() == 100);
+        assertEquals(90, begun.size());
+        for (int i = 0; i < 100; i++) {
+            next().respond(new DescribeProducersResponseData());
+        }
+    }
+
+    @Test
+    void shouldGiveBackTheHeapOfSmallRequests() throws InterruptedException {
+        // Given a user whose part is used up
+        server = builder(SMALL_HEAP).start();
+        describe(anonymous(), 8_185);
+        next();
+        TestClient client = anonymous();
+
+        // When, then
+        for (int i = 0; i < 30; i++) {
+            describe(client, 98);
+            next().respond(new DescribeProducersResponseData());
+            client.receive();
+        }
+    }
+
+    @Test
+    void shouldLetConnectionsWaitWhenTheirHeapIsUsed() {
+        // Given room for 21 connections
+        server = new TestSocketServer.Builder().maxMemory(512 << 10, 64 << 20).start();
+        for (int i = 0; i < 21; i++) {
+            clients.add(server.connect());
+            clients.get(i).askForMetadata(1);
+        }
+
+        // When
+        TestClient waiting = server.connect();
+        clients.add(waiting);
+        waiting.send(TestClient.metadata(7));
+        clients.get(0).askForMetadata(2);
+
+        // Then
+        assertEquals(21, server.connectionCount());
+        clients.get(0).close();
+        waiting.receive();
+    }
+
+    @Test
     void shouldBeginAWaitingProduceWhoseProducerHasLeft() throws InterruptedException {
         // Given
         server = builder(SMALL_HEAP).start();

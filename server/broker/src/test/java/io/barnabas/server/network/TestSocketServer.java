@@ -13,6 +13,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.feature.FeatureLevels;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
@@ -50,7 +51,8 @@ final class TestSocketServer implements AutoCloseable {
     private final MemoryPools memory;
 
     private TestSocketServer(Builder builder) {
-        this.connections = new ConnectionQuotas(builder.connectionLimits);
+        this.connections =
+                new ConnectionQuotas(builder.connectionLimits, HeapBudget.CONNECTIONS.of(builder.maxHeapBytes));
         this.memory = MemoryPools.of(builder.requestLimits, builder.maxHeapBytes, builder.maxDirectBytes, builder.time);
         this.server = new SocketServer(
                 new SocketServerConfig(
