@@ -115,6 +115,13 @@ public interface RequestContext extends AuthorizableRequest {
      */
     void releaseRequest();
 
+    /**
+     * Counts further heap that the request keeps while it waits. Thread-safe.
+     *
+     * @return gives the bytes back; null if the user has no room for them
+     */
+    Runnable tryHoldHeap(long bytes);
+
     /** Stores the client's name and version (ApiVersions from version 3 on). */
     void onClientInformation(ClientInformation information);
 

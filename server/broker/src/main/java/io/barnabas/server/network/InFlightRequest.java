@@ -285,6 +285,12 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         }
     }
 
+    @Override
+    public Runnable tryHoldHeap(long bytes) {
+        FairMemory.Claim claim = pools.requestHeap().claim(principal(), bytes);
+        return claim.tryTake() ? claim::release : null;
+    }
+
     /** Completes the ended request on the connection's thread. */
     void complete() {
         completed = true;

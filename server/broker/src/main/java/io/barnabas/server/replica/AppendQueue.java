@@ -63,6 +63,7 @@ final class AppendQueue implements Runnable {
             bytes += append.sizeInBytes();
             if (append.runChecks()) {
                 group.add(append);
+                bytes += append.unpackedBytes();
             }
             if (append.isMarker()) {
                 // The checks of later batches must see that the transaction has ended.

@@ -29,6 +29,9 @@ public final class PartitionAppend {
     private MemoryRecords records;
     private boolean isCompressed;
     private PendingUnpacking.Unpacked unpacked;
+    /** Null unless the append has waited with copies. */
+    private Runnable releaseHeap;
+
     private AppendContext context;
     private HostedPartition hosted;
     private int nextCheck;
@@ -89,7 +92,40 @@ public final class PartitionAppend {
             operation.onRefused(this);
         }
         records = null;
+        dropCopies();
+    }
+
+    private void dropCopies() {
         unpacked = null;
+        if (releaseHeap != null) {
+            releaseHeap.run();
+            releaseHeap = null;
+        }
+    }
+
+    /** The heap of what was made of compressed records. It can be a thousand times their size. */
+    long unpackedBytes() {
+        if (unpacked == null) {
+            return 0;
+        }
+        boolean isCopy = unpacked.valid() != null && unpacked.valid().rewritten();
+        return (isCopy ? unpacked.valid().records().sizeInBytes() : 0)
+                + (unpacked.schemas() == null ? 0 : unpacked.schemas().heapBytes());
+    }
+
+    /**
+     * Counts the copies against the heap of the user's requests, once, until the append has its result. Call it before a wait.
+     *
+     * @param moreBytes what the check keeps beside {@link #unpackedBytes}
+     * @return false if there is no room. The append must be rejected then
+     */
+    boolean tryHoldCopies(long moreBytes) {
+        long bytes = unpackedBytes() + moreBytes;
+        if (bytes == 0 || releaseHeap != null) {
+            return true;
+        }
+        releaseHeap = operation.tryHoldHeap(bytes);
+        return releaseHeap != null;
     }
 
     /** A producer's records are compressed, so they must not be unpacked without a limit. Call before {@link #start}. */
@@ -338,6 +374,7 @@ public final class PartitionAppend {
         try {
             info = batch.infoOrThrow();
         } catch (ForgottenBatchException e) {
+            dropCopies();
             hosted.duplicates().add(this, e, epoch);
             return;
         } catch (ApiException e) {

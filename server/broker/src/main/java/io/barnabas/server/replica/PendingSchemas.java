@@ -58,7 +58,8 @@ final class PendingSchemas implements AppendCheck {
         if (earlier == null && verdict.isDone()) {
             return resultOf(append, verdict.join());
         }
-        if (size == MAX_WAITING) {
+        long schemaBytes = schemas == null || append.unpacked() != null ? 0 : schemas.heapBytes();
+        if (size == MAX_WAITING || !append.tryHoldCopies(schemaBytes)) {
             return append.rejection(
                     Errors.REQUEST_TIMED_OUT.exception("Too many requests wait for the schema registry"));
         }

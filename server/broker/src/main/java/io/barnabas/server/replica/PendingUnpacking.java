@@ -60,14 +60,19 @@ final class PendingUnpacking implements AppendCheck {
         if (isInTime) {
             unpack(append, log, new UnpackBudget(Long.MAX_VALUE));
         }
+        // The queue goes on while the partition's owner is busy.
+        boolean mayContinue = isInTime && append.tryHoldCopies(0);
+        if (!mayContinue) {
+            append.unpacked(null);
+        }
         hosted.executeAlways(() -> {
             append.unpacking().onDone();
             waiting.computeIfPresent(append.connection(), (connection, count) -> count == 1 ? null : count - 1);
             append.resume(
-                    isInTime
+                    mayContinue
                             ? Step.CONTINUE
                             : append.rejection(
-                                    Errors.REQUEST_TIMED_OUT.exception("It waited too long to be unpacked")));
+                                    Errors.REQUEST_TIMED_OUT.exception("There was no time or heap to unpack it")));
         });
     }
 

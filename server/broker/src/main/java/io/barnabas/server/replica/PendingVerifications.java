@@ -57,6 +57,9 @@ final class PendingVerifications implements AppendCheck {
             append.context(AppendContext.CLIENT_IN_TRANSACTION);
             return Step.CONTINUE;
         }
+        if (!append.tryHoldCopies(0)) {
+            return tooManyWait();
+        }
         Verification begun = new Verification(guard, new ArrayList<>(1));
         begun.waiting().add(append);
         byProducer.put(producer, begun);
@@ -81,11 +84,15 @@ final class PendingVerifications implements AppendCheck {
     }
 
     private static Result join(Verification pending, PartitionAppend append) {
-        if (pending.waiting().size() >= MAX_WAITING) {
-            return new Reject(Errors.REQUEST_TIMED_OUT.exception("Too many requests wait for a verification"));
+        if (pending.waiting().size() >= MAX_WAITING || !append.tryHoldCopies(0)) {
+            return tooManyWait();
         }
         pending.waiting().add(append);
         return Step.WAIT;
+    }
+
+    private static Result tooManyWait() {
+        return new Reject(Errors.REQUEST_TIMED_OUT.exception("Too many requests wait for a verification"));
     }
 
     private static void resume(PartitionAppend append, VerificationGuard guard) {

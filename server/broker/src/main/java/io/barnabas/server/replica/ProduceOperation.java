@@ -103,6 +103,11 @@ public abstract class ProduceOperation {
         return "";
     }
 
+    /** Counts heap that an append keeps while it waits. Returns what gives it back, or null if there is no room. */
+    protected Runnable tryHoldHeap(long bytes) {
+        return () -> {};
+    }
+
     /** Adds one partition's records. */
     public final PartitionAppend add(String topic, int partition, MemoryRecords records) {
         PartitionAppend append = new PartitionAppend(this, topic, partition, records);

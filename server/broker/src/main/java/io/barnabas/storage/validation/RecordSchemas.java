@@ -29,6 +29,7 @@ public final class RecordSchemas {
 
     private static final int MAX_ERRORS = RecordChecks.MAX_RECORD_ERRORS;
     private static final int SHOWN_ERRORS = 3;
+    private static final int HEAP_PER_ERROR = 256;
 
     private final SchemaIds schemaIds;
     private final List<RecordError> errors = new ArrayList<>();
@@ -162,6 +163,15 @@ public final class RecordSchemas {
         if (list.size() < MAX_ERRORS) {
             list.add(new RecordError(index, message));
         }
+    }
+
+    /** An estimate of the heap of the errors that it keeps for the verdict. */
+    public long heapBytes() {
+        long count = errors.size();
+        for (List<RecordError> ofId : unknown.values()) {
+            count += ofId.size();
+        }
+        return count * HEAP_PER_ERROR;
     }
 
     /**

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A request without a connection, login or quota, which remembers how it was ended. Other fakes can extend it. */
 public class FakeContext implements RequestContext {
@@ -53,6 +54,7 @@ public class FakeContext implements RequestContext {
     private KafkaPrincipal principal = KafkaPrincipal.ANONYMOUS;
     private SecurityProtocol securityProtocol = SecurityProtocol.PLAINTEXT;
     private boolean tokenAuthenticated;
+    private AtomicLong freeHeapBytes = new AtomicLong(Long.MAX_VALUE);
     private ClientInformation clientInformation = ClientInformation.UNKNOWN;
     /** The operations, resource types and names that the handler has asked the authorizer about. */
     public final List<String> authorizations = new ArrayList<>();
@@ -242,6 +244,20 @@ public class FakeContext implements RequestContext {
     @Override
     public void releaseRequest() {
         released = true;
+    }
+
+    @Override
+    public Runnable tryHoldHeap(long bytes) {
+        if (freeHeapBytes.get() < bytes) {
+            return null;
+        }
+        freeHeapBytes.addAndGet(-bytes);
+        return () -> freeHeapBytes.addAndGet(bytes);
+    }
+
+    public FakeContext freeHeapBytes(AtomicLong ofUser) {
+        freeHeapBytes = ofUser;
+        return this;
     }
 
     @Override

@@ -315,6 +315,11 @@ public final class ServerEnd implements SimConnection.End {
         }
 
         @Override
+        public Runnable tryHoldHeap(long bytes) {
+            return () -> {};
+        }
+
+        @Override
         public SaslServerAuthenticator login() {
             return null;
         }

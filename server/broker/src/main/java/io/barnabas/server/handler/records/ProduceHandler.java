@@ -274,6 +274,11 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         }
 
         @Override
+        protected Runnable tryHoldHeap(long bytes) {
+            return context.tryHoldHeap(bytes);
+        }
+
+        @Override
         protected void onRecordsAppended() {
             context.releaseRequest();
         }

@@ -12,8 +12,10 @@ import io.barnabas.common.message.WriteTxnMarkersRequestData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.CompressionType;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.handler.TestBroker;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +37,7 @@ class ProduceVerificationTest {
 
     private TestBroker broker;
     private final Deque<Consumer<Errors>> questions = new ArrayDeque<>();
+    private final AtomicLong freeHeapBytes = new AtomicLong(250_000);
 
     @BeforeEach
     void start(@TempDir Path logDir) throws Exception {
@@ -71,7 +75,9 @@ class ProduceVerificationTest {
                             .setRecords(batch));
         }
         request.topicData().add(topic);
-        return new FakeContext(ApiKeys.PRODUCE, version).handledBy(broker.handlers.forId(ApiKeys.PRODUCE.id), request);
+        return new FakeContext(ApiKeys.PRODUCE, version)
+                .freeHeapBytes(freeHeapBytes)
+                .handledBy(broker.handlers.forId(ApiKeys.PRODUCE.id), request);
     }
 
     private FakeContext produce(int sequence) {
@@ -120,6 +126,37 @@ class ProduceVerificationTest {
         marker(0);
         assertNull(produce(4).response);
         assertEquals(1, questions.size());
+    }
+
+    @Test
+    void shouldCountTheCopiesOfBatchesThatWait() {
+        // Given
+        broker.cluster
+                .alter(ConfigEntity.topic("orders"), present -> Map.of("compression.type", "uncompressed"))
+                .join();
+
+        // When
+        FakeContext first = produceCompressed(PRODUCER, 0);
+        FakeContext second = produceCompressed(PRODUCER, 1);
+
+        // Then
+        assertEquals(1, questions.size());
+        FakeContext third = produceCompressed(PRODUCER, 2);
+        FakeContext other = produceCompressed(7, 0);
+        assertEquals(1, questions.size());
+        assertEquals(Errors.REQUEST_TIMED_OUT, error(third));
+        assertEquals(Errors.REQUEST_TIMED_OUT, error(other));
+        questions.remove().accept(Errors.NONE);
+        assertEquals(List.of(Errors.NONE, Errors.NONE), List.of(error(first), error(second)));
+        assertEquals(250_000, freeHeapBytes.get());
+        assertEquals(Errors.NONE, error(produceCompressed(PRODUCER, 2)));
+    }
+
+    private FakeContext produceCompressed(int producerId, int sequence) {
+        RecordBatchBuilder batch = new RecordBatchBuilder(Compression.of(CompressionType.GZIP))
+                .producerState(producerId, (short) 0, sequence)
+                .transactional(true);
+        return produce(11, "t", batch.append(1000, null, new byte[100_000]).build());
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,7 @@ class SchemaValidationTest {
     private TestBroker broker;
     private final Set<Integer> known = new HashSet<>(Set.of(KNOWN));
     private final Map<Integer, CompletableFuture<SchemaIds.Answer>> questions = new HashMap<>();
+    private final AtomicLong freeHeapBytes = new AtomicLong(Long.MAX_VALUE);
 
     @BeforeEach
     void start(@TempDir Path logDir) throws Exception {
@@ -84,6 +86,7 @@ class SchemaValidationTest {
         request.topicData().add(topic);
         return new FakeContext(ApiKeys.PRODUCE, 11)
                 .connectionId(connection)
+                .freeHeapBytes(freeHeapBytes)
                 .handledBy(broker.handlers.forId(ApiKeys.PRODUCE.id), request);
     }
 
@@ -122,6 +125,22 @@ class SchemaValidationTest {
         assertEquals(1, result(first).baseOffset());
         assertEquals(2, result(second).baseOffset());
         assertEquals(3, result(third).baseOffset());
+    }
+
+    @Test
+    void shouldCountTheErrorsThatAWaitingBatchKeeps() {
+        // Given room for one
+        freeHeapBytes.set(300);
+
+        // When
+        FakeContext first = produce("a", -1, batch(42, 0, NEW));
+        FakeContext second = produce("b", -1, batch(7, 0, NEW));
+        answer(NEW, SchemaIds.Answer.EXISTS);
+
+        // Then
+        assertEquals(Errors.NONE, error(first));
+        assertEquals(Errors.REQUEST_TIMED_OUT, error(second));
+        assertEquals(300, freeHeapBytes.get());
     }
 
     @Test
