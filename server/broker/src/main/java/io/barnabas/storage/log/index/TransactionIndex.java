@@ -2,6 +2,7 @@ package io.barnabas.storage.log.index;
 
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.space.NoSpace;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -38,14 +39,6 @@ public final class TransactionIndex {
 
         private static final long ODD = 0x9e3779b97f4a7c15L;
 
-        private static Checksum of(List<AbortedTxn> all) {
-            Checksum sum = EMPTY;
-            for (AbortedTxn txn : all) {
-                sum = sum.plus(txn);
-            }
-            return sum;
-        }
-
         private Checksum plus(AbortedTxn txn) {
             long next = (hash + txn.producerId()) * ODD;
             next = (next + txn.firstOffset()) * ODD;
@@ -67,11 +60,15 @@ public final class TransactionIndex {
      * removed.
      */
     public boolean load(Checksum expected) throws IOException {
-        try {
-            List<AbortedTxn> all = allAbortedTxns();
-            checksum = Checksum.of(all);
-            return all.size() >= expected.entries()
-                    && Checksum.of(all.subList(0, expected.entries())).equals(expected);
+        try (Cursor cursor = new Cursor()) {
+            Checksum sum = Checksum.EMPTY;
+            boolean isFound = sum.equals(expected);
+            for (AbortedTxn txn = cursor.next(); txn != null; txn = cursor.next()) {
+                sum = sum.plus(txn);
+                isFound |= sum.equals(expected);
+            }
+            checksum = sum;
+            return isFound;
         } catch (CorruptIndexException e) {
             return false;
         }
@@ -132,12 +129,14 @@ public final class TransactionIndex {
      * @return true if no later segment can hold another one
      */
     public boolean collectAbortedTxns(long fetchOffset, long upperBound, List<AbortedTxn> found) throws IOException {
-        for (AbortedTxn txn : allAbortedTxns()) {
-            if (txn.lastOffset() >= fetchOffset && txn.firstOffset() < upperBound) {
-                found.add(txn);
-            }
-            if (txn.lastStableOffset() >= upperBound) {
-                return true;
+        try (Cursor cursor = new Cursor()) {
+            for (AbortedTxn txn = cursor.next(); txn != null; txn = cursor.next()) {
+                if (txn.lastOffset() >= fetchOffset && txn.firstOffset() < upperBound) {
+                    found.add(txn);
+                }
+                if (txn.lastStableOffset() >= upperBound) {
+                    return true;
+                }
             }
         }
         return false;
@@ -145,46 +144,75 @@ public final class TransactionIndex {
 
     /** All entries, oldest first. */
     public List<AbortedTxn> allAbortedTxns() throws IOException {
-        // Read these before the count, so that a concurrently written entry is seen twice instead of missed.
-        List<AbortedTxn> waiting = unwritten;
-        int count = entries();
-        if (count == 0) {
-            return waiting;
-        }
-        List<AbortedTxn> all = new ArrayList<>(count);
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            while (all.size() < count) {
-                int wanted = Math.min(BLOCK_ENTRIES, count - all.size());
-                ByteBuffer bytes = ByteBuffer.allocate(wanted * AbortedTxn.SIZE);
-                long position = (long) all.size() * AbortedTxn.SIZE;
-                while (bytes.hasRemaining() && channel.read(bytes, position + bytes.position()) >= 0) {
-                    // Read on: a short read is not the end.
-                }
-                if (bytes.hasRemaining()) {
-                    throw new CorruptIndexException("Transaction index " + file + " ends before entry " + count);
-                }
-                bytes.flip();
-                while (bytes.hasRemaining()) {
-                    all.add(AbortedTxn.readFrom(bytes));
-                }
-            }
-        }
-        for (AbortedTxn txn : waiting) {
-            if (!all.contains(txn)) {
+        List<AbortedTxn> all = new ArrayList<>();
+        try (Cursor cursor = new Cursor()) {
+            for (AbortedTxn txn = cursor.next(); txn != null; txn = cursor.next()) {
                 all.add(txn);
             }
         }
         return all;
     }
 
+    /** Reads the entries block by block, because a segment can have millions. */
+    private final class Cursor implements Closeable {
+        // Read these before the count, so that a concurrently written entry is seen twice instead of missed.
+        private final List<AbortedTxn> waiting = new ArrayList<>(unwritten);
+        private final int count;
+        /** Null without written entries. */
+        private final FileChannel channel;
+
+        private ByteBuffer block;
+        private int read;
+
+        Cursor() throws IOException {
+            count = entries();
+            channel = count == 0 ? null : FileChannel.open(file, StandardOpenOption.READ);
+        }
+
+        /** Returns null at the end. */
+        AbortedTxn next() throws IOException {
+            if (read == count) {
+                return waiting.isEmpty() ? null : waiting.remove(0);
+            }
+            if (read % BLOCK_ENTRIES == 0) {
+                readBlock();
+            }
+            read++;
+            AbortedTxn txn = AbortedTxn.readFrom(block);
+            waiting.remove(txn);
+            return txn;
+        }
+
+        private void readBlock() throws IOException {
+            block = ByteBuffer.allocate(Math.min(BLOCK_ENTRIES, count - read) * AbortedTxn.SIZE);
+            long position = (long) read * AbortedTxn.SIZE;
+            while (block.hasRemaining() && channel.read(block, position + block.position()) >= 0) {
+                // Read on: a short read is not the end.
+            }
+            if (block.hasRemaining()) {
+                throw new CorruptIndexException("Transaction index " + file + " ends before entry " + count);
+            }
+            block.flip();
+        }
+
+        @Override
+        public void close() throws IOException {
+            if (channel != null) {
+                channel.close();
+            }
+        }
+    }
+
     /** Drops the transactions whose marker is at {@code offset} or above. */
     public void truncateTo(long offset) throws IOException {
         Checksum kept = Checksum.EMPTY;
-        for (AbortedTxn txn : allAbortedTxns()) {
-            if (txn.lastOffset() >= offset) {
-                break;
+        try (Cursor cursor = new Cursor()) {
+            for (AbortedTxn txn = cursor.next(); txn != null; txn = cursor.next()) {
+                if (txn.lastOffset() >= offset) {
+                    break;
+                }
+                kept = kept.plus(txn);
             }
-            kept = kept.plus(txn);
         }
         keepFirst(kept);
     }
@@ -206,12 +234,14 @@ public final class TransactionIndex {
     public long keepAscending(long baseOffset, long endOffset) throws IOException {
         Checksum kept = Checksum.EMPTY;
         long last = -1;
-        for (AbortedTxn txn : allAbortedTxns()) {
-            if (txn.lastOffset() <= Math.max(last, Math.max(0, baseOffset - 1)) || txn.lastOffset() >= endOffset) {
-                break;
+        try (Cursor cursor = new Cursor()) {
+            for (AbortedTxn txn = cursor.next(); txn != null; txn = cursor.next()) {
+                if (txn.lastOffset() <= Math.max(last, Math.max(0, baseOffset - 1)) || txn.lastOffset() >= endOffset) {
+                    break;
+                }
+                last = txn.lastOffset();
+                kept = kept.plus(txn);
             }
-            last = txn.lastOffset();
-            kept = kept.plus(txn);
         }
         keepFirst(kept);
         return last;
@@ -230,12 +260,14 @@ public final class TransactionIndex {
         }
         // A power failure can leave entries of zeros. No transaction ends at offset 0.
         long minOffset = Math.max(1, baseOffset);
-        for (AbortedTxn txn : allAbortedTxns()) {
-            if (txn.lastOffset() < minOffset) {
-                throw new CorruptIndexException("Transaction index " + file + " holds offset " + txn.lastOffset()
-                        + " where at least " + minOffset + " must follow");
+        try (Cursor cursor = new Cursor()) {
+            for (AbortedTxn txn = cursor.next(); txn != null; txn = cursor.next()) {
+                if (txn.lastOffset() < minOffset) {
+                    throw new CorruptIndexException("Transaction index " + file + " holds offset " + txn.lastOffset()
+                            + " where at least " + minOffset + " must follow");
+                }
+                minOffset = txn.lastOffset() + 1;
             }
-            minOffset = txn.lastOffset() + 1;
         }
     }
 
