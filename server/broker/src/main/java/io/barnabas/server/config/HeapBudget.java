@@ -5,9 +5,9 @@ package io.barnabas.server.config;
  * the heap. docs/sizing.md adds them up.
  */
 public enum HeapBudget {
-    /** Groups, offsets, transactional ids and producer ids. Their reserve is half as much again. */
+    /** Groups, offsets, transactional ids and producer ids. Their reserves are 9 more. */
     STATE(16),
-    /** The objects of requests in progress. Their reserve is an eighth of it. */
+    /** The objects of requests in progress. Their reserve is 2 more. */
     REQUESTS(16),
     SMALL_REQUESTS(1),
     UNSENT_RESPONSES(1),
