@@ -70,6 +70,7 @@
     <flink.version>2.2.1</flink.version>
     <flink-connector-kafka.version>5.0.0-2.2</flink-connector-kafka.version>
     <google-common-protos.version>2.63.1</google-common-protos.version>
+    <gson.version>2.13.2</gson.version>
     <!-- config/components/plugins.xml must have the same version. -->
     <jackson.version>2.23.0</jackson.version>
     <jose4j.version>0.9.6</jose4j.version>
@@ -77,7 +78,8 @@
     <jte.version>3.2.5</jte.version>
     <re2j.version>1.8</re2j.version>
     <jline.version>3.30.6</jline.version>
-    <json-schema-validator.version>3.0.9</json-schema-validator.version>
+    <!-- Version 3 needs Jackson 3. -->
+    <json-schema-validator.version>2.0.4</json-schema-validator.version>
     <junit.version>5.13.4</junit.version>
     <kerby.version>2.1.2</kerby.version>
     <log4j.version>2.25.4</log4j.version>
@@ -314,11 +316,17 @@
           </exclusion>
         </exclusions>
       </dependency>
-      <!-- Tests only: another judgement of JSON schemas and values. It takes a second to start, and brings its own Jackson. -->
+      <!-- Validates the JSON that the console sends. In tests it is another judgement of JSON schemas. -->
       <dependency>
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
         <version>${json-schema-validator.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.fasterxml.jackson.dataformat</groupId>
+            <artifactId>jackson-dataformat-yaml</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- What converters and connectors implement. Apache's Connect runtime provides it. -->
       <dependency>

@@ -31,7 +31,6 @@ import java.util.function.Consumer;
 public final class SchemaRegistryClient {
     private static final int CACHED_SCHEMAS = 1000;
     private static final int CACHED_CHARS = 16 << 20;
-    private static final int SUBJECT_NOT_FOUND = 40_401;
 
     private final RegistryConnection connection;
     private final boolean normalizes;
@@ -85,7 +84,7 @@ public final class SchemaRegistryClient {
             JsonNode answer = connection.request("/subjects/" + encode(subject) + "?deleted=true", json(schema));
             return answer.has("version") ? answer.get("version").asInt() : null;
         } catch (SchemaRegistryException e) {
-            if (e.isUnknownSchema() || e.errorCode() == SUBJECT_NOT_FOUND) {
+            if (e.isUnknownSchema() || e.isUnknownSubject()) {
                 return null;
             }
             throw e;

@@ -3,6 +3,7 @@ package io.barnabas.schema.client;
 /** The registry refused a request or did not answer. */
 public final class SchemaRegistryException extends RuntimeException {
     private static final long serialVersionUID = 1;
+    private static final int SUBJECT_NOT_FOUND = 40_401;
     static final int SCHEMA_NOT_FOUND = 40_403;
 
     private final int errorCode;
@@ -23,6 +24,11 @@ public final class SchemaRegistryException extends RuntimeException {
      */
     public boolean isUnknownSchema() {
         return errorCode == SCHEMA_NOT_FOUND;
+    }
+
+    /** Whether the registry answered that it has no such subject. */
+    public boolean isUnknownSubject() {
+        return errorCode == SUBJECT_NOT_FOUND;
     }
 
     /** Whether the same request may succeed later. */

@@ -154,6 +154,11 @@ public final class BinaryInput {
         return slice;
     }
 
+    /** The index of the next byte in the array. */
+    int position() {
+        return data.position();
+    }
+
     private void require(long length) {
         if (length < 0 || length > data.remaining()) {
             throw new RecordFormatException(

@@ -89,6 +89,11 @@ public final class RecordText {
     }
 
     private static String protobuf(ProtobufSchema schema, BinaryInput input) {
+        return ProtobufToJson.convert(message(schema, input), input).toString();
+    }
+
+    /** Reads the message indexes, and returns the message that they select. */
+    static Descriptor message(ProtobufSchema schema, BinaryInput input) {
         // The path to the message: its position in the file, and then in each enclosing message.
         // A single 0 stands for the first message.
         long count = input.readZigZag();
@@ -106,6 +111,6 @@ public final class RecordText {
         if (message == null) {
             throw new RecordFormatException("The schema has no message at the position " + path);
         }
-        return ProtobufToJson.convert(message, input).toString();
+        return message;
     }
 }

@@ -1,0 +1,29 @@
+package io.barnabas.common;
+
+/**
+ * Encodes keys and values with the schemas of their topic. It never registers a schema. The interface is in this module because
+ * the console loads the implementation with a class loader of its own.
+ *
+ * <p>The methods block. They throw a {@link RuntimeException} with a message for the user if the data does not fit the schema, or
+ * if the registry refuses a request or does not respond.
+ */
+public interface SchemaEncoder {
+    /**
+     * A key or value that fits a schema.
+     *
+     * @param schema its name for people
+     * @param json what a consumer reads from the bytes
+     * @param prefix names the schema. It belongs before the payload, or into a header of the record
+     */
+    record Encoded(String schema, String json, byte[] prefix, byte[] payload) {}
+
+    /**
+     * Encodes JSON. Returns null if the registry has no subject for it and there is no example.
+     *
+     * @param example the beginning of a recent key or value of the topic, with its prefix; null if they have none
+     */
+    Encoded encode(String topic, boolean isKey, byte[] example, String json);
+
+    /** Checks that data with its prefix fits a version of the topic's subject. Returns null if there is no such subject. */
+    Encoded check(String topic, boolean isKey, byte[] data);
+}

@@ -1,0 +1,214 @@
+package io.barnabas.schema.serde;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.protobuf.Descriptors.Descriptor;
+import io.barnabas.common.SchemaEncoder;
+import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.ParsedSchema;
+import io.barnabas.schema.SchemaId;
+import io.barnabas.schema.SchemaText;
+import io.barnabas.schema.SchemaType;
+import io.barnabas.schema.avro.AvroSchema;
+import io.barnabas.schema.client.SchemaRegistryClient;
+import io.barnabas.schema.client.SchemaRegistryClient.RegisteredSchema;
+import io.barnabas.schema.client.SchemaRegistryException;
+import io.barnabas.schema.json.JsonValidator;
+import io.barnabas.schema.parser.SchemaParser;
+import io.barnabas.schema.protobuf.ProtobufSchema;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.apache.avro.Schema;
+
+/** Encodes the JSON that {@link RecordJson} shows, with the schemas of a registry. Thread-safe. */
+public final class RegistryEncoder implements SchemaEncoder {
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
+    /** The message indexes of the first message of a Protobuf file. */
+    private static final byte[] FIRST_MESSAGE = {0};
+
+    private final SchemaRegistryClient registry;
+    private final RecordJson decoder;
+
+    /** @param settings of {@link SchemaRegistryClient} */
+    public RegistryEncoder(Map<String, String> settings) {
+        registry = new SchemaRegistryClient(settings);
+        decoder = new RecordJson(registry::byId);
+    }
+
+    /**
+     * A schema to encode with.
+     *
+     * @param origin why it is used
+     * @param indexes select the message of a Protobuf file; empty for other types
+     */
+    private record Target(SchemaId id, SchemaText text, ParsedSchema schema, byte[] indexes, String origin) {
+        byte[] prefix() {
+            return SchemaPrefix.join(SchemaPrefix.of(id), indexes);
+        }
+
+        Descriptor message() {
+            return RecordText.message((ProtobufSchema) schema, new BinaryInput(indexes, 0));
+        }
+
+        String name() {
+            String type =
+                    switch (schema.type()) {
+                        case AVRO -> "Avro schema " + id;
+                        case JSON -> "JSON schema " + id;
+                        case PROTOBUF -> "message " + message().getFullName() + " of Protobuf schema " + id;
+                    };
+            return type + " (" + origin + ")";
+        }
+    }
+
+    @Override
+    public Encoded encode(String topic, boolean isKey, byte[] example, String json) {
+        Target target = choose(subject(topic, isKey), isKey, example);
+        if (target == null) {
+            return null;
+        }
+        String name = target.name();
+        try {
+            return encoded(target, payload(target, json));
+        } catch (RecordFormatException e) {
+            throw new RecordFormatException("It does not fit " + name + ". " + e.getMessage(), e);
+        }
+    }
+
+    private Target choose(String subject, boolean isKey, byte[] example) {
+        RegisteredSchema latest = latest(subject);
+        // With another id, an equal key would have other bytes. Partitioning and compaction compare the bytes.
+        if (latest == null || (isKey && example != null)) {
+            return example == null ? null : likeExample(example);
+        }
+        SchemaId id = SchemaId.of(latest.id());
+        ParsedSchema schema = parse(latest.schema());
+        String origin = origin(subject, latest.version());
+        if (!(schema instanceof ProtobufSchema)) {
+            return new Target(id, latest.schema(), schema, new byte[0], origin);
+        }
+        Target used = example == null ? null : likeExample(example);
+        if (used == null || !(used.schema() instanceof ProtobufSchema)) {
+            return new Target(id, latest.schema(), schema, FIRST_MESSAGE, origin);
+        }
+        // A file can have several messages, and only records show which of them the topic has.
+        Target newest = new Target(id, latest.schema(), schema, used.indexes(), origin);
+        return hasSameMessage(newest, used) ? newest : used;
+    }
+
+    private static boolean hasSameMessage(Target newest, Target used) {
+        try {
+            return newest.message().getFullName().equals(used.message().getFullName());
+        } catch (RecordFormatException e) {
+            return false;
+        }
+    }
+
+    private Target likeExample(byte[] example) {
+        return targetOf(example, registry.byIdToWrite(SchemaPrefix.schemaId(example)), "as in the newest messages");
+    }
+
+    private static Target targetOf(byte[] data, SchemaText text, String origin) {
+        ParsedSchema schema = parse(text);
+        int start = SchemaPrefix.size(data);
+        BinaryInput input = new BinaryInput(data, start);
+        if (schema instanceof ProtobufSchema protobuf) {
+            RecordText.message(protobuf, input);
+        }
+        return new Target(
+                SchemaPrefix.schemaId(data), text, schema, Arrays.copyOfRange(data, start, input.position()), origin);
+    }
+
+    private static byte[] payload(Target target, String text) {
+        JsonNode value = read(text);
+        return switch (target.schema().type()) {
+            case AVRO -> {
+                Schema schema = ((AvroSchema) target.schema()).schema();
+                yield AvroFraming.payload(schema, AvroJson.fromJson(schema, text));
+            }
+            case JSON -> {
+                List<String> mismatches = JsonValidator.mismatches(target.text(), value);
+                if (!mismatches.isEmpty()) {
+                    throw new RecordFormatException(String.join(". ", mismatches));
+                }
+                yield text.strip().getBytes(UTF_8);
+            }
+            case PROTOBUF -> JsonToProtobuf.convert(target.message(), text);
+        };
+    }
+
+    private static JsonNode read(String text) {
+        try {
+            return JSON.readValue(text, JsonNode.class);
+        } catch (JsonProcessingException e) {
+            throw new RecordFormatException(
+                    "Enter it as JSON, in which a string has quotes: " + e.getOriginalMessage(), e);
+        }
+    }
+
+    @Override
+    public Encoded check(String topic, boolean isKey, byte[] data) {
+        String subject = subject(topic, isKey);
+        if (latest(subject) == null) {
+            return null;
+        }
+        if (!SchemaPrefix.isPresent(data)) {
+            throw new RecordFormatException("It has no schema, but the topic has the subject " + subject);
+        }
+        SchemaId id = SchemaPrefix.schemaId(data);
+        SchemaText text = registry.byId(id);
+        Integer version = registry.versionOf(subject, text);
+        if (version == null) {
+            throw new RecordFormatException("Its schema " + id + " is not a version of the subject " + subject);
+        }
+        Target target = targetOf(data, text, origin(subject, version));
+        Encoded encoded = encoded(target, Arrays.copyOfRange(data, target.prefix().length, data.length));
+        // Unlike Avro and Protobuf, JSON is decoded without a look at the schema.
+        if (target.schema().type() == SchemaType.JSON) {
+            payload(target, encoded.json());
+        }
+        return encoded;
+    }
+
+    private Encoded encoded(Target target, byte[] payload) {
+        byte[] prefix = target.prefix();
+        return new Encoded(target.name(), decoder.apply(SchemaPrefix.join(prefix, payload)), prefix, payload);
+    }
+
+    /** Null only if the registry says that it has no such subject. */
+    private RegisteredSchema latest(String subject) {
+        try {
+            return registry.latest(subject);
+        } catch (SchemaRegistryException e) {
+            if (e.isUnknownSubject()) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    private static String subject(String topic, boolean isKey) {
+        return SubjectNames.TOPIC.subject(topic, isKey, null);
+    }
+
+    private static String origin(String subject, int version) {
+        return "version " + version + " of " + subject;
+    }
+
+    private static ParsedSchema parse(SchemaText text) {
+        try {
+            return SchemaParser.parse(text);
+        } catch (InvalidSchemaException e) {
+            throw new RecordFormatException("The schema cannot be used. " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,218 @@
+package io.barnabas.schema.serde;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.common.SchemaEncoder.Encoded;
+import io.barnabas.schema.client.FakeRegistry;
+import io.barnabas.schema.client.SchemaRegistryException;
+import java.io.IOException;
+import java.util.HexFormat;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RegistryEncoderTest {
+    private static final HexFormat HEX = HexFormat.of();
+    private static final String LATEST = "GET /subjects/orders-value/versions/latest";
+    private static final Map<String, String> SCHEMAS = Map.of(
+            "AVRO",
+            """
+            {"type": "record", "name": "Order", "fields": [
+              {"name": "id", "type": "int"}, {"name": "note", "type": "string", "default": "a"}]}""",
+            "JSON",
+            """
+            {"required": ["id"], "properties": {
+              "id": {"type": "integer"}, "note": {"pattern": "^[a-z]+$"}, "at": {"format": "date-time"}}}""",
+            "PROTOBUF",
+            "syntax = 'proto3'; message Order { uint32 id = 1; string note = 2; } message Refund { bool all = 1; }");
+
+    private FakeRegistry registry;
+    private RegistryEncoder encoder;
+
+    @BeforeEach
+    void start() throws IOException {
+        registry = new FakeRegistry();
+        encoder = new RegistryEncoder(Map.of("schema.registry.url", "http://" + registry.host()));
+    }
+
+    @AfterEach
+    void stop() {
+        registry.close();
+        assertTrue(
+                registry.requests.stream().noneMatch(request -> request.matches("POST \\S*/versions.*")),
+                "It must not register");
+    }
+
+    private static ObjectNode schema(int id, String type, String text) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("id", id)
+                .put("version", 2)
+                .put("schemaType", type)
+                .put("schema", text);
+    }
+
+    private void store(ObjectNode schema) {
+        registry.answer("GET /schemas/ids/" + schema.get("id"), 200, schema.toString());
+    }
+
+    private void setLatest(ObjectNode schema) {
+        store(schema);
+        registry.answer(LATEST, 200, schema.toString());
+        registry.answer(LATEST.replace("-value", "-key"), 200, schema.toString());
+    }
+
+    private Encoded encode(String example, String json) {
+        return encoder.encode("orders", false, example == null ? null : HEX.parseHex(example), json);
+    }
+
+    private static String hex(Encoded encoded) {
+        return HEX.formatHex(encoded.prefix()) + " " + HEX.formatHex(encoded.payload());
+    }
+
+    private static void assertRefused(String reason, Executable call) {
+        String message = assertThrows(RecordFormatException.class, call).getMessage();
+        assertTrue(message.contains(reason), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            AVRO     | 0000000007 020261           | {"id":1,"note":"a"} | Avro schema 7
+            JSON     | 0000000007 7b226964223a317d | {"id":1}            | JSON schema 7
+            PROTOBUF | 000000000700 0801           | {"id":1,"note":""}  | message Order of Protobuf schema 7
+            """)
+    void shouldEncodeWithTheLatestVersion(String type, String bytes, String json, String name) {
+        setLatest(schema(7, type, SCHEMAS.get(type)));
+
+        Encoded encoded = encode(null, "{\"id\":1}");
+
+        assertEquals(bytes, hex(encoded));
+        assertEquals(json, encoded.json());
+        assertEquals(name + " (version 2 of orders-value)", encoded.schema());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            AVRO     | {"id":"one"}              | Field id: expected a whole number
+            AVRO     | hello                     | Enter it as JSON
+            AVRO     | ''                        | Enter it as JSON
+            AVRO     | {"id":1,"id":2}           | Duplicate field
+            JSON     | {"id":"one"}              | integer expected
+            JSON     | {}                        | required property
+            JSON     | {"id":1,"note":"A"}       | regex pattern
+            JSON     | {"id":1,"at":"yesterday"} | date-time
+            JSON     | {"id":1} {}               | Enter it as JSON
+            PROTOBUF | {"id":-1}                 | Out of range
+            PROTOBUF | {"di":1}                  | Cannot find field
+            PROTOBUF | {"id":"1e500000000"}      | exponent
+            """)
+    void shouldNameTheSchemaAndTheMismatch(String type, String json, String reason) {
+        setLatest(schema(7, type, SCHEMAS.get(type)));
+
+        assertRefused(reason, () -> encode(null, json));
+        assertRefused("schema 7 (version 2 of orders-value)", () -> encode(null, json));
+    }
+
+    @Test
+    void shouldFindNoSchemaOnlyIfTheRegistrySaysSo() {
+        registry.answer(LATEST, 404, "{\"error_code\": 40401}");
+        assertNull(encode(null, "text"));
+        assertNull(encoder.check("orders", false, new byte[1]));
+
+        for (int status : new int[] {401, 403, 404, 500}) {
+            registry.answer(LATEST, status, "<html>");
+            assertThrows(SchemaRegistryException.class, () -> encode(null, "text"));
+            assertThrows(SchemaRegistryException.class, () -> encoder.check("orders", false, new byte[1]));
+        }
+        registry.close();
+        assertThrows(SchemaRegistryException.class, () -> encode(null, "text"));
+    }
+
+    @Test
+    void shouldUseTheSchemaOfTheExampleForKeysAndWithoutASubject() {
+        setLatest(schema(7, "AVRO", "\"long\""));
+        store(schema(5, "AVRO", "\"int\""));
+
+        assertEquals("0000000007 02", hex(encode("000000000504", "1")));
+        assertEquals("0000000005 02", hex(encoder.encode("orders", true, HEX.parseHex("000000000504"), "1")));
+        registry.answer(LATEST, 404, "{\"error_code\": 40401}");
+        assertEquals("0000000005 02", hex(encode("000000000504", "1")));
+    }
+
+    @Test
+    void shouldUseTheProtobufMessageOfTheExample() {
+        store(schema(5, "PROTOBUF", SCHEMAS.get("PROTOBUF")));
+        String refund = "000000000502020801";
+
+        setLatest(schema(7, "PROTOBUF", SCHEMAS.get("PROTOBUF") + " message Last {}"));
+        assertEquals("00000000070202 0801", hex(encode(refund, "{\"all\":true}")));
+
+        setLatest(
+                schema(8, "PROTOBUF", SCHEMAS.get("PROTOBUF").replace("message Order", "message A {} message Order")));
+        assertEquals("00000000050202 0801", hex(encode(refund, "{\"all\":true}")));
+    }
+
+    @Test
+    void shouldFollowOnlyRegisteredReferences() {
+        ObjectNode order = schema(7, "JSON", "{\"properties\": {\"id\": {\"$ref\": \"id.json\"}}}");
+        order.putArray("references")
+                .addObject()
+                .put("name", "id.json")
+                .put("subject", "id")
+                .put("version", 1);
+        setLatest(order);
+        registry.answer(
+                "GET /subjects/id/versions/1?deleted=true",
+                200,
+                schema(1, "JSON", "{\"type\": \"integer\"}").toString());
+
+        assertEquals("{\"id\":1}", encode(null, "{\"id\":1}").json());
+        assertRefused("integer expected", () -> encode(null, "{\"id\":true}"));
+
+        setLatest(schema(8, "JSON", "{\"$ref\": \"http://" + registry.host() + "/other\"}"));
+        assertRefused("has no reference", () -> encode(null, "1"));
+    }
+
+    @Test
+    void shouldLimitTheWorkOfValidation() {
+        StringBuilder levels = new StringBuilder("\"40\": {}");
+        for (int i = 0; i < 40; i++) {
+            String next = "{\"$ref\": \"#/definitions/" + (i + 1) + "\"}";
+            levels.append(", \"" + i + "\": {\"allOf\": [" + next + ", " + next + "]}");
+        }
+        setLatest(schema(7, "JSON", "{\"$ref\": \"#/definitions/0\", \"definitions\": {" + levels + "}}"));
+        assertRefused("takes too long", () -> encode(null, "1"));
+
+        setLatest(schema(8, "JSON", "{\"$ref\": \"#\"}"));
+        assertRefused("cannot be validated", () -> encode(null, "1"));
+    }
+
+    @Test
+    void shouldAcceptOnlyCopiesThatFitAVersionOfTheSubject() {
+        setLatest(schema(7, "AVRO", "\"string\""));
+        String lookup = "POST /subjects/orders-value?deleted=true";
+        registry.answer(lookup, 200, "{\"version\": 1}");
+        byte[] copy = HEX.parseHex("00000000070261");
+
+        assertEquals("\"a\"", encoder.check("orders", false, copy).json());
+        assertRefused("has no schema", () -> encoder.check("orders", false, HEX.parseHex("7b7d")));
+        assertThrows(RecordFormatException.class, () -> encoder.check("orders", false, HEX.parseHex("000000000708")));
+        registry.answer(lookup, 404, "{\"error_code\": 40403}");
+        assertRefused("is not a version of", () -> encoder.check("orders", false, copy));
+    }
+}
