@@ -19,6 +19,9 @@
         <div><dt>Rate</dt><dd>${page.total().rate()}<small>in the last minute</small></dd></div>
         <div><dt>Size</dt><dd>${page.total().size()}<small>${page.total().sizeOfReplicas()} with all replicas</small></dd></div>
       @endif
+      @if(page.retention() != null)
+        <div><dt>Retention</dt><dd>${page.retention().words()}<small>${page.retention().isDefault() ? "default of the brokers" : "set for this topic"}</small></dd></div>
+      @endif
       <div><dt>Encrypted</dt><dd>${page.encryption().state().name().toLowerCase(java.util.Locale.ROOT)}<small>on the brokers' disks</small></dd></div>
     </dl>
     @if(page.tolerance().problem() != null)

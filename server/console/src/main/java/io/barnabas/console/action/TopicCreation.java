@@ -12,11 +12,14 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.access.User;
 import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Format;
+import io.barnabas.console.page.SettingText;
 import io.barnabas.http.Request;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.link.BrokerClient;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /** Creates a topic. */
@@ -42,6 +45,14 @@ final class TopicCreation implements Action {
         List<String> notes = new ArrayList<>();
         notes.add("The topic gets " + Format.count(result.numPartitions(), "partition") + " with "
                 + Format.count(result.replicationFactor(), "replica") + " each.");
+        Map<String, String> effective = new HashMap<>();
+        if (result.configs() != null) {
+            result.configs().forEach(setting -> effective.put(setting.name(), setting.value()));
+        }
+        String retention = SettingText.retention(effective);
+        if (retention != null) {
+            notes.add("Retention: " + retention + ".");
+        }
         if (result.replicationFactor() == 1) {
             notes.add(
                     "A partition is not available while its broker is stopped, and lost if the disk of this broker fails.");
@@ -51,7 +62,7 @@ final class TopicCreation implements Action {
                 notes,
                 topic.configs().isEmpty() ? List.of() : List.of("Setting", "Value"),
                 topic.configs().stream()
-                        .map(setting -> List.of(setting.name(), setting.value()))
+                        .map(setting -> List.of(setting.name(), SettingText.of(setting.name(), setting.value())))
                         .toList(),
                 Address.of("/topic", "name", topic.name()),
                 confirming -> {

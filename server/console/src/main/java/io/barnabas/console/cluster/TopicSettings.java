@@ -5,7 +5,9 @@ import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsReso
 import io.barnabas.common.message.DescribeConfigsResponseData;
 import io.barnabas.server.config.ConfigSource;
 import io.barnabas.server.link.BrokerClient;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Asks for the settings of topics and groups, and for those of brokers, which contain their defaults. Thread-safe. */
@@ -40,6 +42,13 @@ public final class TopicSettings {
             }
             return source == ConfigSource.DYNAMIC_BROKER_CONFIG.id() ? "this broker" : "the file of this broker";
         }
+    }
+
+    /** The values by name. A secret one is null. */
+    public static Map<String, String> values(List<Setting> settings) {
+        Map<String, String> values = new HashMap<>();
+        settings.forEach(setting -> values.put(setting.name(), setting.value()));
+        return values;
     }
 
     /** Asks any broker for all its own settings. The result is empty if there is no answer. It does not fail. */

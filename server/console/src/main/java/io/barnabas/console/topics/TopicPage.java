@@ -20,6 +20,7 @@ import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
+import io.barnabas.console.page.SettingText;
 import io.barnabas.console.page.Slice;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
@@ -97,6 +98,7 @@ public final class TopicPage implements Page {
      * @param address of this page with its parameters
      * @param messages address of the page with the messages
      * @param total all partitions together; null if it is unknown
+     * @param retention null if the user may not see the settings
      * @param lags of the readers, in all their topics
      * @param settings null if the user may not see them
      */
@@ -110,11 +112,15 @@ public final class TopicPage implements Page {
             TopicEncryption encryption,
             Commands commands,
             Total total,
+            Retention retention,
             GroupTable.Readers readers,
             Graph rates,
             Graph lags,
             Slice<PartitionRow> partitions,
             List<SettingRow> settings) {}
+
+    /** How long the topic keeps messages, in words, and whether the topic leaves that to the brokers. */
+    public record Retention(String words, boolean isDefault) {}
 
     /** The content of the topic, for people. */
     public record Total(String size, String sizeOfReplicas, String messages, String rate) {}
@@ -148,6 +154,7 @@ public final class TopicPage implements Page {
                         .reduce(Content::plus)
                         .map(TopicPage::total)
                         .orElse(null),
+                all == null ? null : retention(all),
                 readers,
                 history.graph(Measure.TOPIC_MESSAGES, GRAPH_MINUTES, name::equals),
                 history.graph(Measure.GROUP_LAG, GRAPH_MINUTES, ids::contains),
@@ -165,6 +172,15 @@ public final class TopicPage implements Page {
                         .mapToInt(setting -> Integer.parseInt(setting.value()))
                         .findFirst()
                         .orElse(1);
+    }
+
+    private static Retention retention(List<Setting> settings) {
+        String words = SettingText.retention(TopicSettings.values(settings));
+        boolean isDefault = settings.stream()
+                .filter(setting -> setting.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG.id())
+                .noneMatch(setting -> setting.name().startsWith("retention.")
+                        || setting.name().equals("cleanup.policy"));
+        return words == null ? null : new Retention(words, isDefault);
     }
 
     private static Total total(Content content) {
@@ -215,7 +231,7 @@ public final class TopicPage implements Page {
         return settings.stream()
                 .filter(setting -> setting.source() != ConfigSource.DEFAULT_CONFIG.id())
                 .map(setting -> new SettingRow(
-                        setting.name(), setting.value() == null ? "(secret)" : setting.value(), setting.setFor()))
+                        setting.name(), SettingText.of(setting.name(), setting.value()), setting.setFor()))
                 .toList();
     }
 

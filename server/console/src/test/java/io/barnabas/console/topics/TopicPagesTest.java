@@ -180,6 +180,25 @@ class TopicPagesTest {
         assertTrue(html.contains("2 kB") && html.contains("6 kB with all replicas"), html);
     }
 
+    @Test
+    void shouldShowTheRetentionAlsoIfItIsTheDefault() {
+        cluster.topic("orders", List.of(1));
+        Map<String, String> defaults =
+                Map.of("cleanup.policy", "delete", "retention.ms", "604800000", "retention.bytes", "-1");
+        cluster.answer(DescribeConfigsRequestData.class, request -> new DescribeConfigsResponseData()
+                .setResults(List.of(new DescribeConfigsResult()
+                        .setConfigs(defaults.keySet().stream()
+                                .map(name -> new DescribeConfigsResourceResult()
+                                        .setName(name)
+                                        .setValue(defaults.get(name))
+                                        .setConfigSource(ConfigSource.DEFAULT_CONFIG.id()))
+                                .toList()))));
+
+        String html = topic(ADMIN, "orders");
+
+        assertTrue(html.contains("<dt>Retention</dt><dd>7 days<small>default of the brokers"), html);
+    }
+
     private static EncryptedReplica log(String topic, boolean wanted) {
         return new EncryptedReplica()
                 .setTopic(topic)
