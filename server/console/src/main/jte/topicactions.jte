@@ -1,5 +1,6 @@
 @import io.barnabas.console.action.ActionsPage.Actions
 @import io.barnabas.console.page.Format
+@import io.barnabas.console.page.SettingText
 @param Actions page
 <p>Each action first shows what it will change.</p>
 <article>
@@ -22,11 +23,11 @@
       <label class="wide">Setting
         <select name="setting">
           @for(var setting : page.settings())
-            <option value="${setting.name()}" selected="${setting.name().equals("retention.ms")}">${setting.name()} = ${Format.cut(String.valueOf(setting.value()), 40)}</option>
+            <option value="${setting.name()}" selected="${setting.name().equals("retention.ms")}">${setting.name()} = ${Format.cut(SettingText.of(setting.name(), setting.value()), 40)}</option>
           @endfor
         </select>
       </label>
-      <label>New value <input name="value" placeholder="default of the brokers"></label>
+      <label>New value (times in ms, sizes in bytes) <input name="value" placeholder="default of the brokers"></label>
       <button>Show what will change</button>
     </form>
   </article>

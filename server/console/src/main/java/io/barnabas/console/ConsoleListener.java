@@ -152,6 +152,7 @@ public final class ConsoleListener implements HttpListener {
                     groups,
                     offsets,
                     metadata,
+                    () -> broker.broker().dynamicConfig().current().effective().topicConfigDefaults(),
                     IntegrationPages.connect(broker.config().get(BarnabasConfigs.CONNECT_URL))));
             changes.put(ActionPages.PRODUCE, threads.site(pages.remove(ActionPages.PRODUCE)));
             changes.put(ActionPages.CONFIRM, threads.site(changing::confirm));

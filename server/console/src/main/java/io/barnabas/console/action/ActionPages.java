@@ -2,6 +2,7 @@ package io.barnabas.console.action;
 
 import io.barnabas.common.Time;
 import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.console.integration.JsonSource;
@@ -13,10 +14,12 @@ import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PartitionOffsets;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -48,6 +51,7 @@ public final class ActionPages {
     /**
      * The pages that show what each action would change, by their path.
      *
+     * @param topicDefaults the settings that a topic has on this broker unless it sets them
      * @param connect null if the broker has no address of Kafka Connect
      */
     public Map<String, Page> previews(
@@ -55,15 +59,15 @@ public final class ActionPages {
             ClusterGroups groups,
             PartitionOffsets offsets,
             Supplier<MetadataImage> metadata,
+            Supplier<Map<String, String>> topicDefaults,
             JsonSource connect) {
-        TopicAlteration alteration = new TopicAlteration(metadata, brokers, brokerId);
-        TopicDeletion deletion = new TopicDeletion(metadata, brokers, offsets);
+        TopicSettings settings = new TopicSettings(brokers, brokerId);
+        ReplicaSizes sizes = new ReplicaSizes(brokers, metadata);
+        Function<TopicImage, StoredMessages> stored = topic -> new StoredMessages(topic, offsets, sizes);
+        TopicAlteration alteration = new TopicAlteration(metadata, brokers, stored, topicDefaults, brokerId, time);
+        TopicDeletion deletion = new TopicDeletion(metadata, brokers, settings, stored);
         MessageSending sending = new MessageSending(
-                metadata,
-                brokers,
-                new MessageSearch(brokers, metadata, offsets, time),
-                new TopicSettings(brokers, brokerId),
-                time);
+                metadata, brokers, new MessageSearch(brokers, metadata, offsets, time), settings, time);
         return Map.ofEntries(
                 Map.entry("/actions/offsets", preview(new OffsetReset(groups, offsets, brokers))),
                 Map.entry("/actions/delete-group", preview(new GroupDeletion(groups, brokers))),

@@ -5,9 +5,11 @@ import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.link.BrokerClient;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
@@ -53,6 +55,15 @@ final class Checks {
         if (!topic(image, user, api, operation, planned.name()).topicId().equals(planned.topicId())) {
             throw new ActionException("The topic was deleted and created again. Nothing has changed.");
         }
+    }
+
+    /** The effective values of a topic's settings. A preview that guessed them could hide a warning. */
+    static Map<String, String> settings(TopicSettings settings, String topic) {
+        Map<String, String> values = TopicSettings.values(settings.ask(topic).join());
+        if (values.isEmpty()) {
+            throw new ActionException("The settings of " + topic + " cannot be read. Try again in a few seconds.");
+        }
+        return values;
     }
 
     /** @param broker its role, for the message: {@code The controller} */

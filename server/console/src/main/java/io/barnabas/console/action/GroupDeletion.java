@@ -8,6 +8,7 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.console.access.User;
 import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.console.groups.GroupDescription;
+import io.barnabas.console.groups.GroupOffset;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Section;
 import io.barnabas.http.Request;
@@ -39,11 +40,16 @@ final class GroupDeletion implements Action {
             throw new ActionException("The group has "
                     + Format.count(described.members().size(), "member") + ". Stop its members first.");
         }
+        // Null if the coordinator does not respond.
+        List<GroupOffset> offsets = groups.committed(List.of(group)).get(group);
+        boolean hasNone = offsets != null && offsets.isEmpty();
+        String warning = "This deletes its " + (offsets == null ? "offsets" : Format.count(offsets.size(), "offset"))
+                + " for good. If its consumers start again, they skip messages or read them again, as "
+                + (described.isShareGroup() ? "share." : "") + "auto.offset.reset says.";
         return new Plan(
                 "Delete group " + group,
-                "Its offsets are deleted for good. If its consumers start again, they skip messages or read them again, as "
-                        + (described.isShareGroup() ? "share." : "") + "auto.offset.reset says.",
-                List.of(),
+                hasNone ? null : warning,
+                hasNone ? List.of("The group has no offsets.") : List.of(),
                 List.of(),
                 List.of(),
                 Section.GROUPS.path(),

@@ -45,6 +45,29 @@ final class OffsetReset implements Action {
         this.brokers = brokers;
     }
 
+    /** The wanted offset in a log that has the offsets from start to end. */
+    private record Target(long wanted, long start, long end) {
+        long offset() {
+            return within(wanted);
+        }
+
+        /** Offsets outside of the log have no messages to skip or to read again. */
+        String effect(long committed) {
+            long distance = offset() - within(committed);
+            String effect = distance < 0
+                    ? "reads " + Format.count(-distance, "message") + " again"
+                    : "skips " + Format.count(distance, "message");
+            return offset() == wanted
+                    ? effect
+                    : effect + ". The partition " + (wanted < start ? "begins after" : "ends before") + " offset "
+                            + Format.count(wanted);
+        }
+
+        private long within(long offset) {
+            return Math.max(start, Math.min(end, offset));
+        }
+    }
+
     @Override
     public Plan plan(Request request, User user) {
         String group = request.parameter("group");
@@ -52,20 +75,18 @@ final class OffsetReset implements Action {
         requireNoMembers(group, user);
         Map<TopicPartition, Long> committed = committed(group, request, user);
         requireTopics(user, committed);
-        Map<TopicPartition, Long> targets = targets(committed, request);
+        Map<TopicPartition, Target> targets = targets(committed, request);
         Map<TopicPartition, Long> changes = new TreeMap<>();
         List<List<String>> rows = new ArrayList<>();
         targets.forEach((tp, target) -> {
             long now = committed.get(tp);
-            if (target != now) {
-                changes.put(tp, target);
+            if (target.offset() != now) {
+                changes.put(tp, target.offset());
                 rows.add(List.of(
                         tp.topic() + " " + tp.partition(),
                         Format.count(now),
-                        Format.count(target),
-                        target < now
-                                ? "reads " + Format.count(now - target, "message") + " again"
-                                : "skips " + Format.count(target - now, "message")));
+                        Format.count(target.offset()),
+                        target.effect(now)));
             }
         });
         if (changes.isEmpty()) {
@@ -148,8 +169,8 @@ final class OffsetReset implements Action {
         return committed;
     }
 
-    /** The wanted offsets within the logs. Partitions whose leaders do not answer are left out. */
-    private Map<TopicPartition, Long> targets(Map<TopicPartition, Long> committed, Request request) {
+    /** The wanted offsets. Partitions whose leaders do not answer are left out. */
+    private Map<TopicPartition, Target> targets(Map<TopicPartition, Long> committed, Request request) {
         Map<TopicPartition, Long> starts = offsets.find(committed.keySet(), PartitionOffsets.EARLIEST);
         Map<TopicPartition, Long> ends = offsets.find(starts.keySet(), PartitionOffsets.LATEST);
         Map<TopicPartition, Long> wanted =
@@ -160,12 +181,12 @@ final class OffsetReset implements Action {
                     case "offset" -> same(committed, offset(request.parameter("offset")));
                     default -> throw new ActionException("Choose where the group continues.");
                 };
-        Map<TopicPartition, Long> targets = new TreeMap<>();
+        Map<TopicPartition, Target> targets = new TreeMap<>();
         wanted.forEach((tp, offset) -> {
             Long start = starts.get(tp);
             Long end = ends.get(tp);
             if (start != null && end != null) {
-                targets.put(tp, offset == PartitionOffsets.NONE ? end : Math.max(start, Math.min(end, offset)));
+                targets.put(tp, new Target(offset == PartitionOffsets.NONE ? end : offset, start, end));
             }
         });
         return targets;

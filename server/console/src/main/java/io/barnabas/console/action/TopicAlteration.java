@@ -1,6 +1,9 @@
 package io.barnabas.console.action;
 
+import io.barnabas.common.Time;
 import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.config.ConfigDef;
+import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.message.CreatePartitionsRequestData;
 import io.barnabas.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import io.barnabas.common.message.CreatePartitionsResponseData;
@@ -15,12 +18,19 @@ import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Format;
+import io.barnabas.console.page.SettingText;
 import io.barnabas.http.Request;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
+import io.barnabas.server.config.keys.DeadLetterConfigs;
+import io.barnabas.server.config.keys.EncryptedTopicConfigs;
+import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.link.BrokerClient;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Changes a setting of a topic, or adds partitions. */
@@ -32,29 +42,34 @@ final class TopicAlteration {
     private static final byte DELETE = 1;
     private static final int MAX_VALUE_IN_TITLE = 100;
 
-    /** The settings that can destroy messages, or expose them. */
-    private static final Map<String, String> WARNINGS = Map.of(
-            "retention.ms", "A shorter time deletes the older messages for good.",
-            "retention.bytes", "A smaller size deletes the oldest messages of each partition for good.",
-            "cleanup.policy",
-                    "With delete, messages beyond retention.ms and retention.bytes are deleted for good. With compact, all but the newest message of each key are.",
-            "delete.retention.ms", "A shorter time deletes tombstones that slow consumers have not read.",
-            "min.compaction.lag.ms", "A shorter time lets compaction delete replaced messages sooner.",
-            "max.compaction.lag.ms", "A shorter time makes compaction delete replaced messages sooner.",
-            "min.insync.replicas", "With fewer replicas, the failure of a broker can lose acknowledged messages.",
-            "unclean.leader.election.enable", "With true, an election can lose acknowledged messages.",
-            "barnabas.encryption",
-                    "With false, the brokers decrypt all messages of the topic on their disks. An empty value does the same, unless the cluster encrypts by default.");
+    /** The settings that Apache Kafka lacks. Their defaults are not among those of a broker, unless they are set. */
+    private static final List<ConfigDef> OWN_SETTINGS =
+            List.of(SchemaConfigs.TOPIC, DeadLetterConfigs.TOPIC, EncryptedTopicConfigs.TOPIC);
 
     private final Supplier<MetadataImage> metadata;
     private final BrokerClient brokers;
+    private final Function<TopicImage, StoredMessages> stored;
+    private final Supplier<Map<String, String>> defaults;
     private final int brokerId;
+    private final Time time;
 
-    /** @param brokerId this broker. It changes the settings, because Apache's brokers refuse those for schema validation */
-    TopicAlteration(Supplier<MetadataImage> metadata, BrokerClient brokers, int brokerId) {
+    /**
+     * @param defaults of topics on this broker
+     * @param brokerId this broker. It changes the settings, because Apache's brokers refuse those for schema validation
+     */
+    TopicAlteration(
+            Supplier<MetadataImage> metadata,
+            BrokerClient brokers,
+            Function<TopicImage, StoredMessages> stored,
+            Supplier<Map<String, String>> defaults,
+            int brokerId,
+            Time time) {
         this.metadata = metadata;
         this.brokers = brokers;
+        this.stored = stored;
+        this.defaults = defaults;
         this.brokerId = brokerId;
+        this.time = time;
     }
 
     /** An empty value removes the topic's own value. */
@@ -64,30 +79,49 @@ final class TopicAlteration {
                 Checks.topic(metadata.get(), user, api, AclOperation.ALTER_CONFIGS, request.parameter("topic"));
         String name = request.parameter("setting");
         String value = request.parameter("value").strip();
-        String now = new TopicSettings(brokers, brokerId)
-                .ask(topic.name()).join().stream()
-                        .filter(setting -> setting.name().equals(name))
-                        .map(setting -> String.valueOf(setting.value()))
-                        .findFirst()
-                        .orElse("unknown");
         AlterableConfig change = new AlterableConfig()
                 .setName(name)
                 .setConfigOperation(value.isEmpty() ? DELETE : SET)
                 .setValue(value.isEmpty() ? null : value);
         alter(topic.name(), change, true);
-        String wanted = value.isEmpty() ? "the brokers' default" : value;
+        TopicSettings settings = new TopicSettings(brokers, brokerId);
+        Map<String, String> before = Checks.settings(settings, topic.name());
+        String byDefault = defaultOf(name);
+        Map<String, String> after = new HashMap<>(before);
+        after.put(name, value.isEmpty() ? byDefault : value);
+        SettingEffect effect = SettingEffect.of(name, before, after, () -> stored.apply(topic), time.milliseconds());
+        String wanted = SettingText.of(name, after.get(name));
         return new Plan(
-                "Set " + name + " of topic " + topic.name() + " to " + Format.cut(wanted, MAX_VALUE_IN_TITLE),
-                WARNINGS.get(name),
-                List.of(),
-                List.of("Setting", "Value now", "New value"),
-                List.of(List.of(name, now, wanted)),
+                "Set " + name + " of topic " + topic.name() + " to " + (value.isEmpty() ? "the default, " : "")
+                        + Format.cut(wanted, MAX_VALUE_IN_TITLE),
+                effect.warning(),
+                effect.notes(),
+                List.of("Setting", "Value now", "New value", "Default of the brokers"),
+                List.of(List.of(
+                        name,
+                        SettingText.of(name, before.getOrDefault(name, byDefault)),
+                        wanted,
+                        SettingText.of(name, byDefault))),
                 Address.of("/topic", "name", topic.name()),
                 confirming -> {
                     Checks.sameTopic(metadata.get(), confirming, api, AclOperation.ALTER_CONFIGS, topic);
+                    if (!Checks.settings(settings, topic.name()).equals(before)
+                            || !defaultOf(name).equals(byDefault)) {
+                        throw new ActionException("The settings have changed since the preview. Start again to see"
+                                + " what this change would do now.");
+                    }
                     alter(topic.name(), change, false);
                     return List.of();
                 });
+    }
+
+    private String defaultOf(String name) {
+        return Optional.ofNullable(defaults.get().get(name))
+                .or(() -> OWN_SETTINGS.stream()
+                        .flatMap(settings -> settings.key(name).stream())
+                        .findFirst()
+                        .map(ConfigKey::defaultText))
+                .orElse("");
     }
 
     private void alter(String topic, AlterableConfig change, boolean validateOnly) {

@@ -12,21 +12,20 @@ import io.barnabas.common.message.DeleteTopicsResponseData.DeletableTopicResult;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.page.Address;
-import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Section;
 import io.barnabas.http.Request;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.link.BrokerClient;
-import io.barnabas.server.link.PartitionOffsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /** Deletes the messages of a topic, or the topic itself. */
 final class TopicDeletion {
@@ -34,31 +33,44 @@ final class TopicDeletion {
     /** The last version that addresses topics by name only. Topics of old clusters have no ids. */
     private static final int MAX_TOPICS_VERSION = 5;
 
+    private static final String NEEDS_DELETE = "A topic can only be emptied if its cleanup.policy has delete.";
     private static final List<String> COLUMNS = List.of("Partition", "Messages");
 
     private final Supplier<MetadataImage> metadata;
     private final BrokerClient brokers;
-    private final PartitionOffsets offsets;
+    private final TopicSettings settings;
+    private final Function<TopicImage, StoredMessages> stored;
 
-    TopicDeletion(Supplier<MetadataImage> metadata, BrokerClient brokers, PartitionOffsets offsets) {
+    TopicDeletion(
+            Supplier<MetadataImage> metadata,
+            BrokerClient brokers,
+            TopicSettings settings,
+            Function<TopicImage, StoredMessages> stored) {
         this.metadata = metadata;
         this.brokers = brokers;
-        this.offsets = offsets;
+        this.settings = settings;
+        this.stored = stored;
     }
 
     Plan planEmptying(Request request, User user) {
         ApiKeys api = ApiKeys.DELETE_RECORDS;
         TopicImage topic = Checks.topic(metadata.get(), user, api, AclOperation.DELETE, request.parameter("topic"));
-        Map<TopicPartition, Long> ends = offsets.find(partitions(topic), PartitionOffsets.LATEST);
+        if (!SettingEffect.deletes(Checks.settings(settings, topic.name()))) {
+            throw new ActionException(NEEDS_DELETE);
+        }
+        StoredMessages messages = stored.apply(topic);
+        Map<TopicPartition, Long> ends = messages.ends();
         if (ends.size() < topic.partitionCount()) {
             throw new ActionException("Not all leaders of the topic answer. Try again in a few seconds.");
+        } else if (messages.all().isNothing()) {
+            throw new ActionException("The topic is empty already.");
         }
         return new Plan(
                 "Empty topic " + topic.name(),
-                "These messages are deleted for good, also if consumers have not read them.",
+                "This deletes " + messages.all().words() + " for good, also if consumers have not read them.",
                 List.of("Messages that arrive from now on stay. So do the settings, and the offsets of groups."),
                 COLUMNS,
-                rows(topic, ends),
+                messages.rows(),
                 Address.of("/topic", "name", topic.name()),
                 confirming -> {
                     Checks.sameTopic(metadata.get(), confirming, api, AclOperation.DELETE, topic);
@@ -101,7 +113,7 @@ final class TopicDeletion {
                     .filter(result -> result.errorCode() != Errors.NONE.code())
                     .forEach(result -> problems.add("Partition " + result.partitionIndex() + ": "
                             + (result.errorCode() == Errors.POLICY_VIOLATION.code()
-                                    ? "A topic can only be emptied if its cleanup.policy has delete."
+                                    ? NEEDS_DELETE
                                     : Checks.reason(result.errorCode(), null))));
         });
         return problems;
@@ -110,12 +122,16 @@ final class TopicDeletion {
     Plan planDeletion(Request request, User user) {
         ApiKeys api = ApiKeys.DELETE_TOPICS;
         TopicImage topic = Checks.topic(metadata.get(), user, api, AclOperation.DELETE, request.parameter("topic"));
+        StoredMessages messages = stored.apply(topic);
         return new Plan(
                 "Delete topic " + topic.name(),
-                "The topic is deleted for good, with its messages, its settings, and the offsets of groups in it.",
+                "The topic is deleted for good, with its settings and the offsets of groups in it. It has "
+                        + (messages.all().isNothing()
+                                ? "no messages"
+                                : messages.all().words()) + ".",
                 List.of(),
                 COLUMNS,
-                rows(topic, offsets.find(partitions(topic), PartitionOffsets.LATEST)),
+                messages.rows(),
                 Section.TOPICS.path(),
                 confirming -> {
                     Checks.sameTopic(metadata.get(), confirming, api, AclOperation.DELETE, topic);
@@ -132,20 +148,5 @@ final class TopicDeletion {
                     Checks.noError(result.errorCode(), result.errorMessage());
                     return List.of();
                 });
-    }
-
-    private static List<TopicPartition> partitions(TopicImage topic) {
-        return IntStream.range(0, topic.partitionCount())
-                .mapToObj(partition -> new TopicPartition(topic.name(), partition))
-                .toList();
-    }
-
-    private List<List<String>> rows(TopicImage topic, Map<TopicPartition, Long> ends) {
-        Map<TopicPartition, Long> starts = offsets.find(ends.keySet(), PartitionOffsets.EARLIEST);
-        return partitions(topic).stream()
-                .map(tp -> List.of(
-                        Integer.toString(tp.partition()),
-                        starts.containsKey(tp) ? Format.count(Math.max(0, ends.get(tp) - starts.get(tp))) : "unknown"))
-                .toList();
     }
 }

@@ -5,14 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.CreatePartitionsRequestData;
 import io.barnabas.common.message.CreatePartitionsResponseData;
 import io.barnabas.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
-import io.barnabas.common.message.DescribeConfigsRequestData;
-import io.barnabas.common.message.DescribeConfigsResponseData;
-import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
-import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import io.barnabas.common.message.IncrementalAlterConfigsRequestData;
 import io.barnabas.common.message.IncrementalAlterConfigsResponseData;
@@ -32,6 +29,7 @@ import io.barnabas.console.integration.IntegrationPages;
 import io.barnabas.console.integration.JsonSource;
 import io.barnabas.console.messages.FakeLogs;
 import io.barnabas.console.page.Html;
+import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.HttpLimits;
 import io.barnabas.http.HttpServer;
@@ -60,9 +58,10 @@ class ChangesTest {
             .topic("__consumer_offsets", List.of(1))
             .topic("_schemas", List.of(1))
             .topic("orders", List.of(1))
-            .group("billing", 0, Map.of())
+            .group("billing", 0, Map.of(new TopicPartition("orders", 0), 1L))
             .group("busy", 0, Map.of(), new DescribedGroupMember());
     private final FakeLogs logs = new FakeLogs(cluster);
+    private final FakeTopics topics = new FakeTopics(cluster, 100);
     private final Set<String> denied = new HashSet<>();
     private final User user = FakeUser.without("alice", denied);
     private final ActionPages pages = new ActionPages(Time.SYSTEM, 1, new Templates());
@@ -71,7 +70,6 @@ class ChangesTest {
     @BeforeEach
     void prepare() {
         append(logs, 0, 1);
-        cluster.answer(DescribeConfigsRequestData.class, request -> new DescribeConfigsResponseData());
         cluster.answer(CreatePartitionsRequestData.class, request -> {
             assertTrue(request.validateOnly());
             return new CreatePartitionsResponseData().setResults(List.of(new CreatePartitionsTopicResult()));
@@ -91,31 +89,40 @@ class ChangesTest {
                         List.of(new Record(offset, 1, null, ByteBuffer.allocate(valueBytes), headers))));
     }
 
+    private Map<String, Page> previews() {
+        return pages.previews(
+                cluster.brokers,
+                cluster.groups,
+                cluster.offsets,
+                cluster.metadata::image,
+                () -> FakeTopics.DEFAULTS,
+                connect);
+    }
+
     private String preview(String action, String topic, long offset, String group) {
-        return Html.of(
-                pages.previews(cluster.brokers, cluster.groups, cluster.offsets, cluster.metadata::image, connect)
-                        .get("/actions/" + action)
-                        .show(
-                                Html.request(
-                                        "topic",
-                                        topic,
-                                        "to",
-                                        topic,
-                                        "partition",
-                                        "0",
-                                        "offset",
-                                        "" + offset,
-                                        "partitions",
-                                        "2",
-                                        "setting",
-                                        "retention.ms",
-                                        "value",
-                                        "1",
-                                        "group",
-                                        group,
-                                        "connector",
-                                        "a/b c"),
-                                user));
+        return Html.of(previews()
+                .get("/actions/" + action)
+                .show(
+                        Html.request(
+                                "topic",
+                                topic,
+                                "to",
+                                topic,
+                                "partition",
+                                "0",
+                                "offset",
+                                "" + offset,
+                                "partitions",
+                                "2",
+                                "setting",
+                                "retention.ms",
+                                "value",
+                                "1",
+                                "group",
+                                group,
+                                "connector",
+                                "a/b c"),
+                        user));
     }
 
     private String preview(String action) {
@@ -162,8 +169,7 @@ class ChangesTest {
     void shouldNotAskTheControllerForWhatHarmsTheCluster(String action, String topic, String count, String reason) {
         assertRefused(
                 reason,
-                Html.of(pages.previews(
-                                cluster.brokers, cluster.groups, cluster.offsets, cluster.metadata::image, connect)
+                Html.of(previews()
                         .get("/actions/" + action)
                         .show(Html.request("topic", topic, "name", topic, "partitions", count), user)));
     }
@@ -198,10 +204,11 @@ class ChangesTest {
 
     @Test
     void shouldWarnBeforeItDecryptsATopic() {
-        String page = Html.of(
-                pages.previews(cluster.brokers, cluster.groups, cluster.offsets, cluster.metadata::image, connect)
-                        .get("/actions/setting")
-                        .show(Html.request("topic", "orders", "setting", "barnabas.encryption"), user));
+        topics.overrides.put("barnabas.encryption", "true");
+
+        String page = Html.of(previews()
+                .get("/actions/setting")
+                .show(Html.request("topic", "orders", "setting", "barnabas.encryption"), user));
 
         assertTrue(page.contains("the brokers decrypt all messages"), page);
     }
@@ -209,20 +216,11 @@ class ChangesTest {
     @Test
     void shouldWarnBeforeItCopiesAnEncryptedMessageToAPlainTopic() {
         cluster.topic("plain", List.of(1));
-        cluster.answer(DescribeConfigsRequestData.class, request -> new DescribeConfigsResponseData()
-                .setResults(List.of(new DescribeConfigsResult()
-                        .setConfigs(List.of(new DescribeConfigsResourceResult()
-                                .setName("barnabas.encryption")
-                                .setValue(""
-                                        + request.resources()
-                                                .get(0)
-                                                .resourceName()
-                                                .equals("orders")))))));
+        topics.overrides.put("barnabas.encryption", "true");
 
-        String page = Html.of(
-                pages.previews(cluster.brokers, cluster.groups, cluster.offsets, cluster.metadata::image, connect)
-                        .get("/actions/resend")
-                        .show(Html.request("topic", "orders", "partition", "0", "offset", "0", "to", "plain"), user));
+        String page = Html.of(previews()
+                .get("/actions/resend")
+                .show(Html.request("topic", "orders", "partition", "0", "offset", "0", "to", "plain"), user));
 
         assertTrue(page.contains("The copy will be readable"), page);
         assertFalse(preview("resend").contains("The copy will be readable"));
