@@ -11,7 +11,7 @@
     <p>${note}</p>
   @endfor
   @if(!page.rows().isEmpty())
-    <table>
+    <table class="plan">
       <thead><tr>
         @for(var column : page.columns())
           <th>${column}</th>

@@ -9,7 +9,7 @@
     <input type="hidden" name="topic" value="${page.topic()}">
     <label>Key <input name="key" placeholder="none"></label>
     <label>Partition <input name="partition" type="number" min="0" placeholder="by the key"></label>
-    <label class="wide">Value, as text <textarea name="value" rows="4"></textarea></label>
+    <label class="wide">Value, as text. With a schema, key and value are JSON <textarea name="value" rows="4"></textarea></label>
     <label class="wide">Headers, one on each line <textarea name="headers" rows="2" placeholder="source=console"></textarea></label>
     <label class="wide"><input type="checkbox" name="tombstone" value="true"> No value (a tombstone)</label>
     <button>Show what will be sent</button>

@@ -16,6 +16,7 @@ import io.barnabas.console.groups.GroupsPage;
 import io.barnabas.console.history.History;
 import io.barnabas.console.integration.IntegrationPages;
 import io.barnabas.console.integration.SchemaDecoder;
+import io.barnabas.console.integration.SchemaLibraries;
 import io.barnabas.console.metrics.MetricsPage;
 import io.barnabas.console.overview.ClusterPages;
 import io.barnabas.console.page.Assets;
@@ -153,6 +154,7 @@ public final class ConsoleListener implements HttpListener {
                     offsets,
                     metadata,
                     () -> broker.broker().dynamicConfig().current().effective().topicConfigDefaults(),
+                    SchemaLibraries.encoders(broker.config()),
                     IntegrationPages.connect(broker.config().get(BarnabasConfigs.CONNECT_URL))));
             changes.put(ActionPages.PRODUCE, threads.site(pages.remove(ActionPages.PRODUCE)));
             changes.put(ActionPages.CONFIRM, threads.site(changing::confirm));

@@ -1,5 +1,6 @@
 package io.barnabas.console.action;
 
+import io.barnabas.common.SchemaEncoder;
 import io.barnabas.common.Time;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.ReplicaSizes;
@@ -52,6 +53,7 @@ public final class ActionPages {
      * The pages that show what each action would change, by their path.
      *
      * @param topicDefaults the settings that a topic has on this broker unless it sets them
+     * @param encoders null if the broker has no schema registry
      * @param connect null if the broker has no address of Kafka Connect
      */
     public Map<String, Page> previews(
@@ -60,6 +62,7 @@ public final class ActionPages {
             PartitionOffsets offsets,
             Supplier<MetadataImage> metadata,
             Supplier<Map<String, String>> topicDefaults,
+            Supplier<SchemaEncoder> encoders,
             JsonSource connect) {
         TopicSettings settings = new TopicSettings(brokers, brokerId);
         ReplicaSizes sizes = new ReplicaSizes(brokers, metadata);
@@ -67,7 +70,7 @@ public final class ActionPages {
         TopicAlteration alteration = new TopicAlteration(metadata, brokers, stored, topicDefaults, brokerId, time);
         TopicDeletion deletion = new TopicDeletion(metadata, brokers, settings, stored);
         MessageSending sending = new MessageSending(
-                metadata, brokers, new MessageSearch(brokers, metadata, offsets, time), settings, time);
+                metadata, brokers, new MessageSearch(brokers, metadata, offsets, time), settings, encoders, time);
         return Map.ofEntries(
                 Map.entry("/actions/offsets", preview(new OffsetReset(groups, offsets, brokers))),
                 Map.entry("/actions/delete-group", preview(new GroupDeletion(groups, brokers))),

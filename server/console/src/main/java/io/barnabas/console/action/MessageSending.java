@@ -3,6 +3,8 @@ package io.barnabas.console.action;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.common.Murmur2;
+import io.barnabas.common.SchemaEncoder;
+import io.barnabas.common.SchemaEncoder.Encoded;
 import io.barnabas.common.Time;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
@@ -17,6 +19,7 @@ import io.barnabas.common.record.Header;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
 import io.barnabas.console.access.User;
+import io.barnabas.console.action.TopicSchemas.Part;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.messages.FieldText;
 import io.barnabas.console.messages.Message;
@@ -30,59 +33,96 @@ import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.link.BrokerClient;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * Produces one message: a new one, or a copy of a stored one. It goes to the leader with acks=all, so all checks of the topic apply.
- * It is never retried, because that could store it twice.
+ * It is never retried, because that could store it twice. The preview encodes it, so a later change of a schema does not change it.
  */
 final class MessageSending {
     private static final int MAX_VERSION = 9;
     private static final short ALL_REPLICAS = -1;
+    private static final int MAX_JSON_CHARS = 4_000;
 
     private final Supplier<MetadataImage> metadata;
     private final BrokerClient brokers;
     private final MessageSearch search;
     private final TopicSettings settings;
+    private final Supplier<SchemaEncoder> encoders;
     private final Time time;
 
+    /** @param encoders null if the broker has no schema registry */
     MessageSending(
             Supplier<MetadataImage> metadata,
             BrokerClient brokers,
             MessageSearch search,
             TopicSettings settings,
+            Supplier<SchemaEncoder> encoders,
             Time time) {
         this.metadata = metadata;
         this.brokers = brokers;
         this.search = search;
         this.settings = settings;
+        this.encoders = encoders;
         this.time = time;
     }
 
     Plan planNew(Request request, User user) {
         TopicImage topic =
                 Checks.topic(metadata.get(), user, ApiKeys.PRODUCE, AclOperation.WRITE, request.parameter("topic"));
-        byte[] key = request.parameter("key").isEmpty()
-                ? null
-                : request.parameter("key").getBytes(UTF_8);
-        // Browsers send the ends of lines as CRLF on every system.
-        byte[] value = request.isTrue("tombstone")
-                ? null
-                : request.parameter("value").replace("\r\n", "\n").getBytes(UTF_8);
-        Header[] headers = request.parameter("headers")
+        List<Header> headers = new ArrayList<>(request.parameter("headers")
                 .lines()
                 .filter(line -> !line.isBlank())
                 .map(MessageSending::header)
-                .toArray(Header[]::new);
+                .toList());
+        Map<Part, String> texts = new EnumMap<>(Part.class);
+        if (!request.parameter("key").isEmpty()) {
+            texts.put(Part.KEY, request.parameter("key"));
+        }
+        if (!request.isTrue("tombstone")) {
+            // Browsers send the ends of lines as CRLF on every system.
+            texts.put(Part.VALUE, request.parameter("value").replace("\r\n", "\n"));
+        }
+        TopicSchemas schemas = new TopicSchemas(topic, search, encoders);
+        Map<Part, Encoded> encoded = new EnumMap<>(Part.class);
+        Map<Part, byte[]> bytes = new EnumMap<>(Part.class);
+        texts.forEach((part, text) -> {
+            Encoded result = schemas.encode(part, text);
+            encoded.put(part, result);
+            if (result == null) {
+                bytes.put(part, text.getBytes(UTF_8));
+            } else if (schemas.usesHeader(part)) {
+                headers.add(new Header(part.header, result.prefix()));
+                bytes.put(part, result.payload());
+            } else {
+                bytes.put(part, TopicSchemas.join(result.prefix(), result.payload()));
+            }
+        });
+        Content content = new Content(bytes.get(Part.KEY), bytes.get(Part.VALUE), headers.toArray(Header[]::new));
         String chosen = request.parameter("partition");
         int partition = chosen.isEmpty()
-                ? partitionOf(key, topic)
+                ? partitionOf(content.key, topic)
                 : (int) Checks.number(chosen, "partition", topic.partitionCount() - 1);
-        Content content = new Content(key, value, headers);
-        return plan("Produce a message", List.of(), topic, partition, content, confirming -> content);
+        texts.keySet().removeIf(part -> encoded.get(part) != null);
+        return plan("Produce a message", new ArrayList<>(), topic, partition, content, encoded, confirming -> {
+            requireNoSchema(topic, texts);
+            return content;
+        });
+    }
+
+    /** The first producer of a new topic can have registered a schema since the preview. */
+    private void requireNoSchema(TopicImage topic, Map<Part, String> texts) {
+        if (!texts.isEmpty()) {
+            TopicSchemas schemas = new TopicSchemas(topic, search, encoders);
+            if (texts.entrySet().stream().anyMatch(text -> schemas.encode(text.getKey(), text.getValue()) != null)) {
+                throw new ActionException("The topic has a schema now. Nothing was sent.");
+            }
+        }
     }
 
     private static Header header(String line) {
@@ -90,8 +130,11 @@ final class MessageSending {
         if (separator < 1) {
             throw new ActionException("Enter each header on a line of its own: source=console");
         }
-        return new Header(
-                line.substring(0, separator), line.substring(separator + 1).getBytes(UTF_8));
+        String name = line.substring(0, separator);
+        if (name.equals(Part.KEY.header) || name.equals(Part.VALUE.header)) {
+            throw new ActionException("Remove the header " + name + ". The console names the schema itself.");
+        }
+        return new Header(name, line.substring(separator + 1).getBytes(UTF_8));
     }
 
     /** The plan does not keep the message, because it can have megabytes. */
@@ -108,6 +151,11 @@ final class MessageSending {
         Message message = read(user, from, partition, offset);
         Content content = new Content(message);
         int checksum = content.checksum();
+        TopicSchemas schemas = new TopicSchemas(topic, search, encoders);
+        Map<Part, Encoded> encoded = new EnumMap<>(Part.class);
+        for (Part part : Part.values()) {
+            encoded.put(part, schemas.check(part, message));
+        }
         List<String> notes = new ArrayList<>(
                 List.of("The copy has the stored bytes of key, value and headers, and the present time."));
         if (!message.note().isEmpty()) {
@@ -123,6 +171,7 @@ final class MessageSending {
                 topic,
                 topic.name().equals(from) ? partition : partitionOf(content.key, topic),
                 content,
+                encoded,
                 confirming -> {
                     Content stored = new Content(read(confirming, from, partition, offset));
                     if (stored.checksum() != checksum) {
@@ -133,8 +182,7 @@ final class MessageSending {
     }
 
     private boolean isEncrypted(String topic) {
-        return settings.ask(topic).join().stream()
-                .anyMatch(setting -> setting.name().equals("barnabas.encryption") && "true".equals(setting.value()));
+        return SettingEffect.isTrue("barnabas.encryption", Checks.settings(settings, topic));
     }
 
     private Message read(User user, String topic, int partition, long offset) {
@@ -157,22 +205,35 @@ final class MessageSending {
                 : Murmur2.partition(key, topic.partitionCount());
     }
 
-    /** @param confirmed returns the content when a user has confirmed it */
+    /**
+     * @param notes more are added
+     * @param encoded null for the parts without a schema
+     * @param confirmed returns the content when a user has confirmed it
+     */
     private Plan plan(
             String what,
             List<String> notes,
             TopicImage topic,
             int partition,
             Content shown,
+            Map<Part, Encoded> encoded,
             Function<User, Content> confirmed) {
+        boolean isCompacted = SettingEffect.compacts(Checks.settings(settings, topic.name()));
+        if (isCompacted && shown.key == null) {
+            throw new ActionException(topic.name() + " is compacted, so its messages need a key.");
+        } else if (isCompacted && shown.value != null) {
+            notes.add("The topic is compacted, so this message replaces all earlier ones with its key.");
+        } else if (!isCompacted && shown.value == null) {
+            notes.add("This is a tombstone. It deletes nothing, because the topic is not compacted.");
+        }
         return new Plan(
                 what + " to partition " + partition + " of topic " + topic.name(),
-                shown.value == null
-                        ? "This is a tombstone. In a compacted topic, it deletes all messages with its key."
+                isCompacted && shown.value == null
+                        ? "This is a tombstone. Compaction deletes all earlier messages with its key for good."
                         : null,
                 notes,
-                List.of("Part", "Size", "Content"),
-                shown.rows(),
+                List.of("Part", "Size", "Schema", "Content"),
+                shown.rows(encoded),
                 Address.of(
                         MessagesPage.PATH,
                         MessagesPage.TOPIC,
@@ -253,18 +314,24 @@ final class MessageSending {
             return batch(0).buffer().hashCode();
         }
 
-        List<List<String>> rows() {
-            List<List<String>> rows = new ArrayList<>(List.of(row("Key", key), row("Value", value)));
+        List<List<String>> rows(Map<Part, Encoded> encoded) {
+            List<List<String>> rows = new ArrayList<>(
+                    List.of(row("Key", key, encoded.get(Part.KEY)), row("Value", value, encoded.get(Part.VALUE))));
             for (Header header : headers) {
-                rows.add(row("Header " + header.key(), header.value()));
+                rows.add(row("Header " + header.key(), header.value(), null));
             }
             return rows;
         }
 
-        private static List<String> row(String part, byte[] bytes) {
-            return bytes == null
-                    ? List.of(part, "none", "")
-                    : List.of(part, Format.bytes(bytes.length), FieldText.line(bytes));
+        /** With a schema, it shows what the bytes decode to. That includes the defaults of missing fields. */
+        private static List<String> row(String part, byte[] bytes, Encoded encoded) {
+            if (bytes == null) {
+                return List.of(part, "none", "", "");
+            }
+            String size = Format.bytes(bytes.length);
+            return encoded == null
+                    ? List.of(part, size, "none", FieldText.line(bytes))
+                    : List.of(part, size, encoded.schema(), Format.cut(encoded.json(), MAX_JSON_CHARS));
         }
     }
 }

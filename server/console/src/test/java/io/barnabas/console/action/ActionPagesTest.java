@@ -109,10 +109,10 @@ class ActionPagesTest {
     }
 
     private String preview(String path, String... parameters) {
-        return Html.of(
-                pages.previews(cluster.brokers, cluster.groups, cluster.offsets, cluster.metadata::image, Map::of, null)
-                        .get(path)
-                        .show(Html.request(parameters), user));
+        return Html.of(pages.previews(
+                        cluster.brokers, cluster.groups, cluster.offsets, cluster.metadata::image, Map::of, null, null)
+                .get(path)
+                .show(Html.request(parameters), user));
     }
 
     private static Request confirmation(String preview) {

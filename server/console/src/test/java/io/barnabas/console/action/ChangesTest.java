@@ -96,6 +96,7 @@ class ChangesTest {
                 cluster.offsets,
                 cluster.metadata::image,
                 () -> FakeTopics.DEFAULTS,
+                null,
                 connect);
     }
 

@@ -1,14 +1,20 @@
 package io.barnabas.console.action;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.SchemaEncoder;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.IncrementalAlterConfigsRequestData;
 import io.barnabas.common.message.IncrementalAlterConfigsResponseData;
 import io.barnabas.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
+import io.barnabas.common.message.ProduceRequestData;
+import io.barnabas.common.message.ProduceResponseData;
+import io.barnabas.common.message.ProduceResponseData.PartitionProduceResponse;
+import io.barnabas.common.message.ProduceResponseData.TopicProduceResponse;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.Header;
 import io.barnabas.common.record.MemoryRecords;
@@ -19,13 +25,16 @@ import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.messages.FakeLogs;
 import io.barnabas.console.page.Html;
 import io.barnabas.console.page.Templates;
+import io.barnabas.storage.validation.SchemaId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,12 +55,64 @@ class PreviewsTest {
     private final FakeTopics topics = new FakeTopics(cluster, 4_000);
     private final User user = FakeUser.without("alice", Set.of());
     private final ActionPages pages = new ActionPages(Time.SYSTEM, 1, new Templates());
+    /** The schema ids of the subjects, by the topic and whether they are for keys. */
+    private final Map<String, Integer> subjects = new HashMap<>();
+    /** Key, value and headers in hex. */
+    private final List<String> produced = new ArrayList<>();
+
+    private Supplier<SchemaEncoder> encoders = FakeEncoder::new;
     private long nextOffset;
+
+    private final class FakeEncoder implements SchemaEncoder {
+        @Override
+        public Encoded encode(String topic, boolean isKey, byte[] example, String json) {
+            Integer id =
+                    subjects.getOrDefault(topic + " " + isKey, example == null ? null : Integer.valueOf(example[4]));
+            return id == null
+                    ? null
+                    : new Encoded(
+                            "schema " + id,
+                            "read as " + json,
+                            new byte[] {0, 0, 0, 0, id.byteValue()},
+                            json.getBytes(UTF_8));
+        }
+
+        @Override
+        public Encoded check(String topic, boolean isKey, byte[] data) {
+            if (subjects.containsKey(topic + " " + isKey)) {
+                throw new IllegalStateException("It does not fit");
+            }
+            return null;
+        }
+    }
 
     @BeforeEach
     void prepare() {
         cluster.answer(IncrementalAlterConfigsRequestData.class, request -> new IncrementalAlterConfigsResponseData()
                 .setResponses(List.of(new AlterConfigsResourceResponse())));
+        cluster.answer(ProduceRequestData.class, request -> {
+            var batch = (MemoryRecords)
+                    request.topicData().get(0).partitionData().get(0).records();
+            for (Record record : batch.records()) {
+                String line = hex(record.key()) + " " + hex(record.value());
+                for (Header header : record.headers()) {
+                    line += " " + header.key() + "=" + HEX.formatHex(header.value());
+                }
+                produced.add(line);
+            }
+            return new ProduceResponseData()
+                    .setResponses(List.of(
+                            new TopicProduceResponse().setPartitionResponses(List.of(new PartitionProduceResponse()))));
+        });
+    }
+
+    private static String hex(ByteBuffer buffer) {
+        if (buffer == null) {
+            return "null";
+        }
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.duplicate().get(bytes);
+        return HEX.formatHex(bytes);
     }
 
     private void append(String topic, Duration age, String valueHex, Header... headers) {
@@ -79,6 +140,7 @@ class PreviewsTest {
                         cluster.offsets,
                         cluster.metadata::image,
                         () -> FakeTopics.DEFAULTS,
+                        encoders,
                         null)
                 .get("/actions/" + action)
                 .show(Html.request(all.toArray(String[]::new)), user));
@@ -102,6 +164,100 @@ class PreviewsTest {
     private static void assertWarns(boolean expected, String page) {
         assertTrue(TOKEN.matcher(page).find(), page);
         assertEquals(expected, page.contains("class=\"destructive\""), page);
+    }
+
+    @Test
+    void shouldSendTheBytesOfThePreview() {
+        subjects.putAll(Map.of("orders true", 1, "orders false", 2));
+        String preview = preview("produce", "key", "1", "value", "2");
+        assertShows("Key 6 B schema 1 read as 1 Value 6 B schema 2 read as 2", preview);
+
+        subjects.put("orders false", 3);
+        confirm(preview);
+
+        assertEquals(List.of("000000000131 000000000232"), produced);
+    }
+
+    @Test
+    void shouldSendTextOnlyWhileTheTopicHasNoSchema() {
+        confirm(preview("produce", "key", "1", "value", "2"));
+        String preview = preview("produce", "value", "3");
+
+        subjects.put("orders false", 2);
+
+        assertShows("has a schema now", confirm(preview));
+        assertEquals(List.of("31 32"), produced);
+    }
+
+    @Test
+    void shouldSendNothingIfTheRegistryFails() {
+        append("orders", Duration.ZERO, "61");
+        encoders = () -> {
+            throw new IllegalStateException("The schema registry does not answer");
+        };
+
+        assertRefused("The value cannot be sent. The schema registry does not", preview("produce", "value", "1"));
+        assertRefused("does not answer", preview("resend", "to", "other", "partition", "0", "offset", "0"));
+    }
+
+    @Test
+    void shouldFollowTheNewestMessagesWithoutASubject() {
+        append("orders", Duration.ZERO, "000000000931");
+        append("orders", Duration.ZERO, "7b7d");
+
+        confirm(preview("produce", "value", "2"));
+
+        assertEquals(List.of("null 000000000932"), produced);
+        encoders = null;
+        assertRefused("Set confluent.schema.registry.url", preview("produce", "value", "2"));
+    }
+
+    @Test
+    void shouldNotTakeAFewBinaryMessagesForASchema() {
+        append("orders", Duration.ZERO, "ff00000009");
+        append("orders", Duration.ZERO, "7f00000009");
+        append("orders", Duration.ZERO, "0000000009");
+
+        assertShows("Done.", confirm(preview("resend", "to", "orders", "partition", "0", "offset", "0")));
+    }
+
+    @Test
+    void shouldNotSendTextIfTheMessagesCannotBeRead() {
+        cluster.topic("orders", List.of(9));
+
+        assertRefused("cannot read whether", preview("produce", "value", "1"));
+    }
+
+    @Test
+    void shouldNameTheSchemaInAHeaderIfTheProducersDo() {
+        append("orders", Duration.ZERO, "31", new Header(SchemaId.VALUE_HEADER, HEX.parseHex("0000000009")));
+
+        confirm(preview("produce", "value", "2"));
+
+        assertEquals(List.of("null 32 __value_schema_id=0000000009"), produced);
+        assertRefused("Remove the header", preview("produce", "value", "2", "headers", "__value_schema_id=9"));
+    }
+
+    @Test
+    void shouldNotCopyAMessageThatDoesNotSuitTheTarget() {
+        append("orders", Duration.ZERO, "7b7d");
+        append("other", Duration.ZERO, "000000000931");
+        String[] copy = {"to", "other", "partition", "0", "offset", "0"};
+
+        assertRefused("It has no schema, but the newest values of other have one", preview("resend", copy));
+        subjects.put("other false", 9);
+        assertRefused("The value cannot be sent. It does not fit", preview("resend", copy));
+    }
+
+    @Test
+    void shouldWarnOfATombstoneOnlyInACompactedTopic() {
+        assertWarns(false, preview("produce", "key", "a", "tombstone", "true"));
+
+        topics.overrides.put("cleanup.policy", "compact");
+
+        assertWarns(true, preview("produce", "key", "a", "tombstone", "true"));
+        assertShows("replaces all earlier ones", preview("produce", "key", "a", "value", "b"));
+        assertRefused("need a key", preview("produce", "value", "b"));
     }
 
     @ParameterizedTest

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -16,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.regex.Matcher;
@@ -39,6 +44,8 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -52,6 +59,10 @@ class ConsoleActionsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Pattern TOKEN = Pattern.compile("name=\"token\" value=\"([^\"]+)\"");
     private static final TopicPartition AT_APACHE = new TopicPartition("orders", 1);
+    private static final Map<String, String> SCHEMAS = Map.of(
+            "avro", "{'type': 'record', 'name': 'Order', 'fields': [{'name': 'id', 'type': 'int'}]}",
+            "json", "{'properties': {'id': {'type': 'integer'}}}",
+            "protobuf", "syntax = 'proto3'; message Order { int32 id = 1; }");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path work;
@@ -63,6 +74,38 @@ class ConsoleActionsIT {
     private final HttpClient http = HttpClient.newHttpClient();
     private BrokerCluster cluster;
     private ClusterAdmin admin;
+    private HttpServer registry;
+
+    /** A registry in which only the topics avro, json and protobuf have subjects. */
+    @BeforeEach
+    void startRegistry() throws IOException {
+        registry = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        respond("/", 404, "{\"error_code\": 40401}");
+        int id = 0;
+        for (String topic : SCHEMAS.keySet()) {
+            String schema = "{\"id\": %s, \"version\": 1, \"schemaType\": \"%s\", \"schema\": \"%s\"}"
+                    .formatted(
+                            ++id,
+                            topic.toUpperCase(Locale.ROOT),
+                            SCHEMAS.get(topic).replace("'", "\\\""));
+            respond("/subjects/" + topic + "-value/versions/latest", 200, schema);
+            respond("/schemas/ids/" + id, 200, schema);
+        }
+        registry.start();
+    }
+
+    private void respond(String path, int status, String body) {
+        registry.createContext(path, exchange -> {
+            exchange.sendResponseHeaders(status, 0);
+            exchange.getResponseBody().write(body.getBytes(UTF_8));
+            exchange.close();
+        });
+    }
+
+    @AfterEach
+    void stopRegistry() {
+        registry.stop(0);
+    }
 
     @Test
     void shouldChangeTheClusterForUsersWithPermission() throws Exception {
@@ -85,6 +128,7 @@ class ConsoleActionsIT {
             changeSettings();
             deleteGroup();
             extendEmptyAndDelete();
+            produceWithSchemas();
             produceWithTooFewReplicas();
 
             cluster.broker(1)
@@ -105,7 +149,8 @@ class ConsoleActionsIT {
                         "sasl.enabled.mechanisms=PLAIN",
                         "listener.name.sasl_plaintext.plain.sasl.jaas.config="
                                 + TestSecurity.jaas("PLAIN", "bob", "user_bob=bob-secret", "user_alice=alice-secret"),
-                        "confluent.schema.registry.url=http://127.0.0.1:" + Ports.free(),
+                        "confluent.schema.registry.url=http://127.0.0.1:"
+                                + registry.getAddress().getPort(),
                         "barnabas.http.listener=SASL_PLAINTEXT://127.0.0.1:" + httpPort,
                         "barnabas.http.actions=true");
         admin.awaitBrokers(1, 2);
@@ -237,6 +282,32 @@ class ConsoleActionsIT {
         Await.until("the topic is gone", LIMIT, () -> ClusterAdmin.get(
                         admin.admin().listTopics().names())
                 .isEmpty());
+    }
+
+    /** The libraries for each type must be in the distribution. */
+    private void produceWithSchemas() throws Exception {
+        for (String topic : SCHEMAS.keySet()) {
+            admin.create(topic, List.of(List.of(1)));
+            allow("alice", AclOperation.ALL, ResourceType.TOPIC, topic);
+            String form = "topic=" + topic + "&value=";
+            String[] page = {""};
+            Await.until(
+                    "the preview shows the mismatch",
+                    LIMIT,
+                    () -> {
+                        page[0] = send("alice", "/actions/produce", form + URLEncoder.encode("{\"id\":[]}", UTF_8))
+                                .body();
+                        return page[0].contains("does not fit");
+                    },
+                    () -> page[0]);
+
+            assertDone(confirm(send("alice", "/actions/produce", form + URLEncoder.encode("{\"id\":1}", UTF_8))
+                    .body()));
+
+            Await.until("the message has a schema", LIMIT, () -> send("alice", "/messages?topic=" + topic, null)
+                    .body()
+                    .matches("(?s).*\\(schema \\d\\).*"));
+        }
     }
 
     private void produceWithTooFewReplicas() {

@@ -1,0 +1,156 @@
+package io.barnabas.console.action;
+
+import io.barnabas.common.SchemaEncoder;
+import io.barnabas.common.SchemaEncoder.Encoded;
+import io.barnabas.console.messages.Filter;
+import io.barnabas.console.messages.Message;
+import io.barnabas.console.messages.MessageSearch;
+import io.barnabas.console.page.Format;
+import io.barnabas.metadata.TopicImage;
+import io.barnabas.storage.validation.SchemaId;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The schemas of one topic, for one preview. They come from the topic's subjects in the registry, and from its newest messages,
+ * because producers can use other subjects. In doubt it throws an {@link ActionException}: one message in a wrong format stops
+ * the topic's consumers.
+ */
+final class TopicSchemas {
+    private static final int EXAMPLES = 20;
+    /** Enough for a GUID and Protobuf's message indexes. */
+    private static final int EXAMPLE_BYTES = 64;
+
+    private static final int MAX_PROBLEM_CHARS = 1_000;
+
+    private final String topic;
+    private final Supplier<SchemaEncoder> encoders;
+    private final MessageSearch.Result newest;
+
+    /** The parts of a message that can have a schema. */
+    enum Part {
+        KEY("key", SchemaId.KEY_HEADER),
+        VALUE("value", SchemaId.VALUE_HEADER);
+
+        private final String noun;
+        /** The header that can name the schema. */
+        final String header;
+
+        Part(String noun, String header) {
+            this.noun = noun;
+            this.header = header;
+        }
+
+        private Message.Field of(Message message) {
+            return this == KEY ? message.key() : message.value();
+        }
+
+        /** False also for the end of a transaction. */
+        private boolean isIn(Message message) {
+            return of(message) != null && of(message).size() >= 0;
+        }
+
+        /** Empty if the message lacks the header. Deserializers read the last one. */
+        private byte[] headerOf(Message message) {
+            return message.headers().stream()
+                    .filter(each -> each.name().equals(header))
+                    .map(each -> each.value().bytes())
+                    .reduce(new byte[0], (earlier, later) -> later);
+        }
+
+        private byte[] withPrefix(Message message) {
+            return join(headerOf(message), of(message).bytes());
+        }
+
+        private boolean namesSchema(Message message) {
+            return SchemaId.read(ByteBuffer.wrap(withPrefix(message))) != null;
+        }
+    }
+
+    /** @param encoders null if the broker has no schema registry */
+    TopicSchemas(TopicImage topic, MessageSearch search, Supplier<SchemaEncoder> encoders) {
+        this.topic = topic.name();
+        this.encoders = encoders;
+        Map<Integer, Long> ends = new HashMap<>();
+        topic.partitions().forEach(partition -> ends.put(partition.partitionIndex(), Long.MAX_VALUE));
+        newest = search.search(
+                new MessageSearch.Query(topic.name(), ends, true, new Filter("", ""), EXAMPLES, EXAMPLE_BYTES));
+    }
+
+    /** Encodes text for the topic. Returns null if this part of its messages has no schema. */
+    Encoded encode(Part part, String text) {
+        Message example = example(part);
+        if (encoders == null && example != null) {
+            throw new ActionException("The " + part.noun + "s of " + topic + " begin like those with a schema, but this"
+                    + " broker has no schema registry. Set confluent.schema.registry.url.");
+        }
+        byte[] bytes = example == null ? null : part.withPrefix(example);
+        Encoded encoded = call(part, encoder -> encoder.encode(topic, part == Part.KEY, bytes, text));
+        if (encoded == null) {
+            requireKnownFormat();
+        }
+        return encoded;
+    }
+
+    /** Whether the topic's producers name the schema in a header, and not in the first bytes. */
+    boolean usesHeader(Part part) {
+        Message example = example(part);
+        return example != null && part.headerOf(example).length > 0;
+    }
+
+    /** Checks that a part of a stored message suits the topic. Returns null if it is missing, or if there is no subject for it. */
+    Encoded check(Part part, Message copy) {
+        if (!part.isIn(copy)) {
+            return null;
+        }
+        Encoded encoded = call(part, encoder -> encoder.check(topic, part == Part.KEY, part.withPrefix(copy)));
+        if (encoded == null && !part.namesSchema(copy)) {
+            requireKnownFormat();
+            if (example(part) != null) {
+                throw new ActionException("The " + part.noun + " cannot be sent. It has no schema, but the newest "
+                        + part.noun + "s of " + topic + " have one.");
+            }
+        }
+        return encoded;
+    }
+
+    /**
+     * The newest message whose part has a schema, if at least half of them have one. Otherwise null: binary data can begin like
+     * a prefix by chance.
+     */
+    private Message example(Part part) {
+        List<Message> all = newest.messages().stream().filter(part::isIn).toList();
+        List<Message> withSchema = all.stream().filter(part::namesSchema).toList();
+        return withSchema.isEmpty() || 2 * withSchema.size() < all.size() ? null : withSchema.get(0);
+    }
+
+    private void requireKnownFormat() {
+        if (newest.messages().isEmpty() && !newest.problems().isEmpty()) {
+            throw new ActionException("The console cannot read whether the messages of " + topic + " have a schema. "
+                    + newest.problems().get(0));
+        }
+    }
+
+    private Encoded call(Part part, Function<SchemaEncoder, Encoded> call) {
+        String problem;
+        try {
+            return encoders == null ? null : call.apply(encoders.get());
+        } catch (RuntimeException e) {
+            problem = Format.cut(String.valueOf(e.getMessage()), MAX_PROBLEM_CHARS);
+        } catch (StackOverflowError e) {
+            problem = "It is nested too deeply.";
+        }
+        throw new ActionException("The " + part.noun + " cannot be sent. " + problem);
+    }
+
+    static byte[] join(byte[] prefix, byte[] payload) {
+        return ByteBuffer.allocate(prefix.length + payload.length)
+                .put(prefix)
+                .put(payload)
+                .array();
+    }
+}

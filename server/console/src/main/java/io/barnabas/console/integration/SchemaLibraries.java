@@ -1,0 +1,81 @@
+package io.barnabas.console.integration;
+
+import io.barnabas.common.SchemaEncoder;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.SchemaRegistryConfig;
+import io.barnabas.server.config.keys.SchemaConfigs;
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Loads the libraries for Avro, JSON Schema and Protobuf from their own folder at the first use. The broker does not have them on
+ * its class path. Thread-safe.
+ */
+public final class SchemaLibraries {
+    private static final Logger LOG = LoggerFactory.getLogger(SchemaLibraries.class);
+    private static final String ENCODER = "io.barnabas.schema.serde.RegistryEncoder";
+    private static final Map<String, String> TIME_LIMITS =
+            Map.of("http.connect.timeout.ms", "2000", "http.read.timeout.ms", "5000");
+
+    /** It stays open as long as the broker runs. */
+    private static ClassLoader loader;
+
+    private SchemaLibraries() {}
+
+    /** Creates encoders that use the registry of a broker. Null if it has none. */
+    public static Supplier<SchemaEncoder> encoders(KafkaConfig config) {
+        return hasRegistry(config) ? () -> (SchemaEncoder) create(ENCODER, config) : null;
+    }
+
+    static boolean hasRegistry(KafkaConfig config) {
+        return !SchemaRegistryConfig.of(config).servers().isEmpty();
+    }
+
+    /**
+     * Creates an object whose constructor takes the settings of the registry's client.
+     *
+     * @throws IllegalStateException if that fails
+     */
+    static Object create(String className, KafkaConfig config) {
+        Map<String, String> settings = new HashMap<>(TIME_LIMITS);
+        config.originals().forEach((name, value) -> {
+            if (name.startsWith(SchemaConfigs.PREFIX)) {
+                String clientsName = name.substring(SchemaConfigs.PREFIX.length());
+                settings.put(clientsName.startsWith("ssl.") ? "schema.registry." + clientsName : clientsName, value);
+            }
+        });
+        try {
+            return loader().loadClass(className).getConstructor(Map.class).newInstance(settings);
+        } catch (ReflectiveOperationException | IOException | URISyntaxException e) {
+            LOG.warn("The console cannot decode or encode messages with schemas", e);
+            throw new IllegalStateException("the libraries for schemas cannot be loaded", e);
+        }
+    }
+
+    private static synchronized ClassLoader loader() throws IOException, URISyntaxException {
+        if (loader == null) {
+            Path libs = Path.of(SchemaLibraries.class
+                            .getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation()
+                            .toURI())
+                    .resolveSibling("schemas");
+            File[] jars = libs.toFile().listFiles((folder, name) -> name.endsWith(".jar"));
+            URL[] urls = new URL[jars == null ? 0 : jars.length];
+            for (int i = 0; i < urls.length; i++) {
+                urls[i] = jars[i].toURI().toURL();
+            }
+            loader = new URLClassLoader(urls, SchemaLibraries.class.getClassLoader());
+        }
+        return loader;
+    }
+}
