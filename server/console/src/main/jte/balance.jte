@@ -13,7 +13,7 @@
       <dl class="facts">
         <div><dt>Mode</dt><dd>${status.mode()} <small>@if(status.paused())<mark>paused</mark>@endif</small></dd></div>
         <div><dt>Balancer</dt><dd>Broker ${status.balancerId()}</dd></div>
-        <div><dt>Throttle</dt><dd>${Format.bytes(status.throttle())}/s <small>per broker</small></dd></div>
+        <div><dt>Throttle</dt><dd>${Format.bytes(status.throttle())}/s <small>per broker@if(!status.overrides().isEmpty()), <mark>overridden</mark>@endif</small></dd></div>
         <div><dt>Task</dt><dd>
           ${status.task()}
           @if(status.remainingMoves() > 0)
@@ -31,6 +31,9 @@
         <p>To start no further moves:</p>
         <pre><code>${page.command("--pause")}</code></pre>
       @endif
+      @for(var override : status.overrides())
+        <p><mark>Override</mark> ${override}</p>
+      @endfor
       @for(var reason : status.waiting())
         <p><mark>Waiting</mark> ${reason}</p>
       @endfor

@@ -1,3 +1,4 @@
+@import io.barnabas.console.balance.BalancePage
 @import io.barnabas.console.balance.BalancePage.Balance
 @import io.barnabas.console.balance.Bars
 @import io.barnabas.console.cluster.Disks.Disk
@@ -58,7 +59,7 @@
 @if(plan.plannedMoves() == 0)
   <p>The balancer plans no ${plan.running().isEmpty() ? "" : "further "}moves.</p>
 @else
-  <p>${Format.count(plan.plannedMoves(), "move")} with ${Format.bytes(plan.plannedBytes())} to copy, in about ${Format.duration(plan.plannedMs())}.</p>
+  <p>${BalancePage.total(plan)}</p>
   @if(plan.mode().equals("suggest") && !plan.task().equals("balance"))
     <p>To start them:</p>
     <pre><code>${page.command("--execute")}</code></pre>

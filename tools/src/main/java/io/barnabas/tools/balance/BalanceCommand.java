@@ -1,6 +1,5 @@
 package io.barnabas.tools.balance;
 
-import static io.barnabas.common.Quantities.bytes;
 import static io.barnabas.common.Quantities.count;
 
 import io.barnabas.cli.Syntax;
@@ -70,8 +69,10 @@ public final class BalanceCommand extends AdminTool {
             } else if (options.plan) {
                 plan(admin);
             } else {
-                admin.privateCalls().alterBalancer(options.change()).get();
-                confirm();
+                confirm(admin.privateCalls()
+                        .alterBalancer(options.change())
+                        .get()
+                        .overrides());
                 if (options.execute || options.drain >= 0) {
                     follow(admin);
                 }
@@ -131,9 +132,9 @@ public final class BalanceCommand extends AdminTool {
         }
     }
 
-    private void confirm() {
+    private void confirm(List<String> overrides) {
         if (options.throttle >= 0) {
-            out.println("The throttle is " + bytes(options.throttle) + "/s per broker.");
+            out.println("The throttle is " + BalanceReport.throttle(options.throttle, overrides) + ".");
         }
         if (options.mode != null) {
             out.println("The mode is " + BalanceReport.mode(options.mode) + ".");
@@ -143,6 +144,9 @@ public final class BalanceCommand extends AdminTool {
             out.println("The balancer may start moves again.");
         } else if (options.undrain >= 0) {
             out.println("Broker " + options.undrain + " may get replicas again.");
+        }
+        if (!options.pause) {
+            report.overrides(overrides);
         }
     }
 

@@ -45,6 +45,14 @@ final class BalanceReport extends Report {
         return count(moves, "move") + (bytes == 0 ? "" : ", " + bytes(bytes) + " to copy, about " + time(ms));
     }
 
+    static String throttle(long throttle, List<String> overrides) {
+        return bytes(throttle) + "/s per broker" + (overrides.isEmpty() ? "" : ", except for the overrides below");
+    }
+
+    void overrides(List<String> overrides) {
+        sentences("Overrides (kafka-configs.sh removes them)", overrides);
+    }
+
     private static String time(long ms) {
         return duration(Math.max(1000, ms));
     }
@@ -53,13 +61,14 @@ final class BalanceReport extends Report {
         out.println("Mode:      " + mode(state.mode()));
         out.println("Paused:    " + (state.paused() ? "yes" : "no"));
         out.println("Runs on:   broker " + state.balancerId());
-        out.println("Throttle:  " + bytes(state.throttle()) + "/s per broker");
+        out.println("Throttle:  " + throttle(state.throttle(), state.overrides()));
         out.println("Drained:   " + (state.drained().isEmpty() ? "none" : ids(state.drained())));
         out.println("Task:      " + state.task());
         if (state.remainingMoves() > 0) {
             out.println("Remaining: " + work(state.remainingMoves(), state.remainingBytes(), state.remainingMs()));
         }
         moves(state.running(), state.running().size(), new Column<>("COPIED", BalanceReport::copied));
+        overrides(state.overrides());
         sentences("Waiting", state.waiting());
         sentences("Notes", state.notes());
     }
@@ -89,6 +98,7 @@ final class BalanceReport extends Report {
                 plan.planned(),
                 plan.plannedMoves(),
                 new Column<>("TIME", move -> move.bytes() == 0 ? "-" : time(move.expectedMs())));
+        overrides(plan.overrides());
         sentences("Waiting", plan.waiting());
         sentences("Notes", plan.notes());
         out.println();
@@ -98,8 +108,11 @@ final class BalanceReport extends Report {
         if (plan.plannedMoves() == 0) {
             out.println("There is nothing to move.");
         } else {
+            String rate = plan.overrides().isEmpty()
+                    ? bytes(plan.throttle()) + "/s per broker"
+                    : bytes(plan.plannedRate()) + "/s on the broker that takes longest";
             out.println("Total: " + work(plan.plannedMoves(), plan.plannedBytes(), plan.plannedMs())
-                    + (plan.plannedBytes() == 0 ? "." : " at " + bytes(plan.throttle()) + "/s per broker."));
+                    + (plan.plannedBytes() == 0 ? "." : " at " + rate + "."));
         }
     }
 

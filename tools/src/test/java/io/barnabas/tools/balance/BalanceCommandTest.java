@@ -214,6 +214,31 @@ class BalanceCommandTest {
         assertEquals(List.of(), changes);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            --status | Throttle:  20 MB/s per broker, except for the overrides below
+            --plan | about 1 s at 2 GB/s on the broker that takes longest.
+            --throttle 5000 | The throttle is 5 kB/s per broker, except for the overrides below.
+            --execute --no-wait | Balancing the cluster.
+            """)
+    void shouldNameTheRatesThatReplaceTheThrottle(String words, String expected) {
+        // Given
+        List<String> overrides = List.of("Another rate is set.");
+        states.add(idle().setOverrides(overrides));
+        plan.setOverrides(overrides).setPlannedMoves(1).setPlannedBytes(MB).setPlannedRate(2_000 * MB);
+        broker.serve(ApiKeys.ALTER_BALANCER, request -> new AlterBalancerResponseData().setOverrides(overrides));
+
+        // When
+        assertEquals(0, run(words));
+
+        // Then
+        assertTrue(out().contains(expected), out());
+        assertTrue(out().contains("Overrides (kafka-configs.sh removes them):\n  Another rate is set.\n"), out());
+    }
+
     @Test
     void shouldWriteMoreMovesThanItPrintsAndSayWhatIsMissing(@TempDir Path folder) throws IOException {
         // Given

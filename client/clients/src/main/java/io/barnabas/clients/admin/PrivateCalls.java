@@ -73,14 +73,13 @@ public final class PrivateCalls {
     }
 
     /** Changes the balancer. INVALID_REQUEST refuses the change. */
-    public CompletableFuture<Void> alterBalancer(AlterBalancerRequestData request) {
+    public CompletableFuture<AlterBalancerResponseData> alterBalancer(AlterBalancerRequestData request) {
         return new Search<AlterBalancerResponseData>(
                         "The balancer",
                         new Question(ApiKeys.ALTER_BALANCER, version -> request, AlterBalancerResponseData::new),
                         response -> new Answer(response.errorCode(), response.errorMessage(), response.balancerId()),
                         CallOptions.DEFAULT)
-                .start()
-                .thenApply(response -> null);
+                .start();
     }
 
     /** Stores or abandons a request to erase records. */

@@ -56,6 +56,7 @@ final class ActiveBalancer {
     private final StoredState stored;
     private final WriteRates rates;
     private final MoveRunner runner;
+    private final OperatorRates.Reader operatorRates;
     private final long intervalMs;
     /** A removed replica frees its space only after a delay. Until then its volume looks as full as before. */
     private final long deletionMs;
@@ -87,17 +88,18 @@ final class ActiveBalancer {
         this.intervalMs = parts.config().get(BarnabasConfigs.BALANCER_INTERVAL_MS);
         this.rates = new WriteRates(parts.calls(), loop, intervalMs);
         this.runner = new MoveRunner(parts, stored, rates);
+        this.operatorRates = new OperatorRates.Reader(parts.configs(), stored::get, loop);
         this.deletionMs = 2 * parts.config().get(LogRetentionConfigs.LOG_SEGMENT_DELETE_DELAY_MS) + RETRY_MS;
         this.nextPlanMs = loop.nowMs();
         this.begun = stored.orders().task() == Task.BALANCE;
-        this.published = status();
+        this.published = status(OperatorRates.NONE);
     }
 
     StoredState stored() {
         return stored;
     }
 
-    /** The status after the last round. Any thread may call it. */
+    /** The status after the last round, for the metrics: its times ignore the operator's rates. Any thread may call it. */
     DescribeBalancerResponseData published() {
         return published;
     }
@@ -127,7 +129,7 @@ final class ActiveBalancer {
                 onProblem(thrown);
             }
             planIfDue();
-            published = status();
+            published = status(OperatorRates.NONE);
             boolean watching =
                     runner.isMoving() || !stored.get().throttledReplicas().isEmpty();
             if (watching || isWorking()) {
@@ -243,15 +245,24 @@ final class ActiveBalancer {
         return job.whenComplete((result, thrown) -> jobs--);
     }
 
-    /** Completes when the change is stored. It fails with an {@link ApiException} if the change is refused. */
-    CompletableFuture<Void> alter(AlterBalancerRequestData request) {
+    /**
+     * Completes when the change is stored, with sentences about the rates that replace the throttle. It fails with an {@link
+     * ApiException} if the change is refused.
+     */
+    CompletableFuture<List<String>> alter(AlterBalancerRequestData request) {
         if (jobs >= MAX_JOBS) {
             throw new ApiException(Errors.REQUEST_TIMED_OUT, "Too many changes of the balancer are waiting.");
         }
         return job(() -> {
-            Orders next = OrderChanges.apply(stored.orders(), request);
-            return throwIfUndrainable(request.drain(), next).thenCompose(nothing -> obey(next));
-        });
+                    Orders next = OrderChanges.apply(stored.orders(), request);
+                    return throwIfUndrainable(request.drain(), next).thenCompose(nothing -> obey(next));
+                })
+                .thenCompose(nothing -> readOperatorRates())
+                .thenApply(OperatorRates::sentences);
+    }
+
+    private CompletableFuture<OperatorRates> readOperatorRates() {
+        return operatorRates.read(parts.calls().metadata().brokers().keySet());
     }
 
     private CompletableFuture<Void> throwIfUndrainable(int broker, Orders next) {
@@ -287,7 +298,7 @@ final class ActiveBalancer {
             nextPlanMs = loop.nowMs();
             obstacles = List.of();
             preview = null;
-            published = status();
+            published = status(OperatorRates.NONE);
             wake();
         });
     }
@@ -295,7 +306,7 @@ final class ActiveBalancer {
     /** The status, and the plan if the request asks for it. Requests within a few seconds share one plan. */
     CompletableFuture<DescribeBalancerResponseData> describe(DescribeBalancerRequestData request) {
         if (!request.plan() || stored.orders().mode() == Mode.OFF) {
-            return CompletableFuture.completedFuture(status());
+            return readOperatorRates().thenApply(this::status);
         }
         CompletableFuture<Preview> shared = preview;
         if (shared == null) {
@@ -306,10 +317,14 @@ final class ActiveBalancer {
             preview = made;
             shared = made;
         }
-        return shared.thenApply(made -> made.addTo(status(), request.maxMoves()));
+        return shared.thenCompose(made -> report(made, request.maxMoves()));
     }
 
-    private DescribeBalancerResponseData status() {
+    private CompletableFuture<DescribeBalancerResponseData> report(Preview made, int maxMoves) {
+        return readOperatorRates().thenApply(overrides -> made.addTo(status(overrides), overrides, maxMoves));
+    }
+
+    private DescribeBalancerResponseData status(OperatorRates overrides) {
         Orders orders = stored.orders();
         boolean endsMoves = orders.task() == Task.NONE && runner.isMoving();
         DescribeBalancerResponseData status = new DescribeBalancerResponseData()
@@ -318,10 +333,11 @@ final class ActiveBalancer {
                 .setPaused(orders.paused())
                 .setTask(BalancerState.nameOf(endsMoves ? Task.BALANCE : orders.task()))
                 .setThrottle(orders.throttle())
+                .setOverrides(overrides.sentences())
                 .setDrained(List.copyOf(orders.drained()))
                 .setWaiting(waiting())
                 .setNotes(notes);
-        return Reports.addProgress(status, runner, loop.nowMs());
+        return Reports.addProgress(status, runner, overrides, loop.nowMs());
     }
 
     private List<String> waiting() {

@@ -17,6 +17,7 @@ import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.loop.Loop;
 import io.barnabas.server.metadata.MetadataCache;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
@@ -111,8 +112,12 @@ public final class Balancer implements AutoCloseable {
         return ask(balancer -> balancer.describe(request));
     }
 
-    /** Fails with NOT_CONTROLLER if another broker runs the balancer, and with INVALID_REQUEST if the change is impossible. */
-    public CompletableFuture<Void> alter(AlterBalancerRequestData request) {
+    /**
+     * Fails with NOT_CONTROLLER if another broker runs the balancer, and with INVALID_REQUEST if the change is impossible.
+     *
+     * @return sentences about the operator's rates that replace the throttle
+     */
+    public CompletableFuture<List<String>> alter(AlterBalancerRequestData request) {
         return ask(balancer -> balancer.alter(request));
     }
 

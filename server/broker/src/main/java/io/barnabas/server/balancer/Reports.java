@@ -1,5 +1,8 @@
 package io.barnabas.server.balancer;
 
+import static io.barnabas.metadata.ReplicationThrottles.FOLLOWER_RATE;
+import static io.barnabas.metadata.ReplicationThrottles.LEADER_RATE;
+import static io.barnabas.metadata.ReplicationThrottles.LOG_DIRS_RATE;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.balancer.Move;
@@ -10,9 +13,12 @@ import io.barnabas.common.message.DescribeBalancerResponseData.BalancerBroker;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLoad;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLogDir;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Puts moves and loads into DescribeBalancer's terms. */
@@ -22,6 +28,18 @@ final class Reports {
     private static final long MS_PER_MOVE = 1_000;
 
     private Reports() {}
+
+    /** The bytes that count against one rate of one broker. */
+    private record Copying(long bytes, long rate) {
+        double seconds() {
+            // An operator can set a rate of 0.
+            return (double) bytes / Math.max(1, rate);
+        }
+
+        long expectedMs() {
+            return MS_PER_MOVE + (long) (1000 * seconds());
+        }
+    }
 
     /** A plan for an operator to look at. It keeps nothing of the survey, which is large. */
     record Preview(List<Move> moves, List<String> notes, List<String> obstacles, List<BalancerBroker> brokers) {
@@ -35,9 +53,10 @@ final class Reports {
                             .toList());
         }
 
-        DescribeBalancerResponseData addTo(DescribeBalancerResponseData status, int maxMoves) {
+        DescribeBalancerResponseData addTo(DescribeBalancerResponseData status, OperatorRates rates, int maxMoves) {
             Map<Move, Long> left = new HashMap<>();
             moves.forEach(move -> left.put(move, move.bytes()));
+            Copying slowest = slowest(left, status.throttle(), rates);
             return status.setNotes(notes)
                     .setWaiting(Stream.concat(status.waiting().stream(), obstacles.stream())
                             .distinct()
@@ -45,11 +64,12 @@ final class Reports {
                     .setBrokers(brokers)
                     .setPlanned(moves.stream()
                             .limit(Math.max(0, Math.min(maxMoves, MAX_MOVES)))
-                            .map(move -> move(move, 0, status.throttle()))
+                            .map(move -> move(move, 0, status.throttle(), rates))
                             .toList())
                     .setPlannedMoves(moves.size())
                     .setPlannedBytes(moves.stream().mapToLong(Move::bytes).sum())
-                    .setPlannedMs(expectedMs(left, status.throttle()));
+                    .setPlannedMs(moves.isEmpty() ? 0 : slowest.expectedMs())
+                    .setPlannedRate(slowest.rate());
         }
     }
 
@@ -59,21 +79,25 @@ final class Reports {
 
     /** Adds the running and the remaining moves to a status that has its throttle. */
     static DescribeBalancerResponseData addProgress(
-            DescribeBalancerResponseData status, MoveRunner runner, long nowMs) {
+            DescribeBalancerResponseData status, MoveRunner runner, OperatorRates rates, long nowMs) {
         Map<Move, Long> left = new HashMap<>();
         runner.queued().forEach(move -> left.put(move, move.bytes()));
         for (RunningMove run : runner.runningMoves()) {
             left.put(run.move, run.move.bytes() - run.copiedBytes());
             status.running()
-                    .add(move(run.move, run.copiedBytes(), status.throttle()).setStalledMs(run.stalledMs(nowMs)));
+                    .add(move(run.move, run.copiedBytes(), status.throttle(), rates)
+                            .setStalledMs(run.stalledMs(nowMs)));
         }
         return status.setRemainingMoves(left.size())
                 .setRemainingBytes(
                         left.values().stream().mapToLong(Long::longValue).sum())
-                .setRemainingMs(expectedMs(left, status.throttle()));
+                .setRemainingMs(
+                        left.isEmpty()
+                                ? 0
+                                : slowest(left, status.throttle(), rates).expectedMs());
     }
 
-    private static BalancerMove move(Move move, long copiedBytes, long throttle) {
+    private static BalancerMove move(Move move, long copiedBytes, long throttle, OperatorRates rates) {
         return new BalancerMove()
                 .setTopic(move.partition().topic())
                 .setPartition(move.partition().partition())
@@ -85,14 +109,15 @@ final class Reports {
                 .setReason(move.reason())
                 .setBytes(move.bytes())
                 .setCopiedBytes(copiedBytes)
-                .setExpectedMs(expectedMs(Map.of(move, move.bytes() - copiedBytes), throttle));
+                .setExpectedMs(slowest(Map.of(move, move.bytes() - copiedBytes), throttle, rates)
+                        .expectedMs());
     }
 
-    /** The time of the broker that has most to send, to fetch or to copy between its directories: each has its own throttle. */
-    private static long expectedMs(Map<Move, Long> bytesLeft, long throttle) {
-        Map<Integer, Long> sent = new HashMap<>();
-        Map<Integer, Long> fetched = new HashMap<>();
-        Map<Integer, Long> local = new HashMap<>();
+    /** The copying of the broker that needs longest to send, to fetch or to copy between its directories: each has its own rate. */
+    private static Copying slowest(Map<Move, Long> bytesLeft, long throttle, OperatorRates rates) {
+        Map<Integer, Long> sent = new TreeMap<>();
+        Map<Integer, Long> fetched = new TreeMap<>();
+        Map<Integer, Long> local = new TreeMap<>();
         bytesLeft.forEach((move, bytes) -> move.copies().keySet().forEach(broker -> {
             long share = bytes / move.copies().size();
             if (move.from().contains(broker)) {
@@ -102,10 +127,11 @@ final class Reports {
                 sent.merge(move.from().get(0), share, Long::sum);
             }
         }));
-        long most = Stream.of(sent, fetched, local)
-                .flatMap(byBroker -> byBroker.values().stream())
-                .reduce(0L, Math::max);
-        return bytesLeft.isEmpty() ? 0 : MS_PER_MOVE + (long) (1000.0 * most / throttle);
+        List<Copying> all = new ArrayList<>();
+        sent.forEach((id, bytes) -> all.add(new Copying(bytes, rates.of(id, LEADER_RATE, throttle))));
+        fetched.forEach((id, bytes) -> all.add(new Copying(bytes, rates.of(id, FOLLOWER_RATE, throttle))));
+        local.forEach((id, bytes) -> all.add(new Copying(bytes, rates.of(id, LOG_DIRS_RATE, throttle))));
+        return all.stream().max(Comparator.comparingDouble(Copying::seconds)).orElse(new Copying(0, throttle));
     }
 
     private static BalancerBroker broker(Snapshot.Broker broker, Survey survey, Plan plan) {

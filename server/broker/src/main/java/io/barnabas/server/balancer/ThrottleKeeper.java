@@ -40,7 +40,8 @@ import java.util.stream.Stream;
  * balancer's while it has the value that the balancer has stored. These values end in 777, so that an operator's never equal them.
  */
 final class ThrottleKeeper {
-    private static final List<String> RATES = List.of(LEADER_RATE, FOLLOWER_RATE, LOG_DIRS_RATE);
+    static final List<String> RATES = List.of(LEADER_RATE, FOLLOWER_RATE, LOG_DIRS_RATE);
+
     private static final long MARK = 777;
     private static final long MARK_MODULUS = 1_000;
     /** The writes are added in steps of this share of the throttle, so that a rate does not change with every measurement. */

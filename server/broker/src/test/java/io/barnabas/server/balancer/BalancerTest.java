@@ -10,6 +10,7 @@ import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.BalancerStore;
 import io.barnabas.coordination.ClusterCoordination;
+import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.link.BrokerClient;
@@ -55,23 +56,24 @@ class BalancerTest {
     private Balancer balancer() {
         BalancerStore store = current -> damaged
                 ? CompletableFuture.failedFuture(new IllegalArgumentException("no JSON"))
-                : CompletableFuture.completedFuture(
-                        new BalancerStore.Election(1, fake(BalancerStore.Term.class, "state", BalancerState.INITIAL)));
+                : CompletableFuture.completedFuture(new BalancerStore.Election(
+                        1, fake(BalancerStore.Term.class, Map.of("state", BalancerState.INITIAL))));
+        ConfigStore configs = fake(ConfigStore.class, Map.of("read", CompletableFuture.completedFuture(Map.of())));
         return new Balancer(
                 1,
                 KafkaConfig.of(Map.of("zookeeper.connect", "localhost:2181")),
                 metadata,
                 new BrokerClient(id -> null),
-                fake(ClusterCoordination.class, "balancerStore", store),
+                fake(ClusterCoordination.class, Map.of("balancerStore", store, "configStore", configs)),
                 executor,
                 Time.SYSTEM,
                 new Metrics());
     }
 
     /** Its other methods return null. */
-    private static <T> T fake(Class<T> type, String name, Object result) {
-        InvocationHandler handler = (proxy, method, args) ->
-                method.getName().equals("equals") ? false : method.getName().equals(name) ? result : null;
+    private static <T> T fake(Class<T> type, Map<String, Object> results) {
+        InvocationHandler handler =
+                (proxy, method, args) -> method.getName().equals("equals") ? false : results.get(method.getName());
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 

@@ -6,6 +6,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.BalancerClient;
 import io.barnabas.console.page.Commands;
+import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
@@ -56,6 +57,20 @@ public final class BalancePage implements Page {
         this.commands = commands;
         this.brokerId = brokerId;
         this.templates = templates;
+    }
+
+    /** A sentence about the planned moves: their number, bytes and time, and the rate that applies. */
+    public static String total(DescribeBalancerResponseData plan) {
+        String moves = Format.count(plan.plannedMoves(), "move");
+        if (plan.plannedBytes() == 0) {
+            return moves + " with nothing to copy.";
+        }
+        return moves + " with " + Format.bytes(plan.plannedBytes()) + " to copy, in about "
+                + Format.duration(plan.plannedMs())
+                + (plan.overrides().isEmpty()
+                        ? ". Each broker copies at " + Format.bytes(plan.throttle())
+                        : ". The broker that takes longest copies at " + Format.bytes(plan.plannedRate()))
+                + "/s.";
     }
 
     @Override

@@ -130,6 +130,23 @@ class BalancePageTest {
     }
 
     @Test
+    void shouldShowTheRatesThatReplaceTheThrottle() {
+        // Given
+        status.setOverrides(List.of("Another rate is set."))
+                .setPlannedMoves(1)
+                .setPlannedBytes(4_000)
+                .setPlannedMs(5_000)
+                .setPlannedRate(1_000);
+
+        // Then
+        assertHas(
+                Html.visible(show("plan", "true")),
+                "Throttle 20 MB/s per broker, overridden",
+                "Override Another rate is set.",
+                "in about 5 s. The broker that takes longest copies at 1 kB/s.");
+    }
+
+    @Test
     void shouldAddTheObstaclesThatOnlyAPlanFinds() {
         // Given
         status.setWaiting(List.of("It is paused."));

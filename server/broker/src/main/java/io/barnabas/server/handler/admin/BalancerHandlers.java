@@ -53,9 +53,11 @@ public final class BalancerHandlers {
     private CompletableFuture<? extends ApiMessage> alter(RequestContext context, AlterBalancerRequestData request) {
         Permissions.requireCluster(context, AclOperation.ALTER);
         Object principal = context.principal();
-        return balancer.alter(request).thenApply(nothing -> {
+        return balancer.alter(request).thenApply(overrides -> {
             LOG.info("{} has changed the balancer: {}", principal, request);
-            return new AlterBalancerResponseData().setBalancerId(balancer.leader());
+            return new AlterBalancerResponseData()
+                    .setBalancerId(balancer.leader())
+                    .setOverrides(overrides);
         });
     }
 
