@@ -7,17 +7,26 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.AlterBalancerRequestData;
 import io.barnabas.common.message.AlterPartitionReassignmentsRequestData;
+import io.barnabas.common.message.DescribeBalancerRequestData;
+import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.MetadataImage;
+import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.simulation.broker.Hooks;
 import io.barnabas.simulation.broker.SimBroker;
+import io.barnabas.simulation.broker.SimLink;
 import io.barnabas.simulation.client.SimAdmin;
 import io.barnabas.simulation.client.SimLoad;
 import io.barnabas.simulation.client.SimLoad.Kind;
 import io.barnabas.simulation.client.SimOperator;
+import io.barnabas.simulation.world.SimProcess;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,6 +109,52 @@ class BalancerTest {
         assertTrue(cluster.runUntil(() -> leaders(cluster).containsAll(ids), 10_000));
         List<Integer> even = leaders(cluster);
         assertFalse(cluster.runUntil(() -> !leaders(cluster).equals(even), 20_000), "the leaders stay");
+    }
+
+    @Test
+    void shouldPlanInADryRunOnlyWhatTheChangeWouldMove() {
+        // Given that broker 0 has far too many replicas, and broker 1 has one
+        SimulatedCluster cluster = new SimulatedCluster(1, 3, Map.of(), Hooks.NONE);
+        List<Integer> ids = List.of(0, 1, 2);
+        cluster.brokers().forEach(SimBroker::start);
+        assertTrue(cluster.runUntil(() -> cluster.brokers().stream().allMatch(SimBroker::isServing), 60_000));
+        SimAdmin admin = new SimAdmin(cluster.network(), 10, ids);
+        admin.create("many", Collections.nCopies(12, List.of(0)));
+        admin.create("one", List.of(List.of(1)));
+        cluster.run(2_000);
+
+        // When
+        DescribeBalancerResponseData drain = dryRun(cluster, new DescribeBalancerRequestData().setDrain(1));
+        DescribeBalancerResponseData unknown = dryRun(cluster, new DescribeBalancerRequestData().setDrain(7));
+        DescribeBalancerResponseData execute = dryRun(cluster, new DescribeBalancerRequestData().setExecute(true));
+        DescribeBalancerResponseData resume = dryRun(cluster, new DescribeBalancerRequestData().setResume(true));
+
+        // Then
+        assertEquals(
+                List.of("one"),
+                drain.planned().stream().map(BalancerMove::topic).toList());
+        assertEquals("Broker 7 does not run and has no replicas.", unknown.errorMessage());
+        assertTrue(execute.plannedMoves() > 1, execute::toString);
+        assertEquals(0, resume.plannedMoves());
+        assertEquals("none", resume.task());
+        assertEquals(List.of(), resume.drained());
+    }
+
+    /** Returns the response of the broker that runs the balancer. */
+    private static DescribeBalancerResponseData dryRun(SimulatedCluster cluster, DescribeBalancerRequestData request) {
+        SimProcess operator = new SimProcess("operator", 11);
+        BrokerClient brokers =
+                new BrokerClient(id -> new SimLink(cluster.network(), operator, id, "operator", () -> {}));
+        request.setPlan(true).setDryRun(true).setMaxMoves(100);
+        for (int id = 0; id < cluster.brokers().size(); id++) {
+            CompletableFuture<DescribeBalancerResponseData> response =
+                    brokers.send(id, request, 0, (DescribeBalancerResponseData read) -> read);
+            assertTrue(cluster.runUntil(response::isDone, 10_000));
+            if (response.join().errorCode() != Errors.NOT_CONTROLLER.code()) {
+                return response.join();
+            }
+        }
+        throw new AssertionError("No broker runs the balancer");
     }
 
     private static List<Integer> leaders(SimulatedCluster cluster) {

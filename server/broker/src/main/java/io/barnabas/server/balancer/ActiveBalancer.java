@@ -48,8 +48,11 @@ final class ActiveBalancer {
     /** Between plans while something is in the way. */
     private static final long RETRY_MS = 5_000;
 
+    private static final String PAUSED = "It is paused, and starts no move until kafka-balance.sh --resume.";
     private static final long PREVIEW_LIFE_MS = 5_000;
     private static final int MAX_JOBS = 16;
+    /** Each one plans on the loop, which delays the rounds. */
+    private static final int MAX_DRY_RUNS = 2;
 
     private final BalancerParts parts;
     private final Loop loop;
@@ -63,6 +66,7 @@ final class ActiveBalancer {
 
     private CompletableFuture<?> lastJob = CompletableFuture.completedFuture(null);
     private int jobs;
+    private int dryRuns;
     private @Nullable ScheduledFuture<?> timer;
     private boolean inRound;
     private boolean planning;
@@ -190,6 +194,10 @@ final class ActiveBalancer {
         return Planner.plan(survey.snapshot(), new Planner.Options(goals, minBytes, isBegun()));
     }
 
+    private static Set<Goal> goalsOf(Task task) {
+        return task == Task.DRAIN ? EnumSet.of(Goal.DRAIN) : EnumSet.allOf(Goal.class);
+    }
+
     private boolean isBegun() {
         return begun || (stored.orders().task() == Task.BALANCE && runner.isPlanUnfinished());
     }
@@ -197,7 +205,7 @@ final class ActiveBalancer {
     /** Plans, and begins or ends the task. A task that misses a goal waits for as long as time may help. */
     private CompletableFuture<Void> adopt(Survey survey) {
         Task task = stored.orders().task();
-        Plan plan = plan(survey, task == Task.DRAIN ? EnumSet.of(Goal.DRAIN) : EnumSet.allOf(Goal.class));
+        Plan plan = plan(survey, goalsOf(task));
         begun = isBegun() && !survey.obstacles().isEmpty();
         notes = Reports.notesOf(survey, plan);
         // kafka-balance.sh checks the result of a task with a plan, which must not be older than this one.
@@ -272,17 +280,18 @@ final class ActiveBalancer {
         CompletableFuture<Survey> surveyed = parts.calls()
                 .allLogDirs()
                 .thenCompose(logDirs -> Survey.take(parts, logDirs, rates, runner, next.drained()));
-        return surveyed.thenAccept(survey -> {
-            Snapshot snapshot = survey.snapshot();
-            if (!stored.orders().drained().contains(broker)
-                    && !parts.calls().metadata().brokers().containsKey(broker)
-                    && snapshot.partitions().stream()
-                            .noneMatch(each -> each.replicas().contains(broker))) {
-                throw OrderChanges.refusal("Broker " + broker + " does not run and has no replicas.");
-            }
-            Planner.whyUndrainable(snapshot).ifPresent(why -> {
-                throw OrderChanges.refusal("Broker " + broker + " cannot be drained. " + why);
-            });
+        return surveyed.thenAccept(survey -> throwIfUndrainable(broker, survey.snapshot()));
+    }
+
+    private void throwIfUndrainable(int broker, Snapshot snapshot) {
+        if (!stored.orders().drained().contains(broker)
+                && !parts.calls().metadata().brokers().containsKey(broker)
+                && snapshot.partitions().stream()
+                        .noneMatch(each -> each.replicas().contains(broker))) {
+            throw OrderChanges.refusal("Broker " + broker + " does not run and has no replicas.");
+        }
+        Planner.whyUndrainable(snapshot).ifPresent(why -> {
+            throw OrderChanges.refusal("Broker " + broker + " cannot be drained. " + why);
         });
     }
 
@@ -305,6 +314,9 @@ final class ActiveBalancer {
 
     /** The status, and the plan if the request asks for it. Requests within a few seconds share one plan. */
     CompletableFuture<DescribeBalancerResponseData> describe(DescribeBalancerRequestData request) {
+        if (request.plan() && request.dryRun()) {
+            return dryRun(request);
+        }
         if (!request.plan() || stored.orders().mode() == Mode.OFF) {
             return readOperatorRates().thenApply(this::status);
         }
@@ -318,6 +330,38 @@ final class ActiveBalancer {
             shared = made;
         }
         return shared.thenCompose(made -> report(made, request.maxMoves()));
+    }
+
+    /** The moves that a change would start, and why they would wait. */
+    private CompletableFuture<DescribeBalancerResponseData> dryRun(DescribeBalancerRequestData request) {
+        Orders next = OrderChanges.apply(
+                stored.orders(),
+                new AlterBalancerRequestData()
+                        .setExecute(request.execute())
+                        .setResume(request.resume())
+                        .setDrain(request.drain())
+                        .setUndrain(request.undrain()));
+        CompletableFuture<DescribeBalancerResponseData> response;
+        if (next.task() == Task.NONE && next.mode() != Mode.ON) {
+            response = report(Preview.EMPTY, 0);
+        } else if (dryRuns >= MAX_DRY_RUNS) {
+            throw new ApiException(
+                    Errors.REQUEST_TIMED_OUT,
+                    "Other previews are waiting for the balancer. Try again in some seconds.");
+        } else {
+            CompletableFuture<Survey> surveyed =
+                    rates.measure().thenCompose(logDirs -> Survey.take(parts, logDirs, rates, runner, next.drained()));
+            dryRuns++;
+            response = surveyed.whenComplete((survey, thrown) -> dryRuns--).thenCompose(survey -> {
+                if (request.drain() != OrderChanges.NO_BROKER) {
+                    throwIfUndrainable(request.drain(), survey.snapshot());
+                }
+                return report(Preview.of(survey, plan(survey, goalsOf(next.task()))), request.maxMoves());
+            });
+        }
+        return response.thenApply(report -> report.setWaiting(report.waiting().stream()
+                .filter(reason -> next.paused() || !reason.equals(PAUSED))
+                .toList()));
     }
 
     private CompletableFuture<DescribeBalancerResponseData> report(Preview made, int maxMoves) {
@@ -343,7 +387,7 @@ final class ActiveBalancer {
     private List<String> waiting() {
         List<String> waiting = new ArrayList<>();
         if (stored.orders().paused()) {
-            waiting.add("It is paused, and starts no move until kafka-balance.sh --resume.");
+            waiting.add(PAUSED);
         }
         if (!problem.isEmpty() && loop.nowMs() - problemMs < 3 * RETRY_MS) {
             waiting.add(problem);

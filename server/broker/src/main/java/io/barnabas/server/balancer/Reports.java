@@ -43,6 +43,8 @@ final class Reports {
 
     /** A plan for an operator to look at. It keeps nothing of the survey, which is large. */
     record Preview(List<Move> moves, List<String> notes, List<String> obstacles, List<BalancerBroker> brokers) {
+        static final Preview EMPTY = new Preview(List.of(), List.of(), List.of(), List.of());
+
         static Preview of(Survey survey, Plan plan) {
             return new Preview(
                     plan.moves(),
