@@ -30,9 +30,10 @@
       <h2>More actions</h2>
       <p>To produce a message, or to change, empty or delete a topic, open the <a href="/topics">topic</a>.</p>
       <p>To reset its offsets or delete it, open a <a href="/groups?state=Empty">consumer group without members</a>.</p>
+      <p>To balance the cluster, to pause the balancer or to drain a broker, open the page <a href="/balance">Balance</a>.</p>
     </article>
   @else
-    <p>This console only reads. To produce messages and to change topics, groups and connectors here, add this line to the
+    <p>This console only reads. To produce messages and to change topics, groups, connectors and the balancer here, add this line to the
       <code>server.properties</code> of broker ${frame.brokerId()}, and restart it:</p>
     <pre><code>barnabas.http.actions=true</code></pre>
     <p>On a secured cluster, users need the same permissions as with Kafka's tools.</p>

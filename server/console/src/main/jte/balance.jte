@@ -5,7 +5,7 @@
 @param Balance page
 !{var status = page.status();}
 @template.layout(frame = frame, content = @`
-  <section id="live" hx-get="/balance" hx-trigger="every 5s" hx-select="#live" hx-swap="outerHTML">
+  <section id="live" hx-get="/balance?task=${status.task()}" hx-trigger="every 5s" hx-select="#live" hx-swap="outerHTML">
     <h1>Balance</h1>
     @if(status.errorCode() != 0)
       <p role="alert">${status.errorMessage()}</p>
@@ -24,6 +24,10 @@
       @if(status.mode().equals("off"))
         <p>The balancer is off. It plans nothing and moves nothing. To see its suggestions:</p>
         <pre><code>${page.command("--mode suggest")}</code></pre>
+      @elseif(page.actions())
+        <form action="${status.paused() ? "/actions/resume-balancer" : "/actions/pause-balancer"}">
+          <button>${status.paused() ? "Resume" : "Pause"}</button>
+        </form>
       @elseif(status.paused())
         <p>Running moves finish, and no new one starts. To continue:</p>
         <pre><code>${page.command("--resume")}</code></pre>
@@ -31,6 +35,12 @@
         <p>To start no further moves:</p>
         <pre><code>${page.command("--pause")}</code></pre>
       @endif
+      @for(int broker : status.drained())
+        <p>
+          Broker ${broker} is marked as drained. Stop it only when the page <a href="/brokers">Brokers</a> shows that it has no replicas.
+          @if(page.actions())<a href="/actions/undrain?broker=${broker}">Undrain broker ${broker}</a>@endif
+        </p>
+      @endfor
       @for(var override : status.overrides())
         <p><mark>Override</mark> ${override}</p>
       @endfor
@@ -44,7 +54,7 @@
     @endif
   </section>
   !{boolean canPlan = status.errorCode() == 0 && !status.mode().equals("off");}
-  <section id="plan" hx-get="/balance?plan=true" hx-trigger="${canPlan && page.plan() == null ? "load, every 5s" : "every 30s"}" hx-select="#plan" hx-swap="outerHTML">
+  <section id="plan" hx-get="/balance?plan=true" hx-trigger="${canPlan && page.plan() == null ? "load, every 5s" : "every 30s, task-changed from:body"}" hx-select="#plan" hx-swap="outerHTML">
     @if(canPlan)
       @if(page.plan() == null)
         <p>Measuring the cluster for <a href="/balance?plan=true">a plan</a> takes some seconds.</p>

@@ -11,6 +11,7 @@
     <th>Broker</th><th class="legend"><span class="now">now</span> <span class="after">after the plan</span> <span>mean</span></th>
     <th class="number">Now</th><th class="number">After</th>
     <th class="number">Replicas</th><th class="number">Preferred leaders</th><th class="number">Writes to them</th>
+    @if(page.actions())<th></th>@endif
   </tr></thead>
   <tbody>
   @for(var broker : plan.brokers())
@@ -24,6 +25,13 @@
       <td class="number">${Format.count(broker.now().replicas())} &rarr; ${Format.count(broker.after().replicas())}</td>
       <td class="number">${Format.count(broker.now().leaders())} &rarr; ${Format.count(broker.after().leaders())}</td>
       <td class="number">${Format.bytes(broker.now().writeRate())}/s &rarr; ${Format.bytes(broker.after().writeRate())}/s</td>
+      @if(page.actions())
+        <td>
+          @if(!plan.drained().contains(broker.brokerId()) || broker.now().replicas() > 0)
+            <a href="/actions/drain?broker=${broker.brokerId()}" aria-label="Drain broker ${broker.brokerId()}">Drain</a>
+          @endif
+        </td>
+      @endif
     </tr>
   @endfor
   </tbody>
@@ -61,8 +69,12 @@
 @else
   <p>${BalancePage.total(plan)}</p>
   @if(plan.mode().equals("suggest") && !plan.task().equals("balance"))
-    <p>To start them:</p>
-    <pre><code>${page.command("--execute")}</code></pre>
+    @if(page.actions())
+      <form action="/actions/balance"><button>Execute</button></form>
+    @else
+      <p>To start them:</p>
+      <pre><code>${page.command("--execute")}</code></pre>
+    @endif
   @endif
   @template.moves(moves = page.planned(), total = plan.plannedMoves(), areRunning = false)
   @if(page.planned().size() < plan.plannedMoves())

@@ -135,8 +135,8 @@ public final class ConsoleListener implements HttpListener {
         boolean actions = broker.config().get(BarnabasConfigs.HTTP_ACTIONS);
         Map<String, Page> pages = new HashMap<>();
         History history = new History();
-        pages.putAll(closeLater(new ClusterPages(broker, brokers, offsets, groups, history, templates))
-                .pages());
+        ClusterPages cluster = closeLater(new ClusterPages(broker, brokers, offsets, groups, history, templates));
+        pages.putAll(cluster.pages());
         SchemaDecoder schemas = SchemaDecoder.of(broker.config(), broker.time());
         pages.putAll(TopicPages.of(broker, brokers, offsets, groups, history, schemas, templates));
         pages.putAll(IntegrationPages.of(broker.config(), broker.brokerId(), templates));
@@ -156,6 +156,7 @@ public final class ConsoleListener implements HttpListener {
                     () -> broker.broker().dynamicConfig().current().effective().topicConfigDefaults(),
                     SchemaLibraries.encoders(broker.config()),
                     IntegrationPages.connect(broker.config().get(BarnabasConfigs.CONNECT_URL))));
+            pages.putAll(changing.balancerPreviews(cluster.balancer()));
             changes.put(ActionPages.PRODUCE, threads.site(pages.remove(ActionPages.PRODUCE)));
             changes.put(ActionPages.CONFIRM, threads.site(changing::confirm));
         }

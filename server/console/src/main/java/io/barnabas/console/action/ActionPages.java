@@ -3,6 +3,7 @@ package io.barnabas.console.action;
 import io.barnabas.common.SchemaEncoder;
 import io.barnabas.common.Time;
 import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.BalancerClient;
 import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.groups.ClusterGroups;
@@ -83,6 +84,17 @@ public final class ActionPages {
                 Map.entry("/actions/resend", preview(sending::planCopy)),
                 Map.entry("/actions/leaders", preview(new LeaderElection(metadata, brokers))),
                 Map.entry("/actions/restart-connector", preview(new ConnectorRestart(connect))));
+    }
+
+    /** The pages that show what each change of the balancer would do, by their path. */
+    public Map<String, Page> balancerPreviews(BalancerClient balancer) {
+        BalancerActions actions = new BalancerActions(balancer);
+        return Map.of(
+                "/actions/balance", preview(actions::planExecution),
+                "/actions/pause-balancer", preview(actions::planPause),
+                "/actions/resume-balancer", preview(actions::planResumption),
+                "/actions/drain", preview(actions::planDrain),
+                "/actions/undrain", preview(actions::planUndrain));
     }
 
     /**

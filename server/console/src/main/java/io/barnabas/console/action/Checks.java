@@ -89,7 +89,7 @@ final class Checks {
         return switch (error) {
             case REQUEST_TIMED_OUT, NOT_ENOUGH_REPLICAS_AFTER_APPEND ->
                 "Not all brokers have confirmed the change yet, but it can still take effect. Look before you try again.";
-            case TOPIC_AUTHORIZATION_FAILED, GROUP_AUTHORIZATION_FAILED ->
+            case TOPIC_AUTHORIZATION_FAILED, GROUP_AUTHORIZATION_FAILED, CLUSTER_AUTHORIZATION_FAILED ->
                 "The console sends its requests as the brokers' own user, which lacks this permission. Add that user to super.users.";
             default -> message == null || message.isEmpty() ? error.message() : message;
         };

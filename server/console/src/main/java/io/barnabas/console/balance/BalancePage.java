@@ -2,7 +2,6 @@ package io.barnabas.console.balance;
 
 import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
-import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.BalancerClient;
 import io.barnabas.console.page.Commands;
@@ -15,8 +14,9 @@ import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.Semaphore;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -25,11 +25,9 @@ import java.util.stream.Stream;
  * renews it more often.
  */
 public final class BalancePage implements Page {
-    /** Leaves threads for the other pages while the balancer is slow. */
-    private final Semaphore plans = new Semaphore(2);
-
     private final BalancerClient balancer;
     private final Supplier<Commands> commands;
+    private final boolean actions;
     private final int brokerId;
     private final Templates templates;
 
@@ -39,22 +37,27 @@ public final class BalancePage implements Page {
      * @param plan null if the balancer was not asked for one
      * @param running the first running moves that the user may see. The lists of the responses have all topics
      * @param planned the same for the planned moves
+     * @param actions whether the page has buttons instead of commands
      */
     public record Balance(
             DescribeBalancerResponseData status,
             DescribeBalancerResponseData plan,
             List<BalancerMove> running,
             List<BalancerMove> planned,
-            Commands commands) {
+            Commands commands,
+            boolean actions) {
         /** The command of the balancer with these arguments. */
         public String command(String arguments) {
             return commands.of("kafka-balance", arguments);
         }
     }
 
-    public BalancePage(BalancerClient balancer, Supplier<Commands> commands, int brokerId, Templates templates) {
+    /** @param actions whether this broker allows actions */
+    public BalancePage(
+            BalancerClient balancer, Supplier<Commands> commands, boolean actions, int brokerId, Templates templates) {
         this.balancer = balancer;
         this.commands = commands;
+        this.actions = actions;
         this.brokerId = brokerId;
         this.templates = templates;
     }
@@ -75,11 +78,11 @@ public final class BalancePage implements Page {
 
     @Override
     public Response show(Request request, User user) {
-        DescribeBalancerResponseData plan = request.isTrue("plan") ? plan() : null;
+        DescribeBalancerResponseData plan = request.isTrue("plan") ? balancer.plan(Slice.ROWS) : null;
         DescribeBalancerResponseData status = balancer.status();
         Stream<BalancerMove> stalledFirst =
                 status.running().stream().sorted(Comparator.comparing(move -> !BalancerClient.isStalled(move)));
-        return templates.render(
+        Response page = templates.render(
                 "balance",
                 new Frame("Balance", Section.BALANCE, user, brokerId),
                 new Balance(
@@ -87,20 +90,14 @@ public final class BalancePage implements Page {
                         plan,
                         visible(stalledFirst, user),
                         plan == null ? List.of() : visible(plan.planned().stream(), user),
-                        commands.get()));
-    }
-
-    private DescribeBalancerResponseData plan() {
-        if (!plans.tryAcquire()) {
-            return new DescribeBalancerResponseData()
-                    .setErrorCode(Errors.THROTTLING_QUOTA_EXCEEDED.code())
-                    .setErrorMessage("Two other pages are waiting for a plan. Try again in some seconds.");
+                        commands.get(),
+                        actions));
+        // The browser sends the task that it shows. After a task, its plan would offer moves that have been made.
+        Map<String, String> headers = new HashMap<>(page.headers());
+        if (!request.parameter("task").isEmpty() && !request.parameter("task").equals(status.task())) {
+            headers.put("HX-Trigger", "task-changed");
         }
-        try {
-            return balancer.plan(Slice.ROWS);
-        } finally {
-            plans.release();
-        }
+        return page.withHeaders(headers);
     }
 
     private static List<BalancerMove> visible(Stream<BalancerMove> moves, User user) {

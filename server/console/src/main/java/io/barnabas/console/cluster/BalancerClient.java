@@ -1,16 +1,20 @@
 package io.barnabas.console.cluster;
 
+import io.barnabas.common.message.AlterBalancerRequestData;
+import io.barnabas.common.message.AlterBalancerResponseData;
 import io.barnabas.common.message.DescribeBalancerRequestData;
 import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.BrokerLink;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.function.IntFunction;
 
 /**
- * Asks the balancer, on whichever broker it runs. Its methods block. They never return null: without an answer, the response has
- * an error, a sentence for the user, and empty lists. Thread-safe.
+ * Sends requests to the balancer, on whichever broker it runs. The methods that describe it block. They never return null: without
+ * an answer, the response has an error, a sentence for the user, and empty lists. Thread-safe.
  */
 public final class BalancerClient implements AutoCloseable {
     /** Shorter pauses are normal for a throttled copy. */
@@ -21,12 +25,16 @@ public final class BalancerClient implements AutoCloseable {
     // A link delivers its responses in order, and pauses after a time-out. So a slow plan must not share one.
     private final BrokerClient forStatus;
     private final BrokerClient forPlans;
+    private final BrokerClient forChanges;
     private final int self;
+    /** Leaves threads for the other pages while the balancer is slow. */
+    private final Semaphore plans = new Semaphore(2);
 
     /** @param self this broker. It knows where the balancer runs, and Apache's brokers do not */
     public BalancerClient(IntFunction<BrokerLink> links, int self) {
         this.forStatus = new BrokerClient(links);
         this.forPlans = new BrokerClient(links, PLAN_TIMEOUT_MS);
+        this.forChanges = new BrokerClient(links, PLAN_TIMEOUT_MS);
         this.self = self;
     }
 
@@ -35,14 +43,49 @@ public final class BalancerClient implements AutoCloseable {
         return move.stalledMs() >= STALLED_MS;
     }
 
-    /** The state and the running moves. This causes no work. */
+    /** The state and the running moves. The balancer measures nothing for it. */
     public DescribeBalancerResponseData status() {
         return ask(new DescribeBalancerRequestData());
     }
 
     /** Makes the balancer measure the cluster and plan, which can take 20 s. */
     public DescribeBalancerResponseData plan(int maxMoves) {
-        return ask(new DescribeBalancerRequestData().setPlan(true).setMaxMoves(maxMoves));
+        return plan(new DescribeBalancerRequestData().setMaxMoves(maxMoves));
+    }
+
+    /** The plan that a change would start, or its refusal. It ignores a change of the mode or the throttle, and a pause. */
+    public DescribeBalancerResponseData dryRun(AlterBalancerRequestData change, int maxMoves) {
+        return plan(new DescribeBalancerRequestData()
+                .setMaxMoves(maxMoves)
+                .setDryRun(true)
+                .setExecute(change.execute())
+                .setResume(change.resume())
+                .setDrain(change.drain())
+                .setUndrain(change.undrain()));
+    }
+
+    private DescribeBalancerResponseData plan(DescribeBalancerRequestData request) {
+        if (!plans.tryAcquire()) {
+            return new DescribeBalancerResponseData()
+                    .setErrorCode(Errors.THROTTLING_QUOTA_EXCEEDED.code())
+                    .setErrorMessage("Two other pages are waiting for a plan. Try again in some seconds.");
+        }
+        try {
+            return ask(request.setPlan(true));
+        } finally {
+            plans.release();
+        }
+    }
+
+    /** Changes the balancer. The result fails if a broker does not respond. */
+    public CompletableFuture<AlterBalancerResponseData> alter(AlterBalancerRequestData request) {
+        IntFunction<CompletableFuture<AlterBalancerResponseData>> send =
+                id -> forChanges.send(id, request, 0, (AlterBalancerResponseData read) -> read);
+        return send.apply(self)
+                .thenCompose(
+                        response -> response.errorCode() == Errors.NOT_CONTROLLER.code() && response.balancerId() >= 0
+                                ? send.apply(response.balancerId())
+                                : CompletableFuture.completedFuture(response));
     }
 
     private DescribeBalancerResponseData ask(DescribeBalancerRequestData request) {
@@ -73,5 +116,6 @@ public final class BalancerClient implements AutoCloseable {
     public void close() {
         forStatus.close();
         forPlans.close();
+        forChanges.close();
     }
 }

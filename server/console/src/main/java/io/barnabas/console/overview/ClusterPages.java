@@ -16,6 +16,7 @@ import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Templates;
 import io.barnabas.server.BrokerView;
+import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PartitionOffsets;
 import java.util.Map;
@@ -49,7 +50,13 @@ public final class ClusterPages implements AutoCloseable {
         this.pages = Map.of(
                 Section.OVERVIEW.path(),
                         new OverviewPage(broker, brokers, balancer, disks, settings, groups, history, templates),
-                Section.BALANCE.path(), new BalancePage(balancer, commands, broker.brokerId(), templates),
+                Section.BALANCE.path(),
+                        new BalancePage(
+                                balancer,
+                                commands,
+                                broker.config().get(BarnabasConfigs.HTTP_ACTIONS),
+                                broker.brokerId(),
+                                templates),
                 Section.ERASURES.path(),
                         new ErasuresPage(forErasures, commands, broker.time(), broker.brokerId(), templates),
                 Section.GRAPHS.path(), new GraphsPage(broker.brokerId(), history, templates),
@@ -61,6 +68,11 @@ public final class ClusterPages implements AutoCloseable {
     /** The pages by their path. */
     public Map<String, Page> pages() {
         return pages;
+    }
+
+    /** The client of the balancer, which is closed with these pages. */
+    public BalancerClient balancer() {
+        return balancer;
     }
 
     /** Ends the history, and closes the links of its own. */

@@ -30,14 +30,14 @@ import org.junit.jupiter.api.Test;
 
 class BalancePageTest {
     private final FakeCluster cluster = new FakeCluster(1, 2);
-    private final BalancePage page =
-            new BalancePage(new BalancerClient(cluster, 1), () -> new Commands("b:9092", false), 1, new Templates());
+    private final BalancerClient balancer = new BalancerClient(cluster, 1);
     private final DescribeBalancerResponseData status = new DescribeBalancerResponseData()
             .setBalancerId(1)
             .setMode("suggest")
             .setTask("none")
             .setThrottle(20_000_000);
     private final List<Boolean> askedForPlan = new ArrayList<>();
+    private boolean actions;
 
     @BeforeEach
     void answer() {
@@ -147,6 +147,38 @@ class BalancePageTest {
     }
 
     @Test
+    void shouldOfferActionsOnlyIfTheyAreEnabled() {
+        // Given
+        status.setDrained(List.of(2))
+                .setBrokers(List.of(broker(1, "up", 0, 0), broker(2, "up", 0, 0)))
+                .setPlannedMoves(1);
+        assertEquals(List.of(), offeredActions());
+
+        // When
+        actions = true;
+
+        // Then
+        assertEquals(List.of("pause-balancer", "undrain?broker=2", "drain?broker=1", "balance"), offeredActions());
+        status.setPaused(true).setTask("balance");
+        assertEquals(List.of("resume-balancer", "undrain?broker=2", "drain?broker=1"), offeredActions());
+    }
+
+    @Test
+    void shouldRenewThePlanWhenTheTaskHasChanged() {
+        assertHas(Html.of(show("plan", "true")), "hx-get=\"/balance?task=none\"", "task-changed from:body");
+        assertFalse(show("task", "none").headers().containsKey("HX-Trigger"));
+        assertEquals("task-changed", show("task", "drain").headers().get("HX-Trigger"));
+    }
+
+    private List<String> offeredActions() {
+        return Pattern.compile("(?<=\"/actions/)[^\"]+")
+                .matcher(Html.of(show("plan", "true")))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+    }
+
+    @Test
     void shouldAddTheObstaclesThatOnlyAPlanFinds() {
         // Given
         status.setWaiting(List.of("It is paused."));
@@ -202,7 +234,8 @@ class BalancePageTest {
     }
 
     private Response show(String... parameters) {
-        return page.show(Html.request(parameters), FakeUser.without("alice", Set.of("DESCRIBE TOPIC secret")));
+        return new BalancePage(balancer, () -> new Commands("b:9092", false), actions, 1, new Templates())
+                .show(Html.request(parameters), FakeUser.without("alice", Set.of("DESCRIBE TOPIC secret")));
     }
 
     private static void assertHas(String text, String... parts) {
