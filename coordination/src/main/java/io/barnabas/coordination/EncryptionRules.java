@@ -56,9 +56,22 @@ public interface EncryptionRules {
      */
     record KeySample(String masterKey, String ciphertext) {}
 
-    /** The master key that a broker has taken into use last. It tells a broker without stored keys which one is right. */
-    CompletableFuture<Optional<KeySample>> masterKey();
+    /**
+     * The master keys of the cluster.
+     *
+     * @param inUse the one that a broker has taken into use last
+     * @param retired the names of those that rotations have replaced, the latest last
+     */
+    record ClusterKeys(KeySample inUse, List<String> retired) {}
 
-    /** Replaces it. It may fail if another broker does so at the same time. */
-    CompletableFuture<?> recordMasterKey(KeySample sample);
+    /** Tells a broker which master key is right if it has no stored keys, or only those of retired master keys. */
+    CompletableFuture<Optional<ClusterKeys>> masterKey();
+
+    /**
+     * Records the master key that a broker uses. It may fail if another broker does so at the same time.
+     *
+     * @param isChange whether a rotation has changed the broker's key to this one. Otherwise a retired key is not recorded
+     * @param replaced the names of the keys that it retires
+     */
+    CompletableFuture<?> recordMasterKey(KeySample sample, boolean isChange, Collection<String> replaced);
 }

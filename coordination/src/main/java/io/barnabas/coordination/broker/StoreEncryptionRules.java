@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,12 +60,12 @@ final class StoreEncryptionRules implements EncryptionRules {
     }
 
     @Override
-    public CompletableFuture<Optional<KeySample>> masterKey() {
+    public CompletableFuture<Optional<ClusterKeys>> masterKey() {
         return Futures.optional(store.get(MasterKeyZNode.PATH))
                 .thenApply(node -> node.flatMap(StoreEncryptionRules::masterKeyIn));
     }
 
-    private static Optional<KeySample> masterKeyIn(Node node) {
+    private static Optional<ClusterKeys> masterKeyIn(Node node) {
         try {
             return Optional.of(MasterKeyZNode.decode(node.data()));
         } catch (IllegalArgumentException e) {
@@ -74,14 +75,21 @@ final class StoreEncryptionRules implements EncryptionRules {
     }
 
     @Override
-    public CompletableFuture<?> recordMasterKey(KeySample sample) {
-        byte[] data = MasterKeyZNode.encode(sample);
+    public CompletableFuture<?> recordMasterKey(KeySample sample, boolean isChange, Collection<String> replaced) {
         return Futures.createMissing(store, MasterKeyZNode.FOLDERS)
-                .thenCompose(nothing -> store.exists(MasterKeyZNode.PATH, null))
-                .thenCompose(present -> store.multi(List.of(
-                        present.isEmpty()
-                                ? Write.create(MasterKeyZNode.PATH, data)
-                                : Write.setData(MasterKeyZNode.PATH, data, MetadataStore.ANY_VERSION))));
+                .thenCompose(nothing -> Futures.optional(store.get(MasterKeyZNode.PATH)))
+                .thenCompose(node -> {
+                    Set<String> retired = new LinkedHashSet<>();
+                    node.flatMap(StoreEncryptionRules::masterKeyIn).ifPresent(keys -> retired.addAll(keys.retired()));
+                    if (retired.remove(sample.masterKey()) && !isChange) {
+                        return completedFuture(null);
+                    }
+                    retired.addAll(replaced);
+                    byte[] data = MasterKeyZNode.encode(new ClusterKeys(sample, List.copyOf(retired)));
+                    return store.multi(List.of(node.map(present -> Write.setData(
+                                    MasterKeyZNode.PATH, data, present.stat().version()))
+                            .orElseGet(() -> Write.create(MasterKeyZNode.PATH, data))));
+                });
     }
 
     @Override

@@ -93,7 +93,7 @@ public final class Encryption {
         return MetricName.of("kafka.server", "Encryption", name);
     }
 
-    /** Reads which master key the cluster uses. Wait for it before the logs are loaded, because their stored keys win. */
+    /** Reads which master keys the cluster uses and has retired. Wait for it before the logs are loaded. */
     public CompletableFuture<Void> load(EncryptionRules cluster) {
         return ring.hasMasterKey() ? keyCheck.join(cluster) : CompletableFuture.completedFuture(null);
     }
@@ -127,13 +127,19 @@ public final class Encryption {
      */
     public RewrapKeysResponseData rotate() {
         RewrapKeysResponseData response = new RewrapKeysResponseData();
+        Set<String> older = new HashSet<>();
         try {
-            ring.proveMasterKey();
+            older.add(ring.proveMasterKey().masterKey());
+            // An interrupted rotation has left some logs with the key before that one.
+            logs.allLogs().forEach(log -> older.add(log.encryption().masterKey()));
+            older.remove("");
         } catch (KeyUnavailableException e) {
+            // It retires nothing, because the broker may have a wrong or outdated file.
             response.setOldKeyProblem(e.getMessage());
         }
+        String before = ring.inUse();
         response.setMasterKey(ring.rotate());
-        keyCheck.request();
+        keyCheck.onRotation(response.masterKey(), !response.masterKey().equals(before), older);
         return response;
     }
 

@@ -9,11 +9,13 @@ import io.barnabas.storage.log.LogUpkeep;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,11 @@ final class KeyCheck {
     /** The keys that need no further call of the master key before the interval ends. */
     private final Set<Wrapped> proven = new HashSet<>();
 
+    /** The master keys that rotations have taken into use, until ZooKeeper has them. */
+    private final Set<String> changedTo = ConcurrentHashMap.newKeySet();
+    /** The master keys that rotations have retired, until ZooKeeper has them. */
+    private final Set<String> replaced = ConcurrentHashMap.newKeySet();
+
     private volatile @Nullable String problem;
     private volatile @Nullable EncryptionRules cluster;
     private volatile boolean recorded;
@@ -55,8 +62,8 @@ final class KeyCheck {
     CompletableFuture<Void> join(EncryptionRules rules) {
         cluster = rules;
         return rules.masterKey()
-                .thenAccept(known ->
-                        known.ifPresent(key -> ring.resume(List.of(new Wrapped(key.masterKey(), key.ciphertext())))));
+                .thenAccept(known -> known.ifPresent(keys -> ring.join(
+                        new Wrapped(keys.inUse().masterKey(), keys.inUse().ciphertext()), keys.retired())));
     }
 
     /** Why the last check has failed; null if it has not. Thread-safe. */
@@ -70,8 +77,18 @@ final class KeyCheck {
         return sample != null;
     }
 
-    /** Makes a full check due, as at the start. Thread-safe. */
-    void request() {
+    /**
+     * Makes a full check due, as at the start. Thread-safe.
+     *
+     * @param isChange whether another master key was in use before
+     * @param older the names of the master keys to retire
+     */
+    void onRotation(String masterKey, boolean isChange, Collection<String> older) {
+        replaced.addAll(older);
+        replaced.remove(masterKey);
+        if (isChange) {
+            changedTo.add(masterKey);
+        }
         requested.set(true);
     }
 
@@ -105,10 +122,21 @@ final class KeyCheck {
         if (rules != null) {
             recorded = true;
             LOG.info("The master key in use is {}", key.masterKey());
-            var unused = rules.recordMasterKey(key).whenComplete((nothing, thrown) -> {
+            boolean isChange = changedTo.contains(key.masterKey());
+            // The sample may be from before the last rotation.
+            List<String> older = replaced.stream()
+                    .filter(name -> !name.equals(key.masterKey()))
+                    .sorted()
+                    .toList();
+            var unused = rules.recordMasterKey(key, isChange, older).whenComplete((nothing, thrown) -> {
                 if (thrown != null) {
                     LOG.debug("The master key is recorded in ZooKeeper again", thrown);
                     recorded = false;
+                    return;
+                }
+                replaced.removeAll(older);
+                if (isChange) {
+                    changedTo.remove(key.masterKey());
                 }
             });
         }

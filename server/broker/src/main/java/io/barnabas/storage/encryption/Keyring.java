@@ -3,13 +3,17 @@ package io.barnabas.storage.encryption;
 import io.barnabas.common.Time;
 import io.barnabas.storage.encryption.MasterKey.Wrapped;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +54,9 @@ public final class Keyring {
     private final Map<String, Failure> failures = new ConcurrentHashMap<>();
 
     private volatile @Nullable InUse inUse;
+
+    /** The names of the master keys that rotations before the start have replaced. */
+    private volatile Set<String> retired = Set.of();
 
     private record Failure(KeyUnavailableException cause, long retryNs) {}
 
@@ -93,12 +100,29 @@ public final class Keyring {
     }
 
     /**
-     * Continues with a master key from before the start. A later call wins, and a ring without any takes the newest master key.
+     * Continues with the cluster's master key. A ring without any takes the newest one.
      *
-     * @param stored at least one key that it has wrapped
+     * @param sample a key that it has wrapped
+     * @param retiredKeys the names of the master keys that rotations have replaced
+     */
+    public synchronized void join(Wrapped sample, Collection<String> retiredKeys) {
+        inUse = new InUse(List.of(sample), false);
+        retired = Set.copyOf(retiredKeys);
+    }
+
+    /**
+     * Continues with the master key that most stored keys need. It wins over that of {@link #join}, because ZooKeeper may have been
+     * restored. A retired one does not count, because its logs have been restored or have missed the rotation.
      */
     public synchronized void resume(List<Wrapped> stored) {
-        inUse = new InUse(stored.stream().distinct().limit(MAX_SAMPLES).toList(), false);
+        stored.stream()
+                .filter(key -> !retired.contains(key.masterKey()))
+                .collect(Collectors.groupingBy(Wrapped::masterKey, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .max(Comparator.comparingInt(List::size))
+                .ifPresent(most -> inUse =
+                        new InUse(most.stream().distinct().limit(MAX_SAMPLES).toList(), false));
     }
 
     /**
@@ -174,10 +198,10 @@ public final class Keyring {
         }
     }
 
-    /** Whether a rotation waits for {@link #renew} of this key. It does not block. */
+    /** Whether a rotation waits for {@link #renew} of this key, also one from before the start. It does not block. */
     public boolean isRotationDue(Wrapped stored) {
         InUse now = inUse;
-        return now != null && now.byRotation && !now.current.contains(stored);
+        return now != null && (now.byRotation ? !now.current.contains(stored) : retired.contains(stored.masterKey()));
     }
 
     /**

@@ -17,15 +17,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,20 +77,13 @@ public final class LogKeys {
         }
     }
 
-    /**
-     * Tells the ring which master key the stored keys need, whatever the key file has now. After an interrupted rotation that is the one
-     * which most of them need. Call before any log is loaded.
-     */
+    /** Tells the ring which master keys the stored keys need, whatever the key file has now. Call before any log is loaded. */
     void resume() {
         if (ring.hasMasterKey()) {
-            dirs.stream()
+            ring.resume(dirs.stream()
                     .filter(dir -> !dir.isOffline())
                     .flatMap(dir -> storedIn(dir).stream())
-                    .collect(Collectors.groupingBy(Wrapped::masterKey, TreeMap::new, Collectors.toList()))
-                    .values()
-                    .stream()
-                    .max(Comparator.comparingInt(List::size))
-                    .ifPresent(ring::resume);
+                    .toList());
         }
     }
 

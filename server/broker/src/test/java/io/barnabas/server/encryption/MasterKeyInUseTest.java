@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.ManualTime;
+import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.DescribeEncryptionResponseData;
@@ -16,6 +17,13 @@ import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
+import io.barnabas.coordination.CoordinationEnvironment;
+import io.barnabas.coordination.EncryptionRules;
+import io.barnabas.coordination.EncryptionRules.KeySample;
+import io.barnabas.coordination.RegistrationMemory;
+import io.barnabas.coordination.TopicAdminConfig;
+import io.barnabas.coordination.broker.StoreClusterCoordination;
+import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
@@ -27,6 +35,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The master key changes only by a rotation, and the broker proves that it can unwrap what it has stored. */
 class MasterKeyInUseTest {
     private final ManualTime time = new ManualTime();
+    private EncryptionRules zooKeeper = emptyZooKeeper();
     private ManualScheduler thread;
     private Metrics metrics;
     private RewrittenLogs logs;
@@ -58,14 +68,53 @@ class MasterKeyInUseTest {
     }
 
     private void start() throws IOException {
-        logs.start();
+        logs.prepare();
         thread = new ManualScheduler();
         metrics = new Metrics();
         encryption = new Encryption(
                 logs.manager.upkeep().keys().ring(),
                 new LogRewrites(logs.manager, logs.rewriter, thread, time),
                 metrics);
+        encryption.load(zooKeeper).join();
+        logs.load();
         encryption.start();
+    }
+
+    private static EncryptionRules emptyZooKeeper() {
+        CoordinationEnvironment environment = new CoordinationEnvironment(
+                Time.SYSTEM,
+                bound -> 0,
+                Uuid::randomUuid,
+                null,
+                RegistrationMemory.none(),
+                name -> new ManualScheduler());
+        return new StoreClusterCoordination(
+                        new InMemoryMetadataServer(Runnable::run, () -> 0).connect(),
+                        environment,
+                        new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}))
+                .encryptionRules();
+    }
+
+    private void rotateToANewKey() {
+        logs.master.rotate();
+        encryption.rotate();
+        work();
+    }
+
+    private void assertOnlyKeyInUse(String masterKey) throws IOException {
+        work();
+        assertCheck(false);
+        assertEquals(masterKey, status().masterKey());
+        assertEquals(masterKey, create("new").encryption().masterKey());
+        assertEquals(
+                masterKey,
+                TopicKeyFile.read(keyFile().getParent()).orElseThrow().masterKey());
+        assertEquals(masterKey, keyInZooKeeper());
+        assertEquals(3, logs.log().logEndOffset());
+    }
+
+    private String keyInZooKeeper() {
+        return zooKeeper.masterKey().join().orElseThrow().inUse().masterKey();
     }
 
     private void restart() throws IOException {
@@ -245,6 +294,115 @@ class MasterKeyInUseTest {
         encryption.rotate();
         work();
         assertCheck(false);
+    }
+
+    private void restoreFromBeforeARotation() throws IOException {
+        String backup = Files.readString(keyFile());
+        rotateToANewKey();
+        logs.close();
+        Files.writeString(keyFile(), backup);
+    }
+
+    @Test
+    void shouldNotTakeARetiredKeyIntoUseForRestoredLogs() throws IOException {
+        restoreFromBeforeARotation();
+
+        start();
+
+        assertOnlyKeyInUse("test:2");
+    }
+
+    @Test
+    void shouldNotFallBackToARetiredKeyIfTheKeyFileIsRestoredToo() throws IOException {
+        // Given
+        restoreFromBeforeARotation();
+        byte[] present = logs.master.versions.remove("test:2");
+
+        // When
+        start();
+        work();
+
+        // Then
+        assertCheck(true);
+        assertThrows(ApiException.class, () -> create("new"));
+        assertEquals(3, logs.log().logEndOffset());
+        logs.master.versions.put("test:2", present);
+        passFiveMinutes();
+        assertOnlyKeyInUse("test:2");
+    }
+
+    @Test
+    void shouldKeepTheKeyOfLogsThatAreNewerThanZooKeeper() throws IOException {
+        // Given
+        EncryptionRules backup = zooKeeper;
+        zooKeeper = emptyZooKeeper();
+        restart();
+        rotateToANewKey();
+
+        // When
+        zooKeeper = backup;
+        restart();
+
+        // Then
+        assertOnlyKeyInUse("test:2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldLoseNothingToACrashInARotationThatZooKeeperHasNotSeen(boolean reachedMostLogs) throws IOException {
+        // Given
+        UnifiedLog first = logs.append(create("first"), "b");
+        UnifiedLog second = create("second");
+        String backup = Files.readString(keyFile());
+        logs.master.rotate();
+        encryption.rotate();
+        first.encryption().updateKey();
+        if (reachedMostLogs) {
+            second.encryption().updateKey();
+        }
+
+        // When the operator repeats it, and restores a log later
+        restart();
+        work();
+        assertCheck(false);
+        encryption.rotate();
+        work();
+        logs.close();
+        Files.writeString(keyFile(), backup);
+        start();
+
+        // Then
+        assertOnlyKeyInUse("test:2");
+        assertEquals(1, create("first").logEndOffset());
+    }
+
+    @Test
+    void shouldReturnToARetiredKeyByARotation() throws IOException {
+        // Given
+        rotateToANewKey();
+
+        // When
+        logs.master.removeNewest();
+        encryption.rotate();
+        work();
+
+        // Then
+        assertOnlyKeyInUse("test:1");
+    }
+
+    @Test
+    void shouldNotUndoTheRotationOfAnotherBrokerThatHasTheNewKeyFirst() {
+        // Given
+        zooKeeper
+                .recordMasterKey(new KeySample("test:2", "00"), true, Set.of("test:1"))
+                .join();
+
+        // When
+        encryption.rotate();
+        work();
+
+        // Then
+        assertEquals("test:2", keyInZooKeeper());
     }
 
     @ParameterizedTest

@@ -22,6 +22,10 @@ public final class FakeMasterKey implements MasterKey {
         makeAgain();
     }
 
+    public void removeNewest() {
+        versions.remove("test:" + newest--);
+    }
+
     /** Gives the newest version another secret. */
     public void makeAgain() {
         versions.put("test:" + newest, KeyWrap.newKey(random));

@@ -42,12 +42,21 @@ public final class RewrittenLogs implements AutoCloseable {
     }
 
     public RewrittenLogs start() throws IOException {
+        prepare();
+        load();
+        return this;
+    }
+
+    /** The first half of {@link #start}, which does not touch the disk. */
+    public void prepare() {
         manager = new LogManager(
                 LogManagerSettings.defaults(List.of(root)), LogConfig.of(Map.of()), new ManualScheduler(), Time.SYSTEM);
         manager.upkeep().keys().use(new Keyring(master, new Random(), Time.SYSTEM));
         manager.upkeep().beforeServing(hook);
+    }
+
+    public void load() throws IOException {
         manager.startup(topic -> settings);
-        return this;
     }
 
     /** Closes the files as they are. */

@@ -279,7 +279,11 @@ class EncryptionIT {
                 "Keep the old master key");
         cluster.start(2, BARNABAS);
         admin.awaitBrokers(1, 2);
-        expect(0, encryption("--status"), "Broker 2 uses " + KeyedCluster.keyName(oldKeys));
+        Await.until(
+                "broker 2 has finished the rotation by itself",
+                LIMIT,
+                () -> Marks.filesWith(cluster.broker(2), KeyedCluster.keyName(oldKeys)).stream()
+                        .noneMatch(file -> file.toString().endsWith("-0/encryption.key")));
         expect(0, encryption("--rotate"), "No broker needs an older master key");
         Files.writeString(cluster.keyFile, Files.readString(cluster.keyFile).replace(oldKeys, ""));
         Path outdated = Files.writeString(work.resolve("outdated.key"), oldKeys);
