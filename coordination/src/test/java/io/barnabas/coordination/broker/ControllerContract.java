@@ -6,173 +6,52 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.Uuid;
 import io.barnabas.common.message.AllocateProducerIdsRequestData;
-import io.barnabas.common.message.AlterPartitionReassignmentsRequestData;
-import io.barnabas.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
-import io.barnabas.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
 import io.barnabas.common.message.AlterPartitionRequestData;
-import io.barnabas.common.message.ListPartitionReassignmentsRequestData;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
-import io.barnabas.common.metrics.Metrics;
-import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.controller.PartitionAndReplica;
 import io.barnabas.coordination.Await;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.ControllerConfig;
-import io.barnabas.coordination.CoordinationEnvironment;
-import io.barnabas.coordination.EncryptionRules;
-import io.barnabas.coordination.EncryptionRules.Limits;
-import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.TopicAdmin;
-import io.barnabas.coordination.TopicAdmin.NewPartitions;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
-import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.store.FencedStore;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.StoreProducerIdAllocator;
-import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.EligibleReplicasZNode;
 import io.barnabas.coordination.znode.LogDirEventNotificationZNode;
 import io.barnabas.coordination.znode.PreferredReplicaElectionZNode;
 import io.barnabas.coordination.znode.ReassignPartitionsZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
-import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.coordination.znode.UncleanStartZNode;
-import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.ConfigEntity;
-import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.LogEnd;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests the controller's reads and writes in the store during reassignments, elections and directory failures. Runs with
  * ZooKeeper and with the in-memory store.
  */
-abstract class ControllerContract {
-    private static final TopicPartition T0 = new TopicPartition("t", 0);
+abstract class ControllerContract extends ControllerFixture {
     private static final String STATE = TopicPartitionZNode.statePath(T0);
     private static final String ELIGIBLE = EligibleReplicasZNode.path(T0);
-
-    final RecordingBrokers brokers = new RecordingBrokers();
-    private final List<ClusterCoordination> started = new ArrayList<>();
-    private final Map<Integer, ClusterCoordination> clusters = new TreeMap<>();
-    private final Map<Integer, Metrics> metrics = new TreeMap<>();
-
-    /** A client of the test's own tree. */
-    abstract MetadataStore connect();
-
-    @AfterEach
-    void leave() {
-        started.forEach(ClusterCoordination::close);
-    }
-
-    /** The result of every probe of a broker. */
-    private volatile BrokerProbe.Finding finding = BrokerProbe.Finding.UNREACHABLE;
-
-    /** min.insync.replicas of the brokers that join from now on. */
-    private int minIsr = 1;
-    /** Set before a broker joins; 0 for no limit. */
-    private int maxTopicBytes;
-
-    private ClusterCoordination join(int id) {
-        return join(id, new BrokerStart(minIsr, List.of(clean("/a", -1), clean("/b", -1)), List.of()));
-    }
-
-    private ClusterCoordination joinUnclean(int id) {
-        return join(id, new BrokerStart(minIsr, List.of(unclean("/a"), unclean("/b")), List.of()));
-    }
-
-    private static BrokerStart.LogDir clean(String path, long brokerEpoch) {
-        return new BrokerStart.LogDir(path, false, brokerEpoch, Set.of(T0), Set.of(T0));
-    }
-
-    private static BrokerStart.LogDir unclean(String path) {
-        return new BrokerStart.LogDir(path, true, -1, Set.of(), Set.of(T0));
-    }
-
-    private ClusterCoordination join(int id, BrokerStart start) {
-        metrics.put(id, new Metrics());
-        CoordinationEnvironment environment = new CoordinationEnvironment(
-                Time.SYSTEM,
-                bound -> 0,
-                Uuid::randomUuid,
-                e -> java.util.concurrent.CompletableFuture.completedFuture(finding),
-                RegistrationMemory.none(),
-                new SystemThreads(),
-                metrics.get(id));
-        ClusterCoordination cluster = new StoreClusterCoordination(
-                maxTopicBytes == 0 ? connect() : limited(connect()),
-                environment,
-                new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}));
-        started.add(cluster);
-        clusters.put(id, cluster);
-        EndPoint endPoint = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "host" + id, 9092 + id);
-        Await.value(cluster.registerBroker(
-                new BrokerRegistration(id, List.of(endPoint), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH),
-                start));
-        return cluster;
-    }
-
-    /** Broker 0 is the controller of brokers 0 to 2; topic t is on 0 and 1, led by 0. */
-    private Controller controllerOfT() {
-        Controller controller =
-                join(0).startController(new ControllerConfig(0, "PLAINTEXT", "3.9-IV0", true, false), brokers);
-        join(1);
-        join(2);
-        Await.until("elected", controller::isActive);
-        Await.until("all are known", () -> brokers.reachable.keySet().equals(Set.of(0, 1, 2)));
-        Map<Integer, List<Integer>> replicas = Map.of(0, List.of(0, 1));
-        Await.value(clusters.get(0)
-                .topicAdmin()
-                .createTopics(List.of(new NewTopic("t", -1, (short) -1, replicas, Map.of())), false)
-                .get("t"));
-        Await.until("t is known", () -> brokers.knows(2, "t", 1));
-        return controller;
-    }
-
-    private static AlterPartitionReassignmentsRequestData reassign(List<Integer> replicas) {
-        return new AlterPartitionReassignmentsRequestData()
-                .setTopics(List.of(new ReassignableTopic()
-                        .setName("t")
-                        .setPartitions(List.of(
-                                new ReassignablePartition().setPartitionIndex(0).setReplicas(replicas)))));
-    }
-
-    private static String list(Controller controller) {
-        return Await.value(controller.listPartitionReassignments(
-                        new ListPartitionReassignmentsRequestData().setTopics(null)))
-                .topics()
-                .toString();
-    }
 
     private String alter(Controller controller, int leader, int leaderEpoch, int partitionEpoch, List<Integer> isr) {
         var answer = Await.value(controller.alterPartition(
@@ -856,20 +735,6 @@ abstract class ControllerContract {
         assertTrue(exists(connect(), "/brokers/topics/t"));
     }
 
-    /** A store whose znodes of topics are limited to {@link #maxTopicBytes}. */
-    private MetadataStore limited(MetadataStore store) {
-        InvocationHandler handler = (proxy, method, args) -> {
-            if (method.getName().equals("refusal")
-                    && ((List<?>) args[0]).get(1) instanceof Write.SetData set
-                    && set.data().length > maxTopicBytes) {
-                return Optional.of(new ApiException(Errors.INVALID_REQUEST, "too large"));
-            }
-            return method.invoke(store, args);
-        };
-        return (MetadataStore)
-                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {MetadataStore.class}, handler);
-    }
-
     @Test
     void shouldRefuseAReassignmentThatIsTooLargeForItsZnode() {
         // Given
@@ -1045,176 +910,5 @@ abstract class ControllerContract {
         assertEquals(before, text(store, "/brokers/topics/t"));
         Await.value(present.deleteLeniently(List.of("/nosuch", "/latest_producer_id_block")));
         assertTrue(!exists(store, "/latest_producer_id_block"));
-    }
-
-    // Encryption
-
-    private static final Map<String, String> ENCRYPTED = Map.of(EncryptionRules.SETTING, "true");
-    private static final Map<String, String> PLAIN = Map.of(EncryptionRules.SETTING, "false");
-
-    private ClusterCoordination joinWithKey(int id) {
-        return join(id, new BrokerStart(1, List.of(), List.of(EncryptionRules.FEATURE)));
-    }
-
-    /** Closing the result stops the broker. */
-    private MetadataStore joinAsApache(int id) {
-        MetadataStore store = connect();
-        byte[] data = BrokerIdZNode.encode(ClusterCoordinationContract.broker(id));
-        Await.value(store.multi(List.of(Write.createEphemeral(BrokerIdZNode.path(id), data))));
-        return store;
-    }
-
-    private void set(ConfigEntity entity, Map<String, String> configs) {
-        Await.value(clusters.get(0).configStore().alter(entity, present -> configs));
-    }
-
-    /** Returns the error with its message, or NONE. */
-    private static String outcome(CompletableFuture<?> result) {
-        return Await.value(result.handle((done, thrown) -> thrown == null
-                ? "NONE"
-                : Errors.forException(thrown) + " " + Futures.cause(thrown).getMessage()));
-    }
-
-    private String create(NewTopic topic, boolean validateOnly) {
-        return outcome(clusters.get(0)
-                .topicAdmin()
-                .createTopics(List.of(topic), validateOnly)
-                .get(topic.name()));
-    }
-
-    private String create(String name, int replicas, Map<String, String> configs) {
-        return create(new NewTopic(name, 6, (short) replicas, Map.of(), configs), false);
-    }
-
-    private String createOn(String name, Integer... replicas) {
-        return create(new NewTopic(name, -1, (short) -1, Map.of(0, List.of(replicas)), Map.of()), false);
-    }
-
-    private String extend(String name, int count, Optional<List<List<Integer>>> replicas) {
-        return outcome(clusters.get(0)
-                .topicAdmin()
-                .createPartitions(List.of(new NewPartitions(name, count, replicas)), false)
-                .get(name));
-    }
-
-    private String change(ConfigEntity entity, Map<String, String> before, Map<String, String> after) {
-        return outcome(clusters.get(0).encryptionRules().checkChange(entity, before, after));
-    }
-
-    private Set<Integer> brokersOf(MetadataStore store, String topic) {
-        return TopicZNode.decode(
-                        topic, Await.value(store.get(TopicZNode.path(topic))).data())
-                .partitions()
-                .values()
-                .stream()
-                .flatMap(partition -> partition.replicas().stream())
-                .collect(Collectors.toSet());
-    }
-
-    private static void assertRefused(Errors error, String reason, String outcome) {
-        assertTrue(outcome.startsWith(error.name()) && outcome.contains(reason), outcome);
-    }
-
-    private void assertCannotTurnOn(String reason) {
-        NewTopic topic = new NewTopic("new", 1, (short) 1, Map.of(), ENCRYPTED);
-        assertRefused(Errors.INVALID_CONFIG, reason, create(topic, true));
-        assertRefused(Errors.INVALID_CONFIG, reason, create(topic, false));
-        assertRefused(Errors.INVALID_CONFIG, reason, change(ConfigEntity.defaultBroker(), Map.of(), ENCRYPTED));
-        assertRefused(Errors.INVALID_CONFIG, reason, change(ConfigEntity.topic("t"), PLAIN, ENCRYPTED));
-    }
-
-    @Test
-    void shouldTurnEncryptionOnOnlyIfAllBrokersCanEncrypt() {
-        joinWithKey(0);
-        ClusterCoordination withoutKey = join(1);
-        assertCannotTurnOn("broker 1 has no master key");
-
-        withoutKey.close();
-        assertEquals("NONE", create("first", 1, ENCRYPTED));
-
-        joinWithKey(2).close();
-        MetadataStore apache = joinAsApache(2);
-        assertCannotTurnOn("broker 2 runs Apache Kafka");
-
-        apache.close();
-        assertEquals("NONE", createOn("t", 0, 3));
-        assertCannotTurnOn("broker 3 is down");
-
-        joinWithKey(3).close();
-        assertEquals("NONE", change(ConfigEntity.defaultBroker(), Map.of(), ENCRYPTED));
-    }
-
-    @Test
-    void shouldCheckOnlyChangesThatTurnEncryptionOn() {
-        joinWithKey(0);
-        joinAsApache(1);
-        ConfigEntity topic = ConfigEntity.topic("t");
-        assertEquals("NONE", change(topic, PLAIN, Map.of()));
-
-        set(ConfigEntity.defaultBroker(), ENCRYPTED);
-
-        assertRefused(Errors.INVALID_CONFIG, "broker 1 runs Apache Kafka", change(topic, PLAIN, Map.of()));
-        assertEquals("NONE", change(topic, ENCRYPTED, ENCRYPTED));
-        assertEquals("NONE", change(topic, ENCRYPTED, PLAIN));
-        assertEquals("NONE", change(topic, Map.of(), PLAIN));
-        assertEquals("NONE", change(ConfigEntity.defaultBroker(), ENCRYPTED, Map.of()));
-    }
-
-    @Test
-    void shouldPlaceNoEncryptedReplicaOnABrokerThatJoinsLater() {
-        // Given
-        MetadataStore store = connect();
-        joinWithKey(0);
-        joinWithKey(1);
-        assertEquals("NONE", create("own", 2, ENCRYPTED));
-        joinAsApache(2);
-        join(3);
-        String apache = "broker 2 runs Apache Kafka";
-
-        // When / Then
-        assertRefused(Errors.INVALID_REPLICA_ASSIGNMENT, apache, extend("own", 7, Optional.of(List.of(List.of(0, 2)))));
-        assertEquals("NONE", extend("own", 12, Optional.empty()));
-        assertEquals(Set.of(0, 1), brokersOf(store, "own"));
-        assertEquals("NONE", create("earlier", 4, Map.of()));
-
-        // When
-        set(ConfigEntity.defaultBroker(), ENCRYPTED);
-
-        // Then
-        assertEquals("NONE", create("later", 2, Map.of()));
-        assertEquals(Set.of(0, 1), brokersOf(store, "later"));
-        assertRefused(Errors.INVALID_REPLICATION_FACTOR, apache, create("large", 3, Map.of()));
-        assertRefused(Errors.INVALID_REPLICA_ASSIGNMENT, apache, createOn("manual", 0, 2));
-        assertRefused(Errors.INVALID_REPLICA_ASSIGNMENT, "broker 9 is down", createOn("manual", 9));
-        assertEquals("NONE", create("plain", 4, PLAIN));
-        assertEquals(
-                new Limits(Set.of("own", "earlier"), Map.of(2, apache, 3, "broker 3 has no master key")),
-                Await.value(clusters.get(0)
-                        .encryptionRules()
-                        .limits(List.of("own", "earlier", "plain"), List.of(0, 1, 2, 3))));
-    }
-
-    @Test
-    void shouldNotReassignAnEncryptedPartitionToABrokerThatCannotEncrypt() {
-        // Given
-        Controller controller = controllerOfT();
-        joinWithKey(3);
-        Await.until("all are known", () -> brokers.reachable.containsKey(3));
-        set(ConfigEntity.topic("t"), ENCRYPTED);
-        Function<List<Integer>, String> reassign = replicas -> {
-            var answer = Await.value(controller.alterPartitionReassignments(reassign(replicas)))
-                    .responses()
-                    .get(0)
-                    .partitions()
-                    .get(0);
-            return Errors.forCode(answer.errorCode()) + " " + answer.errorMessage();
-        };
-
-        // When / Then
-        assertRefused(Errors.INVALID_REPLICA_ASSIGNMENT, "broker 2 has no master key", reassign.apply(List.of(0, 2)));
-        assertEquals("[]", list(controller));
-        // Broker 0 has no key either, but it has its replica already.
-        assertEquals("NONE null", reassign.apply(List.of(0, 3)));
-        assertEquals("NONE null", reassign.apply(null));
     }
 }

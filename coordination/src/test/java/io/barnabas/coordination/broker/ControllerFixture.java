@@ -1,0 +1,147 @@
+package io.barnabas.coordination.broker;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.message.AlterPartitionReassignmentsRequestData;
+import io.barnabas.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import io.barnabas.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
+import io.barnabas.common.message.ListPartitionReassignmentsRequestData;
+import io.barnabas.common.metrics.Metrics;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.coordination.Await;
+import io.barnabas.coordination.BrokerProbe;
+import io.barnabas.coordination.ClusterCoordination;
+import io.barnabas.coordination.Controller;
+import io.barnabas.coordination.ControllerConfig;
+import io.barnabas.coordination.CoordinationEnvironment;
+import io.barnabas.coordination.RegistrationMemory;
+import io.barnabas.coordination.TopicAdmin.NewTopic;
+import io.barnabas.coordination.TopicAdminConfig;
+import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.BrokerStart;
+import io.barnabas.metadata.EndPoint;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+
+/** Starts brokers and their controller on the store of a subclass. */
+abstract class ControllerFixture {
+    static final TopicPartition T0 = new TopicPartition("t", 0);
+
+    final RecordingBrokers brokers = new RecordingBrokers();
+    private final List<ClusterCoordination> started = new ArrayList<>();
+    final Map<Integer, ClusterCoordination> clusters = new TreeMap<>();
+    final Map<Integer, Metrics> metrics = new TreeMap<>();
+
+    /** A client of the test's own tree. */
+    abstract MetadataStore connect();
+
+    @AfterEach
+    void leave() {
+        started.forEach(ClusterCoordination::close);
+    }
+
+    /** The result of every probe of a broker. */
+    volatile BrokerProbe.Finding finding = BrokerProbe.Finding.UNREACHABLE;
+
+    /** min.insync.replicas of the brokers that join from now on. */
+    int minIsr = 1;
+    /** Set before a broker joins; 0 for no limit. */
+    int maxTopicBytes;
+
+    ClusterCoordination join(int id) {
+        return join(id, new BrokerStart(minIsr, List.of(clean("/a", -1), clean("/b", -1)), List.of()));
+    }
+
+    ClusterCoordination joinUnclean(int id) {
+        return join(id, new BrokerStart(minIsr, List.of(unclean("/a"), unclean("/b")), List.of()));
+    }
+
+    static BrokerStart.LogDir clean(String path, long brokerEpoch) {
+        return new BrokerStart.LogDir(path, false, brokerEpoch, Set.of(T0), Set.of(T0));
+    }
+
+    static BrokerStart.LogDir unclean(String path) {
+        return new BrokerStart.LogDir(path, true, -1, Set.of(), Set.of(T0));
+    }
+
+    ClusterCoordination join(int id, BrokerStart start) {
+        metrics.put(id, new Metrics());
+        CoordinationEnvironment environment = new CoordinationEnvironment(
+                Time.SYSTEM,
+                bound -> 0,
+                Uuid::randomUuid,
+                e -> java.util.concurrent.CompletableFuture.completedFuture(finding),
+                RegistrationMemory.none(),
+                new SystemThreads(),
+                metrics.get(id));
+        ClusterCoordination cluster = new StoreClusterCoordination(
+                maxTopicBytes == 0 ? connect() : limited(connect()),
+                environment,
+                new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}));
+        started.add(cluster);
+        clusters.put(id, cluster);
+        EndPoint endPoint = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "host" + id, 9092 + id);
+        Await.value(cluster.registerBroker(
+                new BrokerRegistration(id, List.of(endPoint), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH),
+                start));
+        return cluster;
+    }
+
+    /** Broker 0 is the controller of brokers 0 to 2; topic t is on 0 and 1, led by 0. */
+    Controller controllerOfT() {
+        Controller controller =
+                join(0).startController(new ControllerConfig(0, "PLAINTEXT", "3.9-IV0", true, false), brokers);
+        join(1);
+        join(2);
+        Await.until("elected", controller::isActive);
+        Await.until("all are known", () -> brokers.reachable.keySet().equals(Set.of(0, 1, 2)));
+        Map<Integer, List<Integer>> replicas = Map.of(0, List.of(0, 1));
+        Await.value(clusters.get(0)
+                .topicAdmin()
+                .createTopics(List.of(new NewTopic("t", -1, (short) -1, replicas, Map.of())), false)
+                .get("t"));
+        Await.until("t is known", () -> brokers.knows(2, "t", 1));
+        return controller;
+    }
+
+    static AlterPartitionReassignmentsRequestData reassign(List<Integer> replicas) {
+        return new AlterPartitionReassignmentsRequestData()
+                .setTopics(List.of(new ReassignableTopic()
+                        .setName("t")
+                        .setPartitions(List.of(
+                                new ReassignablePartition().setPartitionIndex(0).setReplicas(replicas)))));
+    }
+
+    static String list(Controller controller) {
+        return Await.value(controller.listPartitionReassignments(
+                        new ListPartitionReassignmentsRequestData().setTopics(null)))
+                .topics()
+                .toString();
+    }
+
+    /** A store whose znodes of topics are limited to {@link #maxTopicBytes}. */
+    private MetadataStore limited(MetadataStore store) {
+        InvocationHandler handler = (proxy, method, args) -> {
+            if (method.getName().equals("refusal")
+                    && ((List<?>) args[0]).get(1) instanceof Write.SetData set
+                    && set.data().length > maxTopicBytes) {
+                return Optional.of(new ApiException(Errors.INVALID_REQUEST, "too large"));
+            }
+            return method.invoke(store, args);
+        };
+        return (MetadataStore)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {MetadataStore.class}, handler);
+    }
+}
