@@ -1,0 +1,86 @@
+package io.barnabas.development;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.apache.zookeeper.CreateMode.EPHEMERAL;
+import static org.apache.zookeeper.CreateMode.PERSISTENT;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.coordination.znode.ErasureZNode;
+import io.barnabas.coordination.zookeeper.EmbeddedZooKeeper;
+import io.barnabas.server.KafkaServer;
+import io.barnabas.server.config.KafkaConfig;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The order of a real broker's start. It is tested here because this module has both the broker and ZooKeeper's server. */
+class BrokerStartTest {
+    private static final String REGISTRATION = "/brokers/ids/0";
+    private static final byte[] PREDECESSOR =
+            """
+            {"version":4,"endpoints":["PLAINTEXT://localhost:1"],"listener_security_protocol_map":{"PLAINTEXT":"PLAINTEXT"},
+             "host":"localhost","port":1,"jmx_port":-1,"timestamp":"0"}"""
+                    .getBytes(UTF_8);
+
+    /** An erasure can finish without a broker until it has registered. A read that fails shows that the start waits for it. */
+    @Test
+    void shouldTakeNoRoleBeforeItHasReadTheErasuresAfterItsRegistration(@TempDir Path data) throws Exception {
+        try (EmbeddedZooKeeper server = EmbeddedZooKeeper.startInMemory(data.resolve("zookeeper"))) {
+            ZooKeeper client = new ZooKeeper(server.connectString(), 20_000, event -> {});
+            Path logs = data.resolve("kafka");
+            KafkaServer broker = KafkaServer.embedded(
+                    KafkaConfig.of(Map.of(
+                            "broker.id",
+                            "0",
+                            "listeners",
+                            "PLAINTEXT://localhost:0",
+                            "log.dirs",
+                            logs.toString(),
+                            "zookeeper.connect",
+                            server.connectString())),
+                    () -> {});
+            try {
+                // Given a broker that has read the erasures and found its logs, but cannot register yet
+                for (String folder : List.of("/brokers", "/brokers/ids", "/barnabas", "/barnabas/erasure")) {
+                    client.create(folder, null, Ids.OPEN_ACL_UNSAFE, PERSISTENT);
+                }
+                client.create(REGISTRATION, PREDECESSOR, Ids.OPEN_ACL_UNSAFE, EPHEMERAL);
+                CompletableFuture<Void> start = CompletableFuture.runAsync(broker::startup);
+                while (Files.notExists(logs.resolve("recovery-point-offset-checkpoint")) && !start.isDone()) {
+                    LockSupport.parkNanos(MILLISECONDS.toNanos(10));
+                }
+                assertFalse(start.isDone(), start::toString);
+
+                // When
+                List<ACL> unreadable = Collections.singletonList(new ACL(Perms.ADMIN, Ids.ANYONE_ID_UNSAFE));
+                client.create(ErasureZNode.OPEN, null, unreadable, PERSISTENT);
+                client.delete(REGISTRATION, -1);
+
+                // Then
+                String failure = assertThrows(ExecutionException.class, () -> start.get(1, MINUTES))
+                        .getMessage();
+                assertTrue(failure.contains("Could not read the open erasures"), failure);
+                assertNull(client.exists("/controller", false));
+            } finally {
+                broker.shutdown();
+                client.close();
+            }
+        }
+    }
+}
