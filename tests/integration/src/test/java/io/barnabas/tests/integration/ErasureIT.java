@@ -84,10 +84,12 @@ class ErasureIT {
     }
 
     @Test
-    void shouldEraseAKeyFromEveryFileWhileClientsGoOn() {
+    void shouldEraseAKeyFromEveryFileWhileClientsGoOn() throws IOException {
         // Given
         String person = "person-alice";
         createTopicsWithHiddenCopies(person);
+        Map<Path, byte[]> backup = new HashMap<>();
+        filesIn(cluster.segments(ENCRYPTED, 1).get(0).getParent()).forEach(file -> backup.put(file, Marks.read(file)));
         Map<String, List<Entry>> consumed = new HashMap<>();
         try (KafkaProducer<String, String> idempotent = records.producer(Map.of("compression.type", "lz4"));
                 KafkaProducer<String, String> transactional =
@@ -137,6 +139,17 @@ class ErasureIT {
             assertTrue(records.read(PLAIN, "read_uncommitted").containsAll(aborted));
         }
         assertNotLoggedOrStored(List.of(person));
+        assertStaysErasedAfterARestore(backup);
+    }
+
+    /** Broker 1 gets the backup of its encrypted log, and leads again. */
+    private static void assertStaysErasedAfterARestore(Map<Path, byte[]> backup) throws IOException {
+        cluster.broker(1).terminate();
+        restore(backup);
+        cluster.start(1, BARNABAS);
+        admin.awaitInSync(ENCRYPTED, 2);
+        admin.electPreferred(ENCRYPTED);
+        records.assertServed(ENCRYPTED);
     }
 
     /** Besides the served records, the person is in a deleted segment, below the log start offset, and in a deleted directory. */
