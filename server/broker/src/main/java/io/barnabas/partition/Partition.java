@@ -59,6 +59,8 @@ public final class Partition {
     /** Whether the log has grown under a ZooKeeper that nobody knew to be restored, until there is a leader again. */
     private volatile boolean forked;
 
+    private volatile @Nullable EpochEndOffset keptEnd;
+
     private final InSyncSet inSyncSet = new InSyncSet(this);
 
     /**
@@ -199,6 +201,11 @@ public final class Partition {
     /** A withheld partition has a log that must not be served. It acts as a fenced one, but still tells elections where that log ends. */
     public void setWithheld(boolean isWithheld) {
         withheld = isWithheld;
+    }
+
+    /** Sets the end of a longer log that would take the present one's place if this replica is elected. Thread-safe. */
+    public void setKeptEnd(@Nullable EpochEndOffset end) {
+        keptEnd = end;
     }
 
     public boolean isWithheld() {
@@ -376,6 +383,10 @@ public final class Partition {
         long end = current.logEndOffset();
         if (forked) {
             return new EpochEndOffset(RestoredEpochs.FORKED, end);
+        }
+        EpochEndOffset kept = keptEnd;
+        if (kept != null) {
+            return kept;
         }
         return new EpochEndOffset(end > current.logStartOffset() ? current.epochForOffset(end - 1) : -1, end);
     }

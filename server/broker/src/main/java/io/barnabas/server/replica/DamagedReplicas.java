@@ -5,11 +5,13 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.LeaderAndIsrState;
+import io.barnabas.storage.log.KeptLog;
 import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +23,8 @@ import java.util.function.LongSupplier;
  * follows with what it has, so that writes go on.
  *
  * <p>A log that is older than an erasure goes the same way, but is withheld where a damaged one would be served. As the only in-sync
- * replica it keeps the lead, so that no shorter log is elected. Used on the thread that applies the controller's requests.
+ * replica it keeps the lead, so that no shorter log is elected. Until its new copy is complete, elections see the end of the old log,
+ * which is put back if it wins. Used on the thread that applies the controller's requests.
  */
 final class DamagedReplicas {
     /** The time in which a replica that has the records can join the ISR, before it would learn a higher log start offset. */
@@ -76,7 +79,7 @@ final class DamagedReplicas {
     }
 
     /**
-     * Returns the log for a role: the given one, or an empty one in its place.
+     * Returns the log for a role: the given one, or an empty or a kept one in its place.
      *
      * @throws ApiException KAFKA_STORAGE_ERROR if the replica must not take the role
      */
@@ -87,11 +90,23 @@ final class DamagedReplicas {
             markIfReplaced(tp, topicId, repair);
             logs.withholdIfOutdated(tp);
         }
-        if (repair == null
-                || role.leaderId() < 0
-                || hosted.partition().state().isNewerThan(role.leaderEpoch(), role.partitionEpoch())) {
+        if (repair == null || hosted.partition().state().isNewerThan(role.leaderEpoch(), role.partitionEpoch())) {
             return log;
         }
+        boolean leadsAlone = role.leaderId() == brokerId && role.isr().size() == 1;
+        Optional<KeptLog> kept = role.leaderId() < 0 || leadsAlone ? logs.kept(tp) : Optional.empty();
+        hosted.partition().setKeptEnd(kept.map(KeptLog::end).orElse(null));
+        if (leadsAlone && kept.isPresent()) {
+            stopServing(hosted);
+            logs.putBack(kept.get());
+            return logFor(hosted, topicId, role, logs.getOrCreate(tp, topicId, false));
+        }
+        return role.leaderId() < 0 ? log : logUnderLeader(hosted, topicId, role, log, repair);
+    }
+
+    private PartitionLog logUnderLeader(
+            HostedPartition hosted, Uuid topicId, LeaderAndIsrState role, PartitionLog log, LogRepair repair) {
+        TopicPartition tp = hosted.partition().topicPartition();
         if (repair.isIncomplete() && role.leaderId() == brokerId) {
             throw refusal("Its log is being copied anew and is incomplete, so another replica has to lead.");
         }
@@ -165,11 +180,7 @@ final class DamagedReplicas {
     private PartitionLog replace(
             HostedPartition hosted, Uuid topicId, LeaderAndIsrState role, PartitionLog damaged, String problem) {
         TopicPartition tp = hosted.partition().topicPartition();
-        fetchers.unfollow(tp);
-        hosted.owner().executeAndWait(() -> {
-            hosted.partition().makeOffline(false);
-            hosted.tellRole();
-        });
+        stopServing(hosted);
         logs.setAside(tp, problem + ", and is copied anew from broker " + role.leaderId() + ".");
         unmarked.put(new Replica(topicId, tp), damaged.logEndOffset());
         logs.allowCleanShutdown(false);
@@ -177,6 +188,14 @@ final class DamagedReplicas {
         logs.repair(tp).ifPresent(repair -> markIfReplaced(tp, topicId, repair));
         logs.withholdIfOutdated(tp);
         return empty;
+    }
+
+    private void stopServing(HostedPartition hosted) {
+        fetchers.unfollow(hosted.partition().topicPartition());
+        hosted.owner().executeAndWait(() -> {
+            hosted.partition().makeOffline(false);
+            hosted.tellRole();
+        });
     }
 
     /** The controller may count this replica as eligible, or be adding it to the ISR, because of the old log. */

@@ -4,6 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.log.KeptLog;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.LogDirAtStart;
 import io.barnabas.storage.log.LogManager;
@@ -125,7 +126,7 @@ public class LogManagerLogs implements PartitionLogs {
             if (log.repair().isWithheld() && log.topicId().isPresent()) {
                 try {
                     long end = log.logEndOffset();
-                    new ReplacedLog(end, log.epochForOffset(end - 1))
+                    new ReplacedLog(log.logStartOffset(), end, log.epochForOffset(end - 1))
                             .write(stray, log.topicId().get());
                 } catch (IOException e) {
                     LOG.warn("{} has erased records, and stays until you delete it: {}", stray, e.toString());
@@ -153,6 +154,28 @@ public class LogManagerLogs implements PartitionLogs {
             }
             log.repair().setWithheld(outdated);
         });
+    }
+
+    @Override
+    public Optional<KeptLog> kept(TopicPartition topicPartition) {
+        return logManager.getLog(topicPartition).flatMap(copy -> {
+            try {
+                return logManager.upkeep().keptFor(copy);
+            } catch (IOException e) {
+                throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "Its old log cannot be read: " + e, e);
+            }
+        });
+    }
+
+    @Override
+    public void putBack(KeptLog kept) {
+        StrayDir stray = kept.stray();
+        String reason = "It is an incomplete copy of " + stray.path() + ", which is put back to lead.";
+        try {
+            logManager.upkeep().putBack(kept, () -> setAside(kept.partition(), reason));
+        } catch (IOException | RuntimeException e) {
+            throw new ApiException(Errors.KAFKA_STORAGE_ERROR, stray.path() + " cannot be put back: " + e, e);
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.storage.log.KeptLog;
 import io.barnabas.storage.log.LogDirAtStart;
 import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.PartitionLog;
@@ -120,6 +121,22 @@ public interface PartitionLogs {
      * @throws io.barnabas.common.protocol.ApiException KAFKA_STORAGE_ERROR
      */
     default void withholdIfOutdated(TopicPartition topicPartition) {}
+
+    /**
+     * The withheld log that was set aside, while the partition's log is only a shorter copy of it.
+     *
+     * @throws io.barnabas.common.protocol.ApiException KAFKA_STORAGE_ERROR
+     */
+    default Optional<KeptLog> kept(TopicPartition topicPartition) {
+        return Optional.empty();
+    }
+
+    /**
+     * Sets the copy aside, and makes the kept log the partition's log again.
+     *
+     * @throws io.barnabas.common.protocol.ApiException KAFKA_STORAGE_ERROR
+     */
+    default void putBack(KeptLog kept) {}
 
     /** Deletes the withheld logs that were set aside, if their new copies are in sync and have their records. */
     default void deleteReplaced(Predicate<TopicPartition> isInSync) {}

@@ -370,6 +370,11 @@ final class LogLoading {
         return any;
     }
 
+    /** Hands over a log that was loaded elsewhere. */
+    void add(UnifiedLog log) {
+        listener.onLoaded(log);
+    }
+
     /** Whether every log that was found is open or deleted. */
     boolean isComplete() {
         return jobs.isEmpty() && postponed.isEmpty() && !hasDamagedLogs;

@@ -129,6 +129,15 @@ public final class LogRepair {
         return log.logEndOffset() < incompleteBelow;
     }
 
+    long incompleteBelow() {
+        return incompleteBelow;
+    }
+
+    void markComplete() throws IOException {
+        PlatformFiles.deleteIfExists(file(incompleteBelow, LogFileNames.INCOMPLETE));
+        incompleteBelow = -1;
+    }
+
     /** This empty log replaces a damaged one that ended at the offset. */
     public void markIncomplete(long endOffset) {
         incompleteBelow = endOffset;
@@ -207,8 +216,7 @@ public final class LogRepair {
     synchronized void check() {
         try {
             if (incompleteBelow >= 0 && log.highWatermark() >= incompleteBelow) {
-                PlatformFiles.deleteIfExists(file(incompleteBelow, LogFileNames.INCOMPLETE));
-                incompleteBelow = -1;
+                markComplete();
             }
             if (isWhole(names())) {
                 return;

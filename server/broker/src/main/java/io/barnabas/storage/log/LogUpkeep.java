@@ -11,8 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -232,6 +234,61 @@ public final class LogUpkeep {
         copy.flush();
         return copy.recoveryPoint() >= old.endOffset()
                 && dirOf(stray).strays().tryChange(stray.path(), () -> LocalLog.deleteTree(stray.path()));
+    }
+
+    /** The most complete log that was set aside for this copy, and continues it. A copy that has diverged from it counts as complete. */
+    public Optional<KeptLog> keptFor(UnifiedLog copy) throws IOException {
+        // After a crash, an empty copy may lack its mark.
+        if (!copy.repair().isIncomplete() && copy.logEndOffset() > 0) {
+            return Optional.empty();
+        }
+        TopicPartition tp = copy.topicPartition();
+        List<KeptLog> found = new ArrayList<>();
+        for (StrayDir stray : strays()) {
+            if (stray.partition().partition() == tp.partition()
+                    && LogFileNames.isOf(tp.topic(), stray.path().getFileName().toString())) {
+                KeptLog.read(stray, copy).ifPresent(found::add);
+            }
+        }
+        Optional<KeptLog> best = found.stream()
+                .max(Comparator.comparingInt((KeptLog kept) -> kept.end().epoch())
+                        .thenComparingLong(kept -> kept.end().endOffset()));
+        if (best.isPresent() && best.get().divergesFrom(copy)) {
+            copy.repair().markComplete();
+            return Optional.empty();
+        }
+        return best;
+    }
+
+    /**
+     * Makes a kept log its partition's log again. It reads only the last segment, because the log was flushed when it was set aside.
+     *
+     * @param removeCopy takes the present log out of service. It runs only if the kept one could be loaded
+     */
+    public void putBack(KeptLog kept, Runnable removeCopy) throws IOException {
+        StrayDir stray = kept.stray();
+        TopicPartition tp = kept.partition();
+        LogDir dir = dirOf(stray);
+        long start = kept.note().startOffset();
+        LogLoader loader = new LogLoader(
+                contexts.apply(dir, tp),
+                stray.path(),
+                configs.of(tp.topic()),
+                new LogLoader.Checkpoint(kept.note().endOffset(), start, start, false));
+        change(dir, stray.path(), () -> {
+            try {
+                UnifiedLog log = loader.load();
+                removeCopy.run();
+                dirs.checkpoints(dir).forget(tp);
+                log.lifecycle().renameDirOfOpenLog(LogFileNames.directoryName(tp));
+                loading.add(log);
+            } catch (IOException | RuntimeException e) {
+                loader.abandon();
+                throw e;
+            }
+        });
+        dir.strays().forgetRemoved();
+        PlatformFiles.flushDirectory(dir.path());
     }
 
     private LogDir dirOf(StrayDir stray) {

@@ -14,12 +14,13 @@ import java.util.regex.Pattern;
  *
  * @param lastEpoch the leader epoch of the log's last record
  */
-public record ReplacedLog(long endOffset, int lastEpoch) {
+public record ReplacedLog(long startOffset, long endOffset, int lastEpoch) {
     private static final String NAME = "replaced";
-    private static final Pattern CONTENT = Pattern.compile("(.+) (\\d{1,18}) (-?\\d{1,9})");
+    private static final Pattern CONTENT = Pattern.compile("(.+) (\\d{1,18}) (\\d{1,18}) (-?\\d{1,9})");
 
     public void write(Path stray, Uuid topicId) throws IOException {
-        new AtomicFile(stray.resolve(NAME)).write(owner(stray, topicId) + " " + endOffset + " " + lastEpoch, true);
+        new AtomicFile(stray.resolve(NAME))
+                .write(owner(stray, topicId) + " " + startOffset + " " + endOffset + " " + lastEpoch, true);
     }
 
     /** Empty if the directory has no valid note for this topic. */
@@ -28,7 +29,8 @@ public record ReplacedLog(long endOffset, int lastEpoch) {
                 .map(CONTENT::matcher)
                 .filter(Matcher::matches)
                 .filter(note -> note.group(1).equals(owner(stray, topicId)))
-                .map(note -> new ReplacedLog(Long.parseLong(note.group(2)), Integer.parseInt(note.group(3))));
+                .map(note -> new ReplacedLog(
+                        Long.parseLong(note.group(2)), Long.parseLong(note.group(3)), Integer.parseInt(note.group(4))));
     }
 
     private static String owner(Path stray, Uuid topicId) {

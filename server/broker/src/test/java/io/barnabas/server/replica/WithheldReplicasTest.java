@@ -22,6 +22,7 @@ import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.log.LogManagerSettings;
 import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.epoch.EpochEndOffset;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +35,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The roles of broker 0, whose log of three records is older than its topic's only erasure. */
 class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
@@ -50,6 +53,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
     private Partition partition;
     private boolean otherServes;
     private boolean isDiskFull;
+    private int leaderEpoch = 1;
 
     @Override
     public CompletableFuture<Boolean> isWhole(int broker, TopicPartition tp) {
@@ -79,7 +83,13 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
     }
 
     @BeforeEach
-    void start() throws IOException {
+    void write() throws IOException {
+        start();
+        manager.getOrCreateLog(TP, Optional.of(TOPIC_ID));
+        commitThree(0);
+    }
+
+    private void start() throws IOException {
         manager = new LogManager(
                 LogManagerSettings.defaults(List.of(root.resolve("a"), root.resolve("b"))),
                 LogConfig.of(Map.of()),
@@ -87,8 +97,6 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
                 Time.SYSTEM);
         manager.upkeep().beforeServing(this);
         manager.startup(topic -> Map.of());
-        manager.getOrCreateLog(TP, Optional.of(TOPIC_ID));
-        commitThree(0);
         logs = new LogManagerLogs(manager, new TopicOverrides(null, 1));
         DamagedReplicas damaged = new DamagedReplicas(0, logs, peers, () -> 0);
         damaged.setOthers(this);
@@ -120,15 +128,15 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
         return manager.getLog(TP).orElseThrow();
     }
 
-    private void commitThree(int leaderEpoch) {
+    private void commitThree(int epoch) {
         for (int i = 0; i < 3; i++) {
-            log().appendAsLeader(Batches.of("value"), leaderEpoch);
+            log().appendAsLeader(Batches.of("value"), epoch);
         }
         log().updateHighWatermark(log().logEndOffset());
     }
 
     private Errors tell(int leader, Integer... isr) {
-        LeaderAndIsrRequestData request = ReplicaFixture.leaderAndIsr(1, leader, 1, List.of(isr), 0);
+        LeaderAndIsrRequestData request = ReplicaFixture.leaderAndIsr(1, leader, leaderEpoch, List.of(isr), 0);
         request.topicStates().get(0).partitionStates().get(0).setReplicas(List.of(0, 1));
         return Errors.forCode(applier.apply(request, (short) 7)
                 .topics()
@@ -236,6 +244,79 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
         commitThree(1);
 
         assertEquals(1, straysAfterACheck(true));
+    }
+
+    private void loseTheLeaderAfterOneRecordOfTheCopy(int epoch) {
+        otherServes = true;
+        tell(1, 1);
+        tell(1, 1);
+        log().appendAsLeader(Batches.of("value"), epoch);
+        otherServes = false;
+        leaderEpoch++;
+    }
+
+    /** Returns the end that the replica has reported for the election. */
+    private EpochEndOffset elect() {
+        assertEquals(Errors.NONE, tell(-1, 1));
+        EpochEndOffset reported = partition.logEnd(leaderEpoch);
+        leaderEpoch++;
+        assertEquals(Errors.NONE, tell(0, 0));
+        return reported;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"running", "restarted", "with an unmarked copy"})
+    void shouldStandWithTheOldLogWhileTheCopyIsIncomplete(String broker) throws IOException {
+        // Given
+        log().maybeIncrementLogStartOffset(1);
+        loseTheLeaderAfterOneRecordOfTheCopy(0);
+        if (broker.equals("with an unmarked copy")) {
+            // As after a crash before the new log has its mark, or before the old one has its name back.
+            logs.delete(TP);
+            manager.getOrCreateLog(TP, Optional.of(TOPIC_ID));
+        }
+        if (!broker.equals("running")) {
+            manager.close();
+            start();
+        }
+
+        // When
+        assertEquals(new EpochEndOffset(0, 3), elect());
+
+        // Then
+        assertEquals(1, log().logStartOffset());
+        assertEquals(3, partition.logEnd(leaderEpoch).endOffset());
+        assertNotServed();
+
+        // When it is accepted
+        log().repair().updateErasureMark(mark -> CURRENT);
+        tell(0, 0);
+
+        // Then
+        assertEquals(3, partition.appendAsLeader(Batches.of("value"), (short) 1).firstOffset());
+        assertEquals(4, partition.logEnd(leaderEpoch).endOffset());
+        manager.close();
+        start();
+        assertEquals(4, log().logEndOffset());
+    }
+
+    @Test
+    void shouldStandWithTheCopyIfTheLeaderHadOtherRecords() {
+        loseTheLeaderAfterOneRecordOfTheCopy(1);
+
+        assertEquals(new EpochEndOffset(1, 1), elect());
+
+        assertEquals(1, partition.appendAsLeader(Batches.of("value"), (short) 1).firstOffset());
+        assertEquals(1, straysAfterACheck(true));
+    }
+
+    @Test
+    void shouldLeaveTheLeadToAnotherInSyncReplicaWhileTheCopyIsIncomplete() {
+        loseTheLeaderAfterOneRecordOfTheCopy(0);
+
+        assertEquals(Errors.KAFKA_STORAGE_ERROR, tell(0, 0, 1));
+
+        assertEquals(1, log().logEndOffset());
     }
 
     @Test
