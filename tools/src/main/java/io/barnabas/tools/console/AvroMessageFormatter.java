@@ -27,7 +27,7 @@ final class AvroMessageFormatter {
     static MessageFormatter create(Map<String, String> settings, Consumer<String> notices) {
         RecordText text;
         try {
-            text = new RecordText(AvroMessageReader.registry(settings, notices)::byId);
+            text = new RecordText(AvroMessageReader.registry(settings, notices)::byId, settings);
         } catch (IllegalArgumentException e) {
             throw ToolException.invalidConfiguration(e.getMessage());
         }

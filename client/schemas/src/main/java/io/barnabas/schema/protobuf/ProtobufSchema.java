@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -80,32 +81,47 @@ public final class ProtobufSchema implements ParsedSchema {
     }
 
     /**
-     * The message at a position of the file, or null.
+     * The messages that a record can mean with its message indexes. There can be several beside a {@code map<>}: some serializers
+     * count its hidden entry type and others do not, and the stored text does not say where the entry type stood.
      *
-     * @param path the position of the outermost message, and then of each message in the one around it
+     * @param indexes at least one: the position of the outermost message, and then of each message in the one around it
      * @throws InvalidSchemaException if the schema cannot decode records, for example because it uses an unknown type
      */
-    public Descriptor message(List<Integer> path) throws InvalidSchemaException {
+    public List<Descriptor> messages(List<Integer> indexes) throws InvalidSchemaException {
         throwIfNotLinked();
-        Descriptor message = null;
-        DescriptorProto written = null;
-        for (int index : path) {
-            List<DescriptorProto> siblings =
-                    written == null ? file.written().getMessageTypeList() : written.getNestedTypeList();
-            // Java's clients count the messages of the text. Those in Python and Go also count one for each map<>.
-            List<DescriptorProto> declared = siblings.stream()
-                    .filter(type -> !type.getOptions().getMapEntry())
+        List<Message> found = at(
+                indexes.get(0),
+                file.written().getMessageTypeList(),
+                file.linked().getMessageTypes());
+        for (int index : indexes.subList(1, indexes.size())) {
+            found = found.stream()
+                    .flatMap(outer ->
+                            at(
+                                    index,
+                                    outer.written().getNestedTypeList(),
+                                    outer.linked().getNestedTypes())
+                                    .stream())
                     .toList();
-            int position = index < declared.size() ? index : index - (siblings.size() - declared.size());
-            if (position < 0 || position >= declared.size()) {
-                return null;
-            }
-            written = declared.get(position);
-            message = message == null
-                    ? file.linked().findMessageTypeByName(written.getName())
-                    : message.findNestedTypeByName(written.getName());
         }
-        return message;
+        return found.stream()
+                .map(Message::linked)
+                .filter(message -> !message.getOptions().getMapEntry())
+                .toList();
+    }
+
+    private record Message(DescriptorProto written, Descriptor linked) {}
+
+    /** An entry type that the text declares as a message has its true position. Only those of {@code map<>} are hidden. */
+    private static List<Message> at(int index, List<DescriptorProto> written, List<Descriptor> linked) {
+        List<Message> declared = IntStream.range(0, written.size())
+                .filter(i -> !written.get(i).getOptions().getMapEntry())
+                .mapToObj(i -> new Message(written.get(i), linked.get(i)))
+                .toList();
+        if (index < 0 || index >= written.size()) {
+            return List.of();
+        }
+        int hidden = written.size() - declared.size();
+        return declared.subList(Math.max(0, index - hidden), Math.min(index + 1, declared.size()));
     }
 
     /** A {@code FileDescriptorProto} in Base64: what the REST API calls the format {@code serialized}. */

@@ -21,13 +21,13 @@ public final class RecordJson implements Function<byte[], String> {
 
     private final RecordText text;
 
-    /** @param settings of {@link SchemaRegistryClient} */
+    /** @param settings of {@link SchemaRegistryClient} and {@link MessageIndexes} */
     public RecordJson(Map<String, String> settings) {
-        this(new SchemaRegistryClient(settings)::byId);
+        this(new SchemaRegistryClient(settings)::byId, settings);
     }
 
-    RecordJson(Function<SchemaId, SchemaText> schemas) {
-        text = new RecordText(schemas, input -> input.limit(MAX_CHARS, MAX_MS));
+    RecordJson(Function<SchemaId, SchemaText> schemas, Map<String, String> settings) {
+        text = new RecordText(schemas, settings, input -> input.limit(MAX_CHARS, MAX_MS));
     }
 
     /**

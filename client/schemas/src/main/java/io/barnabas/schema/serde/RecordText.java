@@ -11,8 +11,7 @@ import io.barnabas.schema.avro.AvroSchema;
 import io.barnabas.schema.client.SchemaRegistryException;
 import io.barnabas.schema.parser.SchemaParser;
 import io.barnabas.schema.protobuf.ProtobufSchema;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -23,6 +22,7 @@ public final class RecordText {
     private static final int CACHED_CHARS = 1 << 20;
 
     private final Function<SchemaId, SchemaText> schemas;
+    private final MessageIndexes indexes;
     private final UnaryOperator<BinaryInput> limits;
     private final BoundedCache<SchemaId, Parsed> parsed =
             new BoundedCache<>(CACHED_SCHEMAS, CACHED_CHARS, Parsed::chars);
@@ -31,12 +31,19 @@ public final class RecordText {
 
     /** @param schemas finds a schema by its id, such as {@code SchemaRegistryClient::byId} */
     public RecordText(Function<SchemaId, SchemaText> schemas) {
-        this(schemas, UnaryOperator.identity());
+        this(schemas, Map.of());
+    }
+
+    /** @param settings of {@link MessageIndexes} */
+    public RecordText(Function<SchemaId, SchemaText> schemas, Map<String, String> settings) {
+        this(schemas, settings, UnaryOperator.identity());
     }
 
     /** @param limits sets the limits of each record */
-    RecordText(Function<SchemaId, SchemaText> schemas, UnaryOperator<BinaryInput> limits) {
+    RecordText(
+            Function<SchemaId, SchemaText> schemas, Map<String, String> settings, UnaryOperator<BinaryInput> limits) {
         this.schemas = schemas;
+        this.indexes = new MessageIndexes(settings);
         this.limits = limits;
     }
 
@@ -46,7 +53,7 @@ public final class RecordText {
     /**
      * Decodes a key or value that has a {@link SchemaPrefix}.
      *
-     * @throws RecordFormatException if it has no prefix or does not fit its schema
+     * @throws RecordFormatException if it has no prefix, does not fit its schema, or can be several messages
      * @throws SchemaRegistryException if the registry does not know the schema or does not answer
      */
     public Decoded decode(byte[] data) {
@@ -88,29 +95,8 @@ public final class RecordText {
         return AvroToJson.convert(avro.schema(), limits.apply(AvroFraming.unwrap(avro.schema(), data)));
     }
 
-    private static String protobuf(ProtobufSchema schema, BinaryInput input) {
-        return ProtobufToJson.convert(message(schema, input), input).toString();
-    }
-
-    /** Reads the message indexes, and returns the message that they select. */
-    static Descriptor message(ProtobufSchema schema, BinaryInput input) {
-        // The path to the message: its position in the file, and then in each enclosing message.
-        // A single 0 stands for the first message.
-        long count = input.readZigZag();
-        List<Integer> path = new ArrayList<>();
-        for (long i = 0; i < count; i++) {
-            input.countValue();
-            path.add((int) input.readZigZag());
-        }
-        Descriptor message;
-        try {
-            message = schema.message(path.isEmpty() ? List.of(0) : path);
-        } catch (InvalidSchemaException e) {
-            throw new RecordFormatException("The schema of the record cannot be used. " + e.getMessage(), e);
-        }
-        if (message == null) {
-            throw new RecordFormatException("The schema has no message at the position " + path);
-        }
-        return message;
+    private String protobuf(ProtobufSchema schema, BinaryInput input) {
+        Descriptor message = indexes.message(schema, MessageIndexes.read(input));
+        return ProtobufToJson.convert(message, input).toString();
     }
 }

@@ -37,11 +37,13 @@ public final class RegistryEncoder implements SchemaEncoder {
 
     private final SchemaRegistryClient registry;
     private final RecordJson decoder;
+    private final MessageIndexes messages;
 
-    /** @param settings of {@link SchemaRegistryClient} */
+    /** @param settings of {@link SchemaRegistryClient} and {@link MessageIndexes} */
     public RegistryEncoder(Map<String, String> settings) {
         registry = new SchemaRegistryClient(settings);
-        decoder = new RecordJson(registry::byId);
+        decoder = new RecordJson(registry::byId, settings);
+        messages = new MessageIndexes(settings);
     }
 
     /**
@@ -55,16 +57,16 @@ public final class RegistryEncoder implements SchemaEncoder {
             return SchemaPrefix.join(SchemaPrefix.of(id), indexes);
         }
 
-        Descriptor message() {
-            return RecordText.message((ProtobufSchema) schema, new BinaryInput(indexes, 0));
+        Descriptor message(MessageIndexes messages) {
+            return messages.message((ProtobufSchema) schema, MessageIndexes.read(new BinaryInput(indexes, 0)));
         }
 
-        String name() {
+        String name(MessageIndexes messages) {
             String type =
                     switch (schema.type()) {
                         case AVRO -> "Avro schema " + id;
                         case JSON -> "JSON schema " + id;
-                        case PROTOBUF -> "message " + message().getFullName() + " of Protobuf schema " + id;
+                        case PROTOBUF -> "message " + message(messages).getFullName() + " of Protobuf schema " + id;
                     };
             return type + " (" + origin + ")";
         }
@@ -76,7 +78,7 @@ public final class RegistryEncoder implements SchemaEncoder {
         if (target == null) {
             return null;
         }
-        String name = target.name();
+        String name = target.name(messages);
         try {
             return encoded(target, payload(target, json));
         } catch (RecordFormatException e) {
@@ -105,9 +107,11 @@ public final class RegistryEncoder implements SchemaEncoder {
         return hasSameMessage(newest, used) ? newest : used;
     }
 
-    private static boolean hasSameMessage(Target newest, Target used) {
+    private boolean hasSameMessage(Target newest, Target used) {
         try {
-            return newest.message().getFullName().equals(used.message().getFullName());
+            return newest.message(messages)
+                    .getFullName()
+                    .equals(used.message(messages).getFullName());
         } catch (RecordFormatException e) {
             return false;
         }
@@ -121,14 +125,14 @@ public final class RegistryEncoder implements SchemaEncoder {
         ParsedSchema schema = parse(text);
         int start = SchemaPrefix.size(data);
         BinaryInput input = new BinaryInput(data, start);
-        if (schema instanceof ProtobufSchema protobuf) {
-            RecordText.message(protobuf, input);
+        if (schema instanceof ProtobufSchema) {
+            MessageIndexes.read(input);
         }
         return new Target(
                 SchemaPrefix.schemaId(data), text, schema, Arrays.copyOfRange(data, start, input.position()), origin);
     }
 
-    private static byte[] payload(Target target, String text) {
+    private byte[] payload(Target target, String text) {
         JsonNode value = read(text);
         return switch (target.schema().type()) {
             case AVRO -> {
@@ -142,7 +146,7 @@ public final class RegistryEncoder implements SchemaEncoder {
                 }
                 yield text.strip().getBytes(UTF_8);
             }
-            case PROTOBUF -> JsonToProtobuf.convert(target.message(), text);
+            case PROTOBUF -> JsonToProtobuf.convert(target.message(messages), text);
         };
     }
 
@@ -181,7 +185,7 @@ public final class RegistryEncoder implements SchemaEncoder {
 
     private Encoded encoded(Target target, byte[] payload) {
         byte[] prefix = target.prefix();
-        return new Encoded(target.name(), decoder.apply(SchemaPrefix.join(prefix, payload)), prefix, payload);
+        return new Encoded(target.name(messages), decoder.apply(SchemaPrefix.join(prefix, payload)), prefix, payload);
     }
 
     /** Null only if the registry says that it has no such subject. */

@@ -2,13 +2,13 @@ package io.barnabas.schema.protobuf;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.SchemaEntity;
 import io.barnabas.schema.SchemaReference;
@@ -125,7 +125,8 @@ class ProtobufSchemaTest {
 
         assertEquals(
                 "o.Other",
-                schema.message(List.of(0))
+                schema.messages(List.of(0))
+                        .get(0)
                         .findFieldByName("other")
                         .getMessageType()
                         .getFullName());
@@ -203,7 +204,8 @@ class ProtobufSchemaTest {
         List<DescriptorProto> nested =
                 descriptor(resource("order.base64")).getMessageType(1).getNestedTypeList();
         for (int i = 0; i < nested.size(); i++) {
-            assertEquals(nested.get(i).getName(), stored.message(List.of(1, i)).getName());
+            boolean isEntry = nested.get(i).getOptions().getMapEntry();
+            assertEquals(isEntry ? List.of() : List.of(nested.get(i).getName()), names(stored, 1, i));
         }
     }
 
@@ -211,9 +213,32 @@ class ProtobufSchemaTest {
     void shouldFindAMessageWhetherOrNotTheClientCountsMaps() throws InvalidSchemaException {
         ProtobufSchema schema = parse(ALL);
 
-        assertEquals("N", schema.message(List.of(0, 0)).getName());
-        assertEquals("N", schema.message(List.of(0, 1)).getName());
-        assertNull(schema.message(List.of(0, 2)));
+        assertEquals(List.of("N"), names(schema, 0, 0));
+        assertEquals(List.of("N"), names(schema, 0, 1));
+        assertEquals(List.of(), names(schema, 0, 2));
+    }
+
+    @Test
+    void shouldListEveryMessageThatASerializerCanMean() throws InvalidSchemaException {
+        ProtobufSchema schema = parse(
+                """
+                message M {
+                  map<string, string> x = 1; map<string, string> y = 2;
+                  message A { } message B { message Inner { } } message C { }
+                }""");
+
+        assertEquals(List.of("A"), names(schema, 0, 0));
+        assertEquals(List.of("A", "B"), names(schema, 0, 1));
+        assertEquals(List.of("A", "B", "C"), names(schema, 0, 2));
+        assertEquals(List.of("B", "C"), names(schema, 0, 3));
+        assertEquals(List.of("C"), names(schema, 0, 4));
+        assertEquals(List.of("Inner"), names(schema, 0, 2, 0));
+    }
+
+    private static List<String> names(ProtobufSchema schema, Integer... indexes) throws InvalidSchemaException {
+        return schema.messages(List.of(indexes)).stream()
+                .map(Descriptor::getName)
+                .toList();
     }
 
     @Test
@@ -230,7 +255,8 @@ class ProtobufSchemaTest {
 
         assertNotEquals(schema.canonicalText(), same.canonicalText());
         assertEquals(schema.normalizedText(), same.normalizedText());
-        assertEquals("Z", parse(schema.normalizedText()).message(List.of(0)).getName());
+        assertEquals(
+                "Z", parse(schema.normalizedText()).messages(List.of(0)).get(0).getName());
     }
 
     @Test
@@ -240,7 +266,7 @@ class ProtobufSchemaTest {
 
         assertEquals(List.of(), parse("message M { }").reasonsAgainstReading(stored));
         assertThrows(InvalidSchemaException.class, stored::validateAsNew);
-        assertThrows(InvalidSchemaException.class, () -> stored.message(List.of(0)));
+        assertThrows(InvalidSchemaException.class, () -> stored.messages(List.of(0)));
     }
 
     @Test
@@ -251,7 +277,7 @@ class ProtobufSchemaTest {
                 List.of(),
                 Map.of("schema.proto", "message C { }")));
 
-        assertEquals("M", schema.message(List.of(0)).getName());
+        assertEquals("M", schema.messages(List.of(0)).get(0).getName());
     }
 
     @Test

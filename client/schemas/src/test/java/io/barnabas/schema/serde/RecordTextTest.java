@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,6 +77,37 @@ class RecordTextTest {
         assertEquals("{\"d\":0.0}", protobuf("04 02 00"));
         assertEquals("{\"d\":0.0}", protobuf("04 02 02"), "The position with the entries of maps");
         assertThrows(RecordFormatException.class, () -> protobuf("02 08"));
+    }
+
+    @Test
+    void shouldNotGuessAMessageBesideAMap() {
+        // Given: Python writes these bytes for a Payment, and Java with normalize.schemas for a Refund
+        SchemaText schema = SchemaText.of(
+                SchemaType.PROTOBUF,
+                """
+                syntax = "proto3";
+                message Order {
+                  map<string, string> tags = 1;
+                  message Payment { int32 paid = 1; }
+                  message Refund { int32 refunded = 1; }
+                }""");
+        byte[] data = SchemaPrefix.prepend(7, HexFormat.of().parseHex("040002" + "0832"));
+
+        // When
+        String error = assertThrows(RecordFormatException.class, () -> new RecordText(id -> schema).decode(data))
+                .getMessage();
+
+        // Then
+        assertTrue(error.contains("Order.Payment or Order.Refund") && error.contains("protobuf.message.0.1"), error);
+        assertEquals(
+                "{\"paid\":50}",
+                new RecordJson(id -> schema, Map.of("protobuf.message.0.1", "Order.Payment")).apply(data));
+    }
+
+    @Test
+    void shouldRefuseInvalidMessageIndexes() {
+        assertThrows(RecordFormatException.class, () -> protobuf("01"), "a count of -1");
+        assertThrows(RecordFormatException.class, () -> protobuf("02 80 80 80 80 20"), "the index 2^32");
     }
 
     /** The bytes and the text are from Google's library for Python. */
@@ -152,7 +184,7 @@ class RecordTextTest {
 
         // When
         RecordFormatException cut =
-                assertThrows(RecordFormatException.class, () -> new RecordJson(id -> text).apply(data));
+                assertThrows(RecordFormatException.class, () -> new RecordJson(id -> text, Map.of()).apply(data));
 
         // Then
         assertTrue(cut.getMessage().contains("too long as JSON"), cut.getMessage());
@@ -163,6 +195,7 @@ class RecordTextTest {
     void shouldStopWhenItsTimeIsOver() {
         RecordText text = new RecordText(
                 id -> SchemaText.of(SchemaType.AVRO, "{\"type\":\"array\",\"items\":\"null\"}"),
+                Map.of(),
                 input -> input.limit(Long.MAX_VALUE, 0));
         byte[] data = SchemaPrefix.prepend(7, HexFormat.of().parseHex("a01f00"));
         assertThrows(RecordFormatException.class, () -> text.decode(data));

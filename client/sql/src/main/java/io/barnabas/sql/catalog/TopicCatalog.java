@@ -56,7 +56,7 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
         super(NAME, DATABASE);
         this.topics = topics;
         this.settings = settings;
-        this.detector = new FormatDetector(settings.registry()::byId);
+        this.detector = new FormatDetector(settings.registry()::byId, settings.client());
         this.maxDelay = maxDelay;
     }
 

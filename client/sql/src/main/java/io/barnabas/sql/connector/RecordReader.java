@@ -3,6 +3,7 @@ package io.barnabas.sql.connector;
 import io.barnabas.sql.format.Registry;
 import io.barnabas.sql.format.TimeForm;
 import io.barnabas.sql.format.TopicFormat;
+import io.barnabas.sql.format.UnfitValueException;
 import io.barnabas.sql.format.ValueReader;
 import java.io.IOException;
 import java.util.List;
@@ -66,9 +67,12 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
         RowData value;
         try {
             value = values.read(format.kind() == TopicFormat.Kind.TEXT ? record.value() : SchemaHeader.value(record));
+        } catch (UnfitValueException e) {
+            throw new UnfitValueException(
+                    "The record at " + place(record) + " of " + record.topic() + " cannot be read. " + e.getMessage());
         } catch (IOException e) {
             skipped.inc();
-            String place = "offset " + record.offset() + " of partition " + record.partition() + ": " + e.getMessage();
+            String place = place(record) + ": " + e.getMessage();
             SkippedRecords.add(record.topic(), new SkippedRecords.Skipped(1, 0, Set.of(), place));
             return;
         }
@@ -77,6 +81,10 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
             SkippedRecords.add(record.topic(), new SkippedRecords.Skipped(0, count, Set.of(column), null));
         });
         out.collect(row(record, value));
+    }
+
+    private static String place(ConsumerRecord<?, ?> record) {
+        return "offset " + record.offset() + " of partition " + record.partition();
     }
 
     private RowData row(ConsumerRecord<byte[], byte[]> record, RowData value) {

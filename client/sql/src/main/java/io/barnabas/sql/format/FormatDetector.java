@@ -9,6 +9,7 @@ import io.barnabas.schema.client.SchemaRegistryException;
 import io.barnabas.schema.json.JsonSchema;
 import io.barnabas.schema.protobuf.ProtobufSchema;
 import io.barnabas.schema.serde.BinaryInput;
+import io.barnabas.schema.serde.MessageIndexes;
 import io.barnabas.schema.serde.RecordFormatException;
 import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
@@ -31,10 +32,15 @@ public final class FormatDetector {
     private static final int MAX_UNKNOWN_IDS = 20;
 
     private final Schemas schemas;
+    private final MessageIndexes messages;
 
-    /** @param registry finds a schema. It is only asked if the values seem to have schemas. */
-    public FormatDetector(Function<SchemaId, SchemaText> registry) {
+    /**
+     * @param registry finds a schema. It is only asked if the values seem to have schemas.
+     * @param settings of {@link MessageIndexes}
+     */
+    public FormatDetector(Function<SchemaId, SchemaText> registry, Map<String, String> settings) {
         this.schemas = new Schemas(registry);
+        this.messages = new MessageIndexes(settings);
     }
 
     /**
@@ -129,16 +135,16 @@ public final class FormatDetector {
         };
     }
 
-    private static String messageName(ProtobufSchema schema, byte[] value) {
+    private String messageName(ProtobufSchema schema, byte[] value) {
         try {
-            return ProtobufRows.message(schema, messagePath(value)).getName();
+            return messages.message(schema, messagePath(value)).getFullName();
         } catch (RecordFormatException e) {
             return "";
         }
     }
 
     private static List<Integer> messagePath(byte[] value) {
-        return ProtobufRows.readPath(new BinaryInput(value, SchemaPrefix.size(value)));
+        return MessageIndexes.read(new BinaryInput(value, SchemaPrefix.size(value)));
     }
 
     /** The last record may be from a producer with an older version. GUIDs have no order, so the one that appeared last wins. */
@@ -182,8 +188,8 @@ public final class FormatDetector {
                         TopicFormat.Kind.JSON_SCHEMA, row == null ? JsonTypes.ofObjects(objects(values)) : row, id);
             }
             case PROTOBUF -> {
-                RowType row = ProtobufRows.row(ProtobufRows.message((ProtobufSchema) schema, path));
-                yield new TopicFormat(TopicFormat.Kind.PROTOBUF, row, id, path);
+                RowType row = ProtobufRows.row(messages.message((ProtobufSchema) schema, path));
+                yield new TopicFormat(TopicFormat.Kind.PROTOBUF, row, id, new TopicFormat.Message(path, messages));
             }
         };
     }
@@ -203,7 +209,7 @@ public final class FormatDetector {
             Object time;
             try {
                 time = field.getFieldOrNull(reader.read(value));
-            } catch (IOException e) {
+            } catch (IOException | UnfitValueException e) {
                 continue;
             }
             if (time != null) {

@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.protobuf.ProtobufSchema;
 import io.barnabas.schema.serde.BinaryInput;
+import io.barnabas.schema.serde.MessageIndexes;
 import io.barnabas.schema.serde.ProtobufToJson;
 import io.barnabas.schema.serde.RecordFormatException;
 import java.io.IOException;
@@ -54,28 +54,6 @@ final class ProtobufRows {
 
     private static Set<String> google(String... names) {
         return Stream.of(names).map(name -> "google.protobuf." + name).collect(Collectors.toSet());
-    }
-
-    /** Reads the position of a record's message in its schema, which follows the id. */
-    static List<Integer> readPath(BinaryInput input) {
-        List<Integer> path = new ArrayList<>();
-        for (long left = input.readZigZag(); left > 0; left--) {
-            path.add((int) input.readZigZag());
-        }
-        return path.isEmpty() ? List.of(0) : path;
-    }
-
-    /** @throws RecordFormatException if the schema has no usable message at the position */
-    static Descriptor message(ProtobufSchema schema, List<Integer> path) {
-        try {
-            Descriptor message = schema.message(path);
-            if (message == null) {
-                throw new RecordFormatException("The schema has no message at the position that the record names");
-            }
-            return message;
-        } catch (InvalidSchemaException e) {
-            throw new RecordFormatException(e.getMessage(), e);
-        }
     }
 
     /** @throws IOException if SQL has no type for a field */
@@ -139,12 +117,18 @@ final class ProtobufRows {
     /**
      * Decodes a record with the table's version of its message, as every consumer of Protobuf does with its own.
      *
-     * @param input begins with the position of the message
+     * @param input begins with the message indexes
      * @throws RecordFormatException if the record is another message, or does not fit
+     * @throws UnfitValueException if it is not known whether the record is the table's message
      */
-    static JsonNode decode(ProtobufSchema writer, Descriptor table, BinaryInput input) {
-        if (!message(writer, readPath(input)).getName().equals(table.getName())) {
+    static JsonNode decode(ProtobufSchema writer, Descriptor table, MessageIndexes messages, BinaryInput input) {
+        List<Integer> indexes = MessageIndexes.read(input);
+        List<Descriptor> written = messages.candidates(writer, indexes);
+        if (written.stream().noneMatch(message -> message.getFullName().equals(table.getFullName()))) {
             throw new RecordFormatException("The record is not of the type " + table.getFullName());
+        }
+        if (written.size() > 1) {
+            throw new UnfitValueException(MessageIndexes.ambiguity(indexes, written));
         }
         return fields(table, ProtobufToJson.convert(table, input));
     }

@@ -1,6 +1,7 @@
 package io.barnabas.sql.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.Descriptors.Descriptor;
 import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.avro.AvroSchema;
@@ -9,7 +10,6 @@ import io.barnabas.schema.serde.BinaryInput;
 import io.barnabas.schema.serde.RecordFormatException;
 import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.types.logical.RowType;
@@ -18,12 +18,12 @@ import org.apache.flink.table.types.logical.RowType;
 final class SchemaReader implements ValueReader {
     private final RowType row;
     private final SchemaId tableId;
-    private final List<Integer> message;
+    private final TopicFormat.Message message;
     private final Schemas schemas;
     private final JsonToRow converter = new JsonToRow();
     private ParsedSchema table;
 
-    SchemaReader(RowType row, SchemaId tableId, List<Integer> message, Schemas schemas) {
+    SchemaReader(RowType row, SchemaId tableId, TopicFormat.Message message, Schemas schemas) {
         this.row = row;
         this.tableId = tableId;
         this.message = message;
@@ -56,7 +56,8 @@ final class SchemaReader implements ValueReader {
     private JsonNode decode(ParsedSchema writer, byte[] value) {
         BinaryInput input = new BinaryInput(value, SchemaPrefix.size(value));
         if (table instanceof ProtobufSchema protobuf) {
-            return ProtobufRows.decode((ProtobufSchema) writer, ProtobufRows.message(protobuf, message), input);
+            Descriptor type = message.finder().message(protobuf, message.indexes());
+            return ProtobufRows.decode((ProtobufSchema) writer, type, message.finder(), input);
         }
         return AvroDecoder.decode(((AvroSchema) writer).schema(), ((AvroSchema) table).schema(), input);
     }

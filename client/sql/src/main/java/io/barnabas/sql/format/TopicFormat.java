@@ -3,6 +3,7 @@ package io.barnabas.sql.format;
 import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
+import io.barnabas.schema.serde.MessageIndexes;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -23,11 +24,11 @@ import org.apache.flink.table.types.logical.utils.LogicalTypeDuplicator;
  *
  * @param row the fields as the values have them
  * @param schema the schema from which the fields are, or null
- * @param message the position of the message in a schema of Protobuf, or else empty
+ * @param message the message in a schema of Protobuf, or else null
  * @param time the form of the field {@code ts}, or null if there is no such field that holds times
  * @param timeDigits the digits of a second in the column {@code ts}
  */
-public record TopicFormat(Kind kind, RowType row, SchemaId schema, List<Integer> message, TimeForm time, int timeDigits)
+public record TopicFormat(Kind kind, RowType row, SchemaId schema, Message message, TimeForm time, int timeDigits)
         implements Serializable {
     /** The field that holds the time of an event. */
     public static final String TIME_FIELD = "ts";
@@ -44,11 +45,19 @@ public record TopicFormat(Kind kind, RowType row, SchemaId schema, List<Integer>
         TEXT
     }
 
+    /**
+     * A message of Protobuf.
+     *
+     * @param indexes its position in the table's schema
+     * @param finder finds it, and the messages of the records
+     */
+    public record Message(List<Integer> indexes, MessageIndexes finder) implements Serializable {}
+
     TopicFormat(Kind kind, RowType row, SchemaId schema) {
-        this(kind, row, schema, List.of());
+        this(kind, row, schema, null);
     }
 
-    TopicFormat(Kind kind, RowType row, SchemaId schema, List<Integer> message) {
+    TopicFormat(Kind kind, RowType row, SchemaId schema, Message message) {
         this(kind, row, schema, message, null, WINDOW_DIGITS);
     }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 class FormatDetectorTest {
     private static final Function<SchemaId, SchemaText> NO_REGISTRY = id -> fail("The registry is not needed");
-    private static final FormatDetector DETECTOR = new FormatDetector(NO_REGISTRY);
+    private static final FormatDetector DETECTOR = new FormatDetector(NO_REGISTRY, Map.of());
 
     private static TopicFormat detect(String... values) throws IOException {
         return DETECTOR.detect(bytes(values), id -> null);
@@ -144,7 +144,8 @@ class FormatDetectorTest {
 
             // Then
             assertThrows(SchemaRegistryException.class, () -> reader.read(newer));
-            assertThrows(IOException.class, () -> new FormatDetector(failure).detect(topic.values, id -> null));
+            assertThrows(
+                    IOException.class, () -> new FormatDetector(failure, Map.of()).detect(topic.values, id -> null));
         }
     }
 

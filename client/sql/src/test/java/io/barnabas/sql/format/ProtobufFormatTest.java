@@ -3,6 +3,7 @@ package io.barnabas.sql.format;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.TextFormat;
@@ -21,8 +22,9 @@ class ProtobufFormatTest {
 
     /** Adds the message at a position of a schema, from Protobuf's text format. */
     private byte[] add(int id, int position, String text) throws Exception {
-        DynamicMessage.Builder message = DynamicMessage.newBuilder(
-                ProtobufSchema.parse(topic.byId(SchemaId.of(id))).message(List.of(position)));
+        DynamicMessage.Builder message = DynamicMessage.newBuilder(ProtobufSchema.parse(topic.byId(SchemaId.of(id)))
+                .messages(List.of(position))
+                .get(0));
         TextFormat.merge(text, message);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         bytes.write(position == 0 ? new byte[] {0} : new byte[] {2, (byte) (2 * position)});
@@ -114,5 +116,50 @@ class ProtobufFormatTest {
         assertEquals(
                 "the field children has the recursive type Tree, which SQL does not support",
                 assertThrows(IOException.class, topic::format).getMessage());
+    }
+
+    @Test
+    void shouldNotGuessAMessageBesideAMap() throws Exception {
+        // Given
+        int id = topic.register(
+                SchemaType.PROTOBUF,
+                """
+                syntax = 'proto3';
+                message Order {
+                  map<string, string> tags = 1;
+                  message Payment { int32 paid = 1; }
+                  message Refund { int32 refunded = 1; }
+                }""");
+        byte[] either = topic.add(id, new byte[] {4, 0, 2, 8, 50});
+
+        // Then
+        assertTrue(assertThrows(IOException.class, topic::format).getMessage().contains("protobuf.message.0.1"));
+
+        // When: most records can only be payments
+        topic.add(id, new byte[] {4, 0, 0});
+        topic.add(id, new byte[] {4, 0, 0});
+
+        // Then
+        assertThrows(UnfitValueException.class, () -> topic.read(either));
+        topic.settings.put("protobuf.message.0.1", "Order.Payment");
+        assertEquals("{'paid':50}", topic.json(either));
+    }
+
+    @Test
+    void shouldSkipAnotherMessageOfTheSameSimpleName() {
+        // Given
+        int id = topic.register(
+                SchemaType.PROTOBUF,
+                """
+                message Order { message Item { optional int32 paid = 1; } }
+                message Refund { message Item { optional int32 refunded = 1; } }""");
+        topic.add(id, new byte[] {4, 0, 0});
+        topic.add(id, new byte[] {4, 0, 0});
+
+        // When
+        byte[] refund = topic.add(id, new byte[] {4, 2, 0, 8, 50});
+
+        // Then
+        assertThrows(IOException.class, () -> topic.read(refund));
     }
 }

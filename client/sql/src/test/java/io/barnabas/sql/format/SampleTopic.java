@@ -24,6 +24,7 @@ import org.apache.flink.types.Row;
 final class SampleTopic {
     final Map<SchemaId, SchemaText> schemas = new HashMap<>();
     final List<byte[]> values = new ArrayList<>();
+    final Map<String, String> settings = new HashMap<>();
     /** The latest version of the subject, if it is newer than those of the values. */
     SchemaId newer;
 
@@ -67,7 +68,7 @@ final class SampleTopic {
     }
 
     TopicFormat format() throws IOException {
-        return new FormatDetector(this::byId).detect(values, id -> newer);
+        return new FormatDetector(this::byId, settings).detect(values, id -> newer);
     }
 
     String columns() throws IOException {

@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -94,9 +95,9 @@ class DecodersFuzzTest {
 
     /** The console's decoder with its limits, but without a registry. */
     private static RecordJson decoderOf(SchemaText schema) throws ReflectiveOperationException {
-        Constructor<RecordJson> constructor = RecordJson.class.getDeclaredConstructor(Function.class);
+        Constructor<RecordJson> constructor = RecordJson.class.getDeclaredConstructor(Function.class, Map.class);
         constructor.setAccessible(true);
-        return constructor.newInstance((Function<SchemaId, SchemaText>) id -> schema);
+        return constructor.newInstance((Function<SchemaId, SchemaText>) id -> schema, Map.of());
     }
 
     private static void search(byte[] input) throws IOException {
