@@ -31,6 +31,9 @@ final class SqlSession implements AutoCloseable {
     private static final Pattern NEW_TABLE = Pattern.compile(
             "\\s*INSERT\\s+INTO\\s+(?:`([^`]+)`|(\\w+))\\s+(?=SELECT|WITH|VALUES|TABLE)(.*)",
             Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+    private static final Pattern CREATE_AS = Pattern.compile(
+            "\\bCREATE\\s+TABLE\\s+(`[^`]+`|\\w+).*\\bAS[\\s(]+(?:SELECT|WITH|VALUES|TABLE)\\b",
+            Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     private static final Pattern TARGET =
             Pattern.compile("\\bINSERT\\s+INTO\\s+(`[^`]+`|\\w+)", Pattern.CASE_INSENSITIVE);
     private static final Pattern FIRST_WORD =
@@ -116,6 +119,7 @@ final class SqlSession implements AutoCloseable {
             return insert(statement);
         }
         if (kind != Kind.QUERY) {
+            refuseSecondCopy(statement);
             return executeForFinalResults(statement);
         }
         try {
@@ -153,6 +157,15 @@ final class SqlSession implements AutoCloseable {
         catalog.setEmptyFor(EMPTY_FOR_FINAL);
         environment.getConfig().setPlannerConfig(finalResults);
         return environment.executeSql(statement);
+    }
+
+    /** The catalog cannot tell CREATE TABLE AS from a declaration, which it accepts for a topic with records. */
+    private void refuseSecondCopy(String statement) {
+        Matcher target = CREATE_AS.matcher(statement);
+        if (target.find() && catalog.hasRecords(target.group(1).replace("`", ""))) {
+            throw new IllegalArgumentException(
+                    "The topic " + target.group(1) + " already has records. Use INSERT INTO to add to them");
+        }
     }
 
     /** A topic without records and without a subject gets the columns of the first query that writes to it. */

@@ -154,17 +154,9 @@ final class StatementRunner {
         if (last != null) {
             last.finish();
         }
-        SkippedRecords.takeAll().forEach((topic, skipped) -> {
-            if (skipped.records() > 0) {
-                err.println("Skipped records of " + topic + ": " + skipped.records() + ". The first has "
-                        + skipped.first() + ".");
-            }
-            if (skipped.misfits() > 0) {
-                err.println("Fields of " + topic
-                        + " that are NULL because their values do not have the type of the column: " + skipped.misfits()
-                        + ", in " + String.join(", ", skipped.columns()) + ".");
-            }
-        });
+        SkippedRecords.takeAll()
+                .forEach((topic, skipped) -> err.println("Skipped records of " + topic + ": " + skipped.records()
+                        + ". The first has " + skipped.first() + "."));
     }
 
     /** Prints the failures of the INSERT statements so far when they happen, for a caller that does not wait. */

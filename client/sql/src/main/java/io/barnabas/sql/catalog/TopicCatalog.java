@@ -18,9 +18,11 @@ import java.util.TreeSet;
 import org.apache.flink.table.api.Schema;
 import org.apache.flink.table.catalog.CatalogBaseTable;
 import org.apache.flink.table.catalog.CatalogTable;
+import org.apache.flink.table.catalog.Column;
 import org.apache.flink.table.catalog.GenericInMemoryCatalog;
 import org.apache.flink.table.catalog.ObjectPath;
 import org.apache.flink.table.catalog.ResolvedCatalogTable;
+import org.apache.flink.table.catalog.ResolvedSchema;
 import org.apache.flink.table.catalog.exceptions.CatalogException;
 import org.apache.flink.table.catalog.exceptions.DatabaseNotExistException;
 import org.apache.flink.table.catalog.exceptions.TableAlreadyExistException;
@@ -30,8 +32,8 @@ import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.table.types.utils.TypeConversions;
 
 /**
- * Shows each topic as a table. The columns come from the topic's records, and are the same until {@link #refresh}. Views and
- * functions live as long as this object.
+ * Shows each topic as a table. The columns come from the topic's records, and are the same until {@link #refresh}. Declared
+ * columns, views and functions live as long as this object.
  */
 public final class TopicCatalog extends GenericInMemoryCatalog {
     public static final String NAME = "kafka";
@@ -43,7 +45,7 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
     private final Duration maxDelay;
 
     private final Map<String, TopicFormat> formats = new HashMap<>();
-    /** The formats that the user declared for topics that may still be empty. */
+    /** The formats that the user declared. Once a topic has records, they decide on all but the columns. */
     private final Map<String, TopicFormat> declared = new HashMap<>();
 
     private Set<String> names;
@@ -99,6 +101,10 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
         return names().contains(topic) && format(topic) != null;
     }
 
+    public boolean hasRecords(String topic) {
+        return !sample(topic).isEmpty();
+    }
+
     /** Creates a topic that does not exist but has a subject. */
     public void createIfRegistered(String topic) {
         if (!names().contains(topic) && format(topic) != null) {
@@ -122,7 +128,11 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
         String subject = topic + "-value";
         List<byte[]> values = sample(topic);
         if (!values.isEmpty()) {
-            return detector.detect(values, id -> settings.registry().newer(subject, id));
+            TopicFormat found =
+                    detector.detect(values, id -> settings.registry().newer(subject, id));
+            return declared.containsKey(topic)
+                    ? found.withColumns(declared.get(topic).row())
+                    : found;
         }
         if (declared.containsKey(topic)) {
             return declared.get(topic);
@@ -217,21 +227,37 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
         if (table.getOptions().containsKey("connector")) {
             throw new CatalogException("Only topics are tables here. Use CREATE TEMPORARY TABLE for another connector");
         }
+        String topic = path.getObjectName();
         // A subject is no obstacle: the registry decides whether the new version fits it.
-        if ((isTopic(path) && declared.containsKey(path.getObjectName()))
-                || !sample(path.getObjectName()).isEmpty()) {
+        if (isTopic(path) && declared.containsKey(topic)) {
             if (ignoreIfExists) {
                 return;
             }
             throw new TableAlreadyExistException(NAME, path);
         }
-        RowType row =
-                (RowType) resolved.getResolvedSchema().toPhysicalRowDataType().getLogicalType();
-        String format = table.getOptions().getOrDefault("format", "json");
-        if (!format.equals("json") && !format.equals("avro")) {
-            throw new CatalogException("The format of a new table can be 'json' or 'avro', not '" + format + "'");
+        ResolvedSchema schema = resolved.getResolvedSchema();
+        if (!schema.getWatermarkSpecs().isEmpty()
+                || !schema.getColumns().stream().allMatch(Column::isPhysical)) {
+            throw new CatalogException(
+                    "CREATE TABLE declares only the fields of the values. Use a view for computed columns,"
+                            + " and ts with --max-delay instead of WATERMARK");
         }
-        declare(path.getObjectName(), row, format.equals("avro"));
+        RowType row = (RowType) schema.toPhysicalRowDataType().getLogicalType();
+        String format = table.getOptions().get("format");
+        if (format != null && !format.equals("json") && !format.equals("avro")) {
+            throw new CatalogException("The format of a table can be 'json' or 'avro', not '" + format + "'");
+        }
+        if (!hasRecords(topic)) {
+            declare(topic, row, "avro".equals(format));
+            return;
+        }
+        if (format != null && !format.equalsIgnoreCase(format(topic).kind().name())) {
+            throw new CatalogException(
+                    "The records of " + topic + " do not have the format '" + format + "'. Leave the option out");
+        }
+        // No schema is registered: a reader must not change the subject of the topic's producers.
+        declared.put(topic, TopicFormat.declared(row));
+        refresh();
     }
 
     /** Creates a topic, or gives columns to an empty one. */

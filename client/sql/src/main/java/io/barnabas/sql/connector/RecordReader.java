@@ -7,7 +7,6 @@ import io.barnabas.sql.format.UnfitValueException;
 import io.barnabas.sql.format.ValueReader;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import org.apache.flink.api.common.serialization.DeserializationSchema;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.connector.kafka.source.reader.deserializer.KafkaRecordDeserializationSchema;
@@ -20,8 +19,8 @@ import org.apache.flink.util.Collector;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Converts records to rows. Records that can never be read are counted and skipped. A failure of the registry ends the statement
- * instead. Deletions have no value and are no rows.
+ * Converts records to rows. Records of another form than the topic's are counted and skipped. A value that does not fit its column
+ * and a failure of the registry end the statement instead. Deletions have no value and are no rows.
  */
 final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
     private static final long serialVersionUID = 1;
@@ -35,7 +34,6 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
     private transient KeyText keys;
     private transient RowData.FieldGetter[] fields;
     private transient Counter skipped;
-    private transient Counter misfits;
 
     /** @param recordColumns they follow those of the value */
     RecordReader(
@@ -56,7 +54,6 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
             fields[i] = RowData.createFieldGetter(row.getTypeAt(i), i);
         }
         skipped = context.getMetricGroup().counter("skippedRecords");
-        misfits = context.getMetricGroup().counter("fieldsOfOtherTypes");
     }
 
     @Override
@@ -64,23 +61,20 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
         if (record.value() == null) {
             return;
         }
-        RowData value;
+        RowData row;
         try {
-            value = values.read(format.kind() == TopicFormat.Kind.TEXT ? record.value() : SchemaHeader.value(record));
+            byte[] value = format.kind() == TopicFormat.Kind.TEXT ? record.value() : SchemaHeader.value(record);
+            row = row(record, values.read(value));
         } catch (UnfitValueException e) {
             throw new UnfitValueException(
                     "The record at " + place(record) + " of " + record.topic() + " cannot be read. " + e.getMessage());
         } catch (IOException e) {
             skipped.inc();
             String place = place(record) + ": " + e.getMessage();
-            SkippedRecords.add(record.topic(), new SkippedRecords.Skipped(1, 0, Set.of(), place));
+            SkippedRecords.add(record.topic(), new SkippedRecords.Skipped(1, place));
             return;
         }
-        values.takeMisfits().forEach((column, count) -> {
-            misfits.inc(count);
-            SkippedRecords.add(record.topic(), new SkippedRecords.Skipped(0, count, Set.of(column), null));
-        });
-        out.collect(row(record, value));
+        out.collect(row);
     }
 
     private static String place(ConsumerRecord<?, ?> record) {
@@ -94,18 +88,21 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
         }
         int time = format.timeIndex();
         if (time >= 0) {
-            TimestampData exact = TimeForm.read(row.getField(time));
-            if (exact == null) {
-                row.setField(time, RecordColumn.timestamp(record));
-            } else {
-                row.setField(
-                        time, format.hasFineTime() ? exact : TimestampData.fromEpochMillis(exact.getMillisecond()));
-            }
+            row.setField(time, row.isNullAt(time) ? RecordColumn.timestamp(record) : eventTime(row.getField(time)));
         }
         for (int i = 0; i < recordColumns.size(); i++) {
             row.setField(fields.length + i, recordColumns.get(i).read(record, keys));
         }
         return row;
+    }
+
+    private TimestampData eventTime(Object field) {
+        TimestampData exact = TimeForm.read(field);
+        if (exact == null) {
+            throw UnfitValueException.of(
+                    field.toString(), TopicFormat.TIME_FIELD, format.columns().getTypeAt(format.timeIndex()));
+        }
+        return format.hasFineTime() ? exact : TimestampData.fromEpochMillis(exact.getMillisecond());
     }
 
     @Override

@@ -1,8 +1,6 @@
 package io.barnabas.sql.connector;
 
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -15,16 +13,11 @@ public final class SkippedRecords {
      * What could not be read of one topic.
      *
      * @param records the number of skipped records
-     * @param misfits the number of fields that became null because their values did not fit the type of the column
-     * @param columns the columns of those fields
-     * @param first why the first record was skipped, or null
+     * @param first why the first record was skipped
      */
-    public record Skipped(long records, long misfits, Set<String> columns, String first) {
+    public record Skipped(long records, String first) {
         private Skipped plus(Skipped other) {
-            Set<String> both = new TreeSet<>(columns);
-            both.addAll(other.columns);
-            return new Skipped(
-                    records + other.records, misfits + other.misfits, both, first == null ? other.first : first);
+            return new Skipped(records + other.records, first);
         }
     }
 

@@ -22,7 +22,7 @@ final class TopicSink implements DynamicTableSink {
         if (!RowWriter.canWrite(format)) {
             throw new IllegalArgumentException(
                     "INSERT cannot write to the topic " + topic
-                            + ", because its records have schemas of JSON Schema or Protobuf. It writes Avro, plain JSON and text");
+                            + ". It writes plain JSON, text, and Avro with the columns of its schema, but not JSON Schema or Protobuf");
         }
         this.topic = topic;
         this.format = format;

@@ -3,6 +3,7 @@ package io.barnabas.sql.format;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.apache.flink.table.types.logical.ArrayType;
@@ -82,6 +83,15 @@ final class AvroTypes {
      */
     static Schema schema(RowType row) {
         return required(row, "Row");
+    }
+
+    /** Whether a new table that is declared in this way gets these columns, such as INT for SMALLINT NOT NULL. */
+    static boolean hasColumns(RowType columns, RowType declared) {
+        try {
+            return row(schema(declared)).equals(columns);
+        } catch (IOException | IllegalArgumentException | AvroRuntimeException e) {
+            return false;
+        }
     }
 
     private static Schema schema(LogicalType type, String name) {

@@ -3,10 +3,10 @@ package io.barnabas.sql.format;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
-import java.util.Map;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.types.logical.RowType;
 
@@ -14,10 +14,12 @@ import org.apache.flink.table.types.logical.RowType;
 final class JsonReader implements ValueReader {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            // A double would round the value of a DECIMAL or STRING column.
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
     private final RowType type;
-    private final JsonToRow converter = new JsonToRow();
 
     JsonReader(RowType type) {
         this.type = type;
@@ -25,12 +27,7 @@ final class JsonReader implements ValueReader {
 
     @Override
     public RowData read(byte[] value) throws IOException {
-        return converter.row(type, parse(value));
-    }
-
-    @Override
-    public Map<String, Integer> takeMisfits() {
-        return converter.takeMisfits();
+        return JsonToRow.row(type, parse(value));
     }
 
     /** The value as a JSON object. */
@@ -40,7 +37,7 @@ final class JsonReader implements ValueReader {
         JsonNode json;
         try {
             json = JSON.readTree(value, start, value.length - start);
-        } catch (JsonProcessingException e) {
+        } catch (JsonProcessingException | NumberFormatException e) {
             throw new IOException("it is not JSON", e);
         }
         if (!json.isObject()) {

@@ -4,55 +4,59 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NumericNode;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.temporal.ChronoField;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.apache.flink.table.data.DecimalData;
 import org.apache.flink.table.data.GenericArrayData;
 import org.apache.flink.table.data.GenericMapData;
 import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.data.StringData;
+import org.apache.flink.table.data.TimestampData;
 import org.apache.flink.table.types.logical.ArrayType;
 import org.apache.flink.table.types.logical.DecimalType;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
+import org.apache.flink.table.types.logical.LogicalTypeRoot;
 import org.apache.flink.table.types.logical.MapType;
 import org.apache.flink.table.types.logical.RowType;
+import org.apache.flink.table.types.logical.TimestampType;
+import org.apache.flink.table.types.logical.utils.LogicalTypeChecks;
 
-/** Converts JSON to Flink's internal data. A value that does not fit the type of its column becomes null and is counted. */
+/** Converts JSON to Flink's internal data. It drops and cuts no value. Only FLOAT and DOUBLE round. */
 final class JsonToRow {
     private static final int MAX_SCALE = 1000;
     /** A few bytes can hold a decimal with billions of zeros. */
     private static final int MAX_PLAIN_SCALE = 100;
 
-    private final Map<String, Integer> misfits = new HashMap<>();
-    /** The column that is being converted. */
-    private String column;
+    private static final int MAX_SHOWN_CHARS = 50;
+    /** JSON has no such numbers, so they are written as text. */
+    private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
 
-    /** The number of values that did not fit since the last call, by column. */
-    Map<String, Integer> takeMisfits() {
-        Map<String, Integer> counts = Map.copyOf(misfits);
-        misfits.clear();
-        return counts;
+    private JsonToRow() {}
+
+    /** @throws UnfitValueException if a value does not fit the type of its column */
+    static GenericRowData row(RowType type, JsonNode object) {
+        return row(type, object, null);
     }
 
-    GenericRowData row(RowType type, JsonNode object) {
-        return row(type, object, true);
-    }
-
-    private GenericRowData row(RowType type, JsonNode object, boolean isTable) {
+    /** @param column the one that holds the row, or null for the row of the table */
+    private static GenericRowData row(RowType type, JsonNode object, String column) {
         GenericRowData row = new GenericRowData(type.getFieldCount());
         for (int i = 0; i < type.getFieldCount(); i++) {
             RowType.RowField field = type.getFields().get(i);
-            if (isTable) {
-                column = field.getName();
-            }
-            row.setField(i, value(field.getType(), object.get(field.getName())));
+            row.setField(
+                    i, value(field.getType(), object.get(field.getName()), column == null ? field.getName() : column));
         }
         return row;
     }
 
-    private Object value(LogicalType type, JsonNode value) {
+    private static Object value(LogicalType type, JsonNode value, String column) {
         if (value == null || value.isNull()) {
+            if (!type.isNullable()) {
+                throw UnfitValueException.of("null", column, type);
+            }
             return null;
         }
         Object converted =
@@ -60,16 +64,22 @@ final class JsonToRow {
                     case VARCHAR, CHAR -> StringData.fromString(text(value));
                     case VARBINARY, BINARY -> bytes(value);
                     case BOOLEAN -> value.isBoolean() ? value.booleanValue() : null;
-                    case ARRAY -> value.isArray() ? array((ArrayType) type, value) : null;
-                    case MAP -> value.isObject() ? map((MapType) type, value) : null;
+                    case ARRAY -> value.isArray() ? array((ArrayType) type, value, column) : null;
+                    case MAP -> value.isObject() ? map((MapType) type, value, column) : null;
                     case DATE -> TimeText.readDate(value.asText());
                     case TIME_WITHOUT_TIME_ZONE -> TimeText.readTime(value.asText());
-                    case ROW -> value.isObject() ? row((RowType) type, value, false) : null;
-                    case TIMESTAMP_WITHOUT_TIME_ZONE, TIMESTAMP_WITH_LOCAL_TIME_ZONE -> TimeText.read(value.asText());
-                    default -> value.isNumber() ? number(type, value) : null;
+                    case ROW -> value.isObject() ? row((RowType) type, value, column) : null;
+                    case TIMESTAMP_WITHOUT_TIME_ZONE, TIMESTAMP_WITH_LOCAL_TIME_ZONE -> timestamp(type, value);
+                    case FLOAT, DOUBLE -> approximate(type, value);
+                    case DECIMAL -> value.isNumber() ? decimal((DecimalType) type, value) : null;
+                    default -> whole(type, value);
                 };
         if (converted == null) {
-            misfits.merge(column, 1, Integer::sum);
+            String shown = value.toString();
+            throw UnfitValueException.of(
+                    shown.length() > MAX_SHOWN_CHARS ? shown.substring(0, MAX_SHOWN_CHARS) + "..." : shown,
+                    column,
+                    type);
         }
         return converted;
     }
@@ -90,37 +100,58 @@ final class JsonToRow {
         }
     }
 
-    private GenericMapData map(MapType type, JsonNode object) {
+    private static GenericMapData map(MapType type, JsonNode object, String column) {
         if (!type.getKeyType().is(LogicalTypeFamily.CHARACTER_STRING)) {
             return null;
         }
         Map<StringData, Object> map = new HashMap<>();
-        object.forEachEntry((key, item) -> map.put(StringData.fromString(key), value(type.getValueType(), item)));
+        object.forEachEntry(
+                (key, item) -> map.put(StringData.fromString(key), value(type.getValueType(), item, column)));
         return new GenericMapData(map);
     }
 
-    private GenericArrayData array(ArrayType type, JsonNode array) {
+    private static GenericArrayData array(ArrayType type, JsonNode array, String column) {
         Object[] elements = new Object[array.size()];
         for (int i = 0; i < elements.length; i++) {
-            elements[i] = value(type.getElementType(), array.get(i));
+            elements[i] = value(type.getElementType(), array.get(i), column);
         }
         return new GenericArrayData(elements);
     }
 
-    private static Object number(LogicalType type, JsonNode number) {
-        return switch (type.getTypeRoot()) {
-            case DOUBLE -> number.doubleValue();
-            case BIGINT -> isWhole(number) && number.canConvertToLong() ? number.longValue() : null;
-            case DECIMAL -> decimal((DecimalType) type, number);
-            case FLOAT -> number.floatValue();
-            case INTEGER -> isWhole(number) && number.canConvertToInt() ? number.intValue() : null;
-            default -> null;
-        };
+    private static TimestampData timestamp(LogicalType type, JsonNode value) {
+        TimestampData time = TimeText.read(value.asText());
+        long nanosPerUnit = (long) Math.pow(10, TimestampType.MAX_PRECISION - LogicalTypeChecks.getPrecision(type));
+        return time != null && time.toInstant().get(ChronoField.NANO_OF_SECOND) % nanosPerUnit == 0 ? time : null;
     }
 
-    /** Some writers put 1.0 for 1. */
-    private static boolean isWhole(JsonNode number) {
-        return number.canConvertToExactIntegral();
+    private static Object approximate(LogicalType type, JsonNode value) {
+        boolean isFinite =
+                !(value instanceof NumericNode number ? number.isNaN() : NOT_FINITE.contains(value.asText()));
+        if (isFinite && !value.isNumber()) {
+            return null;
+        }
+        Number number = isFinite ? value.numberValue() : Double.valueOf(value.asDouble());
+        if (type.is(LogicalTypeRoot.FLOAT)) {
+            float single = number.floatValue();
+            return Float.isFinite(single) == isFinite ? single : null;
+        }
+        double wide = number.doubleValue();
+        return Double.isFinite(wide) == isFinite ? wide : null;
+    }
+
+    private static Object whole(LogicalType type, JsonNode value) {
+        // Some writers put 1.0 for 1.
+        if (!value.canConvertToLong() || !value.canConvertToExactIntegral()) {
+            return null;
+        }
+        long number = value.longValue();
+        return switch (type.getTypeRoot()) {
+            case BIGINT -> number;
+            case INTEGER -> number == (int) number ? Integer.valueOf((int) number) : null;
+            case SMALLINT -> number == (short) number ? Short.valueOf((short) number) : null;
+            case TINYINT -> number == (byte) number ? Byte.valueOf((byte) number) : null;
+            default -> null;
+        };
     }
 
     private static DecimalData decimal(DecimalType type, JsonNode number) {

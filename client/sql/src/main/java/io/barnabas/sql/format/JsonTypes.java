@@ -11,10 +11,12 @@ import org.apache.flink.table.types.logical.BooleanType;
 import org.apache.flink.table.types.logical.DecimalType;
 import org.apache.flink.table.types.logical.DoubleType;
 import org.apache.flink.table.types.logical.LogicalType;
+import org.apache.flink.table.types.logical.LogicalTypeFamily;
 import org.apache.flink.table.types.logical.NullType;
 import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.table.types.logical.VarBinaryType;
 import org.apache.flink.table.types.logical.VarCharType;
+import org.apache.flink.table.types.logical.utils.LogicalTypeChecks;
 
 /**
  * Finds the SQL type of JSON values. Values of different types in one place have a common type: a larger number, an object with
@@ -84,7 +86,12 @@ final class JsonTypes {
         if (!number.isIntegralNumber()) {
             return new DoubleType();
         }
-        return number.canConvertToLong() ? new BigIntType() : new DecimalType(DecimalType.MAX_PRECISION, 0);
+        if (number.canConvertToLong()) {
+            return new BigIntType();
+        }
+        return number.decimalValue().precision() > DecimalType.MAX_PRECISION
+                ? TEXT
+                : new DecimalType(DecimalType.MAX_PRECISION, 0);
     }
 
     static LogicalType merge(LogicalType a, LogicalType b) {
@@ -96,6 +103,9 @@ final class JsonTypes {
         }
         if (NUMBERS.contains(a) && NUMBERS.contains(b)) {
             return NUMBERS.get(Math.max(NUMBERS.indexOf(a), NUMBERS.indexOf(b)));
+        }
+        if (a.is(LogicalTypeFamily.TIMESTAMP) && b.is(a.getTypeRoot())) {
+            return LogicalTypeChecks.getPrecision(a) > LogicalTypeChecks.getPrecision(b) ? a : b;
         }
         if (a instanceof ArrayType left && b instanceof ArrayType right) {
             return new ArrayType(merge(left.getElementType(), right.getElementType()));

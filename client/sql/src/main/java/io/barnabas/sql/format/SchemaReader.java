@@ -10,7 +10,6 @@ import io.barnabas.schema.serde.BinaryInput;
 import io.barnabas.schema.serde.RecordFormatException;
 import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
-import java.util.Map;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.types.logical.RowType;
 
@@ -20,7 +19,6 @@ final class SchemaReader implements ValueReader {
     private final SchemaId tableId;
     private final TopicFormat.Message message;
     private final Schemas schemas;
-    private final JsonToRow converter = new JsonToRow();
     private ParsedSchema table;
 
     SchemaReader(RowType row, SchemaId tableId, TopicFormat.Message message, Schemas schemas) {
@@ -47,7 +45,7 @@ final class SchemaReader implements ValueReader {
             throw new IOException("its schema " + id + " has the type " + writer.type());
         }
         try {
-            return converter.row(row, decode(writer, value));
+            return JsonToRow.row(row, decode(writer, value));
         } catch (RecordFormatException e) {
             throw new IOException("it cannot be read with its schema " + id + ". " + e.getMessage(), e);
         }
@@ -60,10 +58,5 @@ final class SchemaReader implements ValueReader {
             return ProtobufRows.decode((ProtobufSchema) writer, type, message.finder(), input);
         }
         return AvroDecoder.decode(((AvroSchema) writer).schema(), ((AvroSchema) table).schema(), input);
-    }
-
-    @Override
-    public Map<String, Integer> takeMisfits() {
-        return converter.takeMisfits();
     }
 }

@@ -16,9 +16,6 @@ import org.apache.flink.table.types.logical.TimestampType;
 
 /** Times as text, in the forms of ISO 8601 with a date and a time, and with a space instead of the T. */
 final class TimeText {
-    static final LogicalType WITH_ZONE = new LocalZonedTimestampType(3);
-    static final LogicalType WITHOUT_ZONE = new TimestampType(3);
-
     private static final int MIN_LENGTH = "2026-01-01T00:00".length();
     private static final int YEAR_LENGTH = 4;
 
@@ -30,7 +27,9 @@ final class TimeText {
         if (time == null) {
             return null;
         }
-        return time instanceof ZonedDateTime ? WITH_ZONE : WITHOUT_ZONE;
+        int nanos = time.get(ChronoField.NANO_OF_SECOND);
+        int digits = nanos % 1_000_000 == 0 ? 3 : nanos % 1_000 == 0 ? 6 : 9;
+        return time instanceof ZonedDateTime ? new LocalZonedTimestampType(digits) : new TimestampType(digits);
     }
 
     /** Reads a time, which is in UTC if it has no time zone. Returns null for other texts. */
@@ -56,10 +55,11 @@ final class TimeText {
         }
     }
 
-    /** The milliseconds since midnight of a text such as 12:00:00.5, or null. */
+    /** The milliseconds since midnight of a text such as 12:00:00.5, or null. Flink has no smaller unit for them. */
     static Integer readTime(String text) {
         try {
-            return LocalTime.parse(text).get(ChronoField.MILLI_OF_DAY);
+            LocalTime time = LocalTime.parse(text);
+            return time.get(ChronoField.NANO_OF_SECOND) % 1_000_000 == 0 ? time.get(ChronoField.MILLI_OF_DAY) : null;
         } catch (DateTimeException e) {
             return null;
         }

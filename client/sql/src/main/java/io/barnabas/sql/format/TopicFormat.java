@@ -41,6 +41,8 @@ public record TopicFormat(Kind kind, RowType row, SchemaId schema, Message messa
         JSON,
         JSON_SCHEMA,
         AVRO,
+        /** Avro that is read with other columns than those of its schema, and so cannot be written. */
+        RETYPED_AVRO,
         PROTOBUF,
         TEXT
     }
@@ -82,6 +84,35 @@ public record TopicFormat(Kind kind, RowType row, SchemaId schema, Message messa
         RowType fields = AvroTypes.row(avro);
         SchemaId id = registry.register(topic + "-value", SchemaText.of(SchemaType.AVRO, avro.toString()));
         return new TopicFormat(Kind.AVRO, fields, id).withDeclaredTime();
+    }
+
+    /**
+     * The same values with declared columns. A {@code ts} that holds times stays the time of the events, unless it is declared as
+     * something else.
+     */
+    public TopicFormat withColumns(RowType declared) {
+        if (declared.equals(columns()) || (kind == Kind.AVRO && AvroTypes.hasColumns(row, declared))) {
+            return this;
+        }
+        Kind read =
+                switch (kind) {
+                    case TEXT -> Kind.JSON;
+                    case AVRO -> Kind.RETYPED_AVRO;
+                    default -> kind;
+                };
+        List<RowType.RowField> fields = new ArrayList<>(declared.getFields());
+        int index = declared.getFieldIndex(TIME_FIELD);
+        if (time != null && index < 0) {
+            fields.add(row.getFields().get(timeIndex()));
+        } else if (time != null
+                && time != TimeForm.TIMESTAMP
+                && declared.getTypeAt(index).is(LogicalTypeFamily.TIMESTAMP)) {
+            // The field has the type in which the values hold the time, such as a number.
+            fields.set(index, row.getFields().get(timeIndex()));
+        } else {
+            return new TopicFormat(read, declared, schema, message).withDeclaredTime();
+        }
+        return new TopicFormat(read, new RowType(fields), schema, message, time, timeDigits);
     }
 
     TopicFormat withDeclaredTime() {
@@ -126,7 +157,8 @@ public record TopicFormat(Kind kind, RowType row, SchemaId schema, Message messa
         }
         List<RowType.RowField> columns = new ArrayList<>(row.getFields());
         // A local time of Avro is no point in time.
-        boolean isLocal = kind == Kind.AVRO && row.getTypeAt(timeIndex()) instanceof TimestampType;
+        boolean isLocal =
+                (kind == Kind.AVRO || kind == Kind.RETYPED_AVRO) && row.getTypeAt(timeIndex()) instanceof TimestampType;
         columns.set(
                 timeIndex(),
                 new RowType.RowField(
@@ -147,7 +179,7 @@ public record TopicFormat(Kind kind, RowType row, SchemaId schema, Message messa
     ValueReader newReader(Schemas schemas) {
         return switch (kind) {
             case JSON, JSON_SCHEMA -> new JsonReader(row);
-            case AVRO, PROTOBUF -> new SchemaReader(row, schema, message, schemas);
+            case AVRO, RETYPED_AVRO, PROTOBUF -> new SchemaReader(row, schema, message, schemas);
             case TEXT -> new TextReader();
         };
     }

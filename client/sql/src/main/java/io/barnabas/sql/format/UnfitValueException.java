@@ -2,6 +2,7 @@ package io.barnabas.sql.format;
 
 import org.apache.flink.runtime.throwable.ThrowableAnnotation;
 import org.apache.flink.runtime.throwable.ThrowableType;
+import org.apache.flink.table.types.logical.LogicalType;
 
 /**
  * A record that belongs to a table has no correct row. It ends the statement, because results would be wrong without the record.
@@ -13,5 +14,12 @@ public final class UnfitValueException extends RuntimeException {
 
     public UnfitValueException(String message) {
         super(message);
+    }
+
+    /** @param type that of the column, or of the part of it that has the value */
+    public static UnfitValueException of(String value, String column, LogicalType type) {
+        return new UnfitValueException("The value " + value + " in the column " + column + " does not fit the type "
+                + type.asSummaryString() + ". Declare the columns that you need with CREATE TABLE before the statement,"
+                + " with a wider type for this one. STRING fits every value");
     }
 }

@@ -2,7 +2,6 @@ package io.barnabas.sql.format;
 
 import io.barnabas.schema.client.SchemaRegistryException;
 import java.io.IOException;
-import java.util.Map;
 import org.apache.flink.table.data.RowData;
 
 /** Reads the values of a topic. An instance belongs to one thread. */
@@ -11,12 +10,8 @@ public interface ValueReader {
      * The fields of a value.
      *
      * @throws IOException if the value does not have the form of the topic, so that it can never be read
+     * @throws UnfitValueException if it has that form, but no correct row
      * @throws SchemaRegistryException if the registry fails. The value may be fine.
      */
     RowData read(byte[] value) throws IOException;
-
-    /** The number of fields, since the last call, whose values did not fit their type and became null, by column. */
-    default Map<String, Integer> takeMisfits() {
-        return Map.of();
-    }
 }

@@ -14,9 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.flink.table.api.DataTypes;
 import org.apache.flink.table.api.Schema;
+import org.apache.flink.table.catalog.CatalogTable;
+import org.apache.flink.table.catalog.Column;
 import org.apache.flink.table.catalog.ObjectPath;
+import org.apache.flink.table.catalog.ResolvedCatalogTable;
+import org.apache.flink.table.catalog.ResolvedSchema;
 import org.apache.flink.table.catalog.exceptions.CatalogException;
+import org.apache.flink.table.catalog.exceptions.TableAlreadyExistException;
 import org.apache.flink.table.catalog.exceptions.TableNotExistException;
 import org.apache.flink.table.types.logical.BigIntType;
 import org.apache.flink.table.types.logical.LogicalType;
@@ -131,6 +137,55 @@ class TopicCatalogTest {
         assertEquals(Set.of("totals"), topics.names());
         assertTrue(catalog.hasColumns("totals"));
         assertTrue(schema("totals").contains("`total` BIGINT"), schema("totals"));
+    }
+
+    private void createPrices(Map<String, String> options, Column column) throws Exception {
+        CatalogTable table = CatalogTable.newBuilder()
+                .schema(Schema.derived())
+                .options(options)
+                .build();
+        catalog.createTable(path("prices"), new ResolvedCatalogTable(table, ResolvedSchema.of(column)), false);
+    }
+
+    @Test
+    void shouldDeclareTheColumnsOfATopicWithRecords() throws Exception {
+        // Given
+        topics.add("prices", "{\"price\": 10}");
+        Column price = Column.physical("price", DataTypes.DECIMAL(10, 2));
+
+        // When
+        createPrices(Map.of(), price);
+
+        // Then
+        assertTrue(schema("prices").contains("`price` DECIMAL(10, 2)"), schema("prices"));
+        assertThrows(TableAlreadyExistException.class, () -> createPrices(Map.of(), price));
+    }
+
+    @Test
+    void shouldKeepDeclaredColumnsWhenRecordsArrive() throws Exception {
+        // Given
+        createPrices(Map.of(), Column.physical("price", DataTypes.DOUBLE()));
+
+        // When
+        topics.add("prices", "{\"price\": 10}");
+        catalog.refresh();
+
+        // Then
+        assertTrue(schema("prices").contains("`price` DOUBLE"), schema("prices"));
+    }
+
+    @Test
+    void shouldRefuseADeclarationThatWouldHaveNoEffect() {
+        // Given
+        topics.add("prices", "{\"price\": 10}");
+
+        // Then
+        assertThrows(
+                CatalogException.class,
+                () -> createPrices(Map.of("format", "avro"), Column.physical("price", DataTypes.DOUBLE())));
+        assertThrows(
+                CatalogException.class,
+                () -> createPrices(Map.of(), Column.metadata("at", DataTypes.BIGINT(), "_offset", true)));
     }
 
     @Test

@@ -60,14 +60,28 @@ class FormatDetectorTest {
         ValueReader reader = detect("{\"count\": 1, \"name\": \"a\"}").newReader(NO_REGISTRY);
 
         // When
-        RowData row = reader.read(bytes("{\"count\": \"many\", \"name\": {\"first\": \"b\"}, \"new\": 1}")
-                .get(0));
+        RowData row =
+                reader.read(bytes("{\"name\": {\"first\": \"b\"}, \"new\": 1}").get(0));
 
         // Then
         assertTrue(row.isNullAt(0));
         assertEquals("{\"first\":\"b\"}", row.getString(1).toString());
-        assertEquals(Map.of("count", 1), reader.takeMisfits());
-        assertEquals(Map.of(), reader.takeMisfits());
+        assertThrows(
+                UnfitValueException.class,
+                () -> reader.read(bytes("{\"count\": \"many\"}").get(0)));
+    }
+
+    @Test
+    void shouldInferTypesThatKeepAllDigits() throws IOException {
+        // When
+        TopicFormat format = detect(
+                "{'at':'2026-01-01T00:00:00.000001Z','n':%s}"
+                        .formatted("9".repeat(39))
+                        .replace('\'', '"'),
+                "{'at':'2026-01-01T00:00:00Z'}".replace('\'', '"'));
+
+        // Then
+        assertEquals("ROW<`at` TIMESTAMP_LTZ(6), `n` STRING>", format.columns().asSummaryString());
     }
 
     @Test

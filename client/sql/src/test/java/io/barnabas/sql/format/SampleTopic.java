@@ -17,6 +17,7 @@ import java.util.Map;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.data.conversion.DataStructureConverter;
 import org.apache.flink.table.data.conversion.DataStructureConverters;
+import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.table.types.utils.TypeConversions;
 import org.apache.flink.types.Row;
 
@@ -27,6 +28,8 @@ final class SampleTopic {
     final Map<String, String> settings = new HashMap<>();
     /** The latest version of the subject, if it is newer than those of the values. */
     SchemaId newer;
+    /** The columns of CREATE TABLE, or null. */
+    RowType declared;
 
     SchemaText byId(SchemaId id) {
         if (!schemas.containsKey(id)) {
@@ -68,7 +71,8 @@ final class SampleTopic {
     }
 
     TopicFormat format() throws IOException {
-        return new FormatDetector(this::byId, settings).detect(values, id -> newer);
+        TopicFormat found = new FormatDetector(this::byId, settings).detect(values, id -> newer);
+        return declared == null ? found : found.withColumns(declared);
     }
 
     String columns() throws IOException {

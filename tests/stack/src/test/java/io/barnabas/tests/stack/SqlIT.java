@@ -13,6 +13,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -218,6 +219,41 @@ class SqlIT {
                 assertEquals(1, insert.awaitExit(LIMIT), insert::transcript);
                 assertTrue(insert.transcript().contains("100.00 in the field price"), insert::transcript);
             }
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void shouldFailAtAValueThatDoesNotFitUntilItsTypeIsDeclared() {
+        try (LocalStack stack = new LocalStack(work)) {
+            // Given: the sample has only the oldest and newest records
+            stack.run("start", "kafka");
+            try (KafkaProducer<byte[], byte[]> producer = producer(stack, Map.of())) {
+                for (int i = 0; i < 5_000; i++) {
+                    String json = "{\"ts\":" + (i == 2_400 ? 0 : 1_767_225_600) + ",\"price\":"
+                            + (i == 2_500 ? "10.5" : "10") + "}";
+                    producer.send(new ProducerRecord<>("prices", 0, null, json.getBytes(StandardCharsets.UTF_8)));
+                }
+            }
+            String sum = "SELECT SUM(price) AS total FROM prices";
+            String declare = "CREATE TABLE prices (ts BIGINT, price %s);";
+
+            // Then
+            assertFails(
+                    stack, sum, "offset 2400 of partition 0 of prices cannot be read. The value 0 in the column ts");
+            assertFails(
+                    stack,
+                    declare.formatted("BIGINT") + sum,
+                    "offset 2500 of partition 0 of prices cannot be read. The value 10.5");
+            assertEquals(List.of("{\"total\":50000.50}"), succeed(stack, declare.formatted("DECIMAL(10, 2)") + sum));
+            assertFails(stack, "CREATE TABLE prices AS SELECT 1 AS price", "already has records");
+        }
+    }
+
+    private void assertFails(LocalStack stack, String statements, String error) {
+        try (RunningProcess process = sql(stack, "--until-now", statements)) {
+            assertEquals(1, process.awaitExit(LIMIT), process::transcript);
+            assertTrue(String.join("\n", process.err()).contains(error), process::transcript);
         }
     }
 
