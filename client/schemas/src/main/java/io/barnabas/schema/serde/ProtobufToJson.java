@@ -23,11 +23,21 @@ public final class ProtobufToJson {
 
     /** @throws RecordFormatException if the input is not such a message */
     public static JsonNode convert(Descriptor message, BinaryInput input) {
-        return WellKnownTypes.simplify(message.getFullName(), fields(message, input, NO_GROUP));
+        return convert(message, message, input);
+    }
+
+    /**
+     * Converts another version of a message. Its numbers keep their value and their form in JSON, where Protobuf's own decoder would
+     * let them wrap around in a field of another size or sign.
+     *
+     * @throws RecordFormatException if the input is not such a message
+     */
+    public static JsonNode convert(Descriptor message, Descriptor writer, BinaryInput input) {
+        return WellKnownTypes.simplify(message.getFullName(), fields(message, writer, input, NO_GROUP));
     }
 
     /** @param group the number of the field whose end tag ends the message */
-    private static ObjectNode fields(Descriptor message, BinaryInput input, int group) {
+    private static ObjectNode fields(Descriptor message, Descriptor writer, BinaryInput input, int group) {
         input.enter();
         ObjectNode object = JSON.objectNode();
         for (FieldDescriptor field : message.getFields()) {
@@ -41,11 +51,25 @@ public final class ProtobufToJson {
             if (field == null) {
                 skip(tag, input);
             } else {
-                read(field, WireFormat.getTagWireType(tag), input, object);
+                read(field, written(field, writer), WireFormat.getTagWireType(tag), input, object);
             }
         }
         input.leave();
         return object;
+    }
+
+    /** The writer's version of a field if both are messages or both are whole numbers of one encoding, or else the field itself. */
+    private static FieldDescriptor written(FieldDescriptor field, Descriptor writer) {
+        FieldDescriptor written = writer.findFieldByNumber(field.getNumber());
+        boolean isAlike = written != null
+                && written.getLiteType().getWireType() == field.getLiteType().getWireType()
+                && (isWhole(field) ? isWhole(written) : written.getType() == field.getType());
+        return isAlike ? written : field;
+    }
+
+    private static boolean isWhole(FieldDescriptor field) {
+        return field.getJavaType() == FieldDescriptor.JavaType.INT
+                || field.getJavaType() == FieldDescriptor.JavaType.LONG;
     }
 
     /** 0 at the end of the message or group. */
@@ -69,7 +93,7 @@ public final class ProtobufToJson {
             return isMap(field) ? JSON.objectNode() : JSON.arrayNode();
         }
         return switch (field.getJavaType()) {
-            case MESSAGE -> JSON.objectNode();
+            case MESSAGE -> convert(field.getMessageType(), input.slice(0));
             case ENUM -> constant(field, 0, input);
             default -> ProtobufScalars.absent(field.getType());
         };
@@ -87,17 +111,23 @@ public final class ProtobufToJson {
         return constant == null ? JSON.numberNode(number) : JSON.textNode(input.countName(constant.getName()));
     }
 
-    private static void read(FieldDescriptor field, int wireType, BinaryInput input, ObjectNode object) {
+    private static void read(
+            FieldDescriptor field, FieldDescriptor written, int wireType, BinaryInput input, ObjectNode object) {
         String name = field.getJsonName();
         if (!object.has(name)) {
             input.countName(name);
+        } else if (!field.isRepeated() && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+            // Protobuf merges the parts. Serializers write only one.
+            throw new RecordFormatException(
+                    "The message in the field " + field.getName() + " has several parts, which is not supported");
         }
         if (!field.isRepeated()) {
-            object.set(name, value(field, wireType, input));
+            object.set(name, value(field, written, wireType, input));
         } else if (isMap(field)) {
             checkEncoding(field, wireType);
             readEntry(
                     field.getMessageType(),
+                    written.getMessageType(),
                     input.slice(input.readVarint()),
                     object.get(name) instanceof ObjectNode map ? map : object.putObject(name));
         } else {
@@ -106,16 +136,16 @@ public final class ProtobufToJson {
             if (wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED && field.isPackable()) {
                 BinaryInput packed = input.slice(input.readVarint());
                 while (packed.hasMore()) {
-                    values.add(value(field, field.getLiteType().getWireType(), packed));
+                    values.add(value(field, written, field.getLiteType().getWireType(), packed));
                 }
             } else {
-                values.add(value(field, wireType, input));
+                values.add(value(field, written, wireType, input));
             }
         }
     }
 
-    private static void readEntry(Descriptor type, BinaryInput input, ObjectNode map) {
-        ObjectNode entry = fields(type, input, NO_GROUP);
+    private static void readEntry(Descriptor type, Descriptor writer, BinaryInput input, ObjectNode map) {
+        ObjectNode entry = fields(type, writer, input, NO_GROUP);
         FieldDescriptor key = type.findFieldByNumber(1);
         FieldDescriptor value = type.findFieldByNumber(2);
         map.set(valueOrDefault(entry, key, input).asText(), valueOrDefault(entry, value, input));
@@ -125,14 +155,14 @@ public final class ProtobufToJson {
         return entry.has(field.getJsonName()) ? entry.get(field.getJsonName()) : absent(field, input);
     }
 
-    private static JsonNode value(FieldDescriptor field, int wireType, BinaryInput input) {
+    private static JsonNode value(FieldDescriptor field, FieldDescriptor written, int wireType, BinaryInput input) {
         input.countValue();
         checkEncoding(field, wireType);
         return switch (field.getType()) {
-            case MESSAGE -> convert(field.getMessageType(), input.slice(input.readVarint()));
-            case GROUP -> fields(field.getMessageType(), input, field.getNumber());
+            case MESSAGE -> convert(field.getMessageType(), written.getMessageType(), input.slice(input.readVarint()));
+            case GROUP -> fields(field.getMessageType(), written.getMessageType(), input, field.getNumber());
             case ENUM -> constant(field, (int) input.readVarint(), input);
-            default -> ProtobufScalars.read(field.getType(), input);
+            default -> ProtobufScalars.read(written.getType(), input);
         };
     }
 
@@ -151,7 +181,7 @@ public final class ProtobufToJson {
             case WireFormat.WIRETYPE_LENGTH_DELIMITED -> input.slice(input.readVarint());
             case WireFormat.WIRETYPE_FIXED32 -> input.readFixed32();
             case WireFormat.WIRETYPE_START_GROUP ->
-                fields(Empty.getDescriptor(), input, WireFormat.getTagFieldNumber(tag));
+                fields(Empty.getDescriptor(), Empty.getDescriptor(), input, WireFormat.getTagFieldNumber(tag));
             default -> throw new RecordFormatException("The record has the unsupported encoding " + wireType);
         }
     }

@@ -105,6 +105,11 @@ class RecordTextTest {
     }
 
     @Test
+    void shouldNotShowOnlyTheLastPartOfAMessage() {
+        assertThrows(RecordFormatException.class, () -> protobuf("02 02 4a 02 10 01 4a 02 30 01"));
+    }
+
+    @Test
     void shouldRefuseInvalidMessageIndexes() {
         assertThrows(RecordFormatException.class, () -> protobuf("01"), "a count of -1");
         assertThrows(RecordFormatException.class, () -> protobuf("02 80 80 80 80 20"), "the index 2^32");

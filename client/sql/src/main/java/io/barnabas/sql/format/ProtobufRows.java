@@ -130,7 +130,7 @@ final class ProtobufRows {
         if (written.size() > 1) {
             throw new UnfitValueException(MessageIndexes.ambiguity(indexes, written));
         }
-        return fields(table, ProtobufToJson.convert(table, input));
+        return fields(table, ProtobufToJson.convert(table, written.get(0), input));
     }
 
     /** Protobuf's JSON format has other names than the schema, and large numbers as text. */
@@ -161,8 +161,10 @@ final class ProtobufRows {
             }
             return isRow(message) ? fields(message, json) : json;
         }
-        boolean isLong = field.getJavaType() == FieldDescriptor.JavaType.LONG;
-        return isLong && json.isTextual() ? JSON.numberNode(new BigInteger(json.textValue())) : json;
+        // An INT can have been a LONG in the writer's version.
+        boolean isWhole = field.getJavaType() == FieldDescriptor.JavaType.LONG
+                || field.getJavaType() == FieldDescriptor.JavaType.INT;
+        return isWhole && json.isTextual() ? JSON.numberNode(new BigInteger(json.textValue())) : json;
     }
 
     /** The value of {@code [default = ...]}, or null. */

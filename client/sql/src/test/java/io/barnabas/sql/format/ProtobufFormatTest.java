@@ -16,6 +16,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProtobufFormatTest {
     private final SampleTopic topic = new SampleTopic();
@@ -161,5 +163,42 @@ class ProtobufFormatTest {
 
         // Then
         assertThrows(IOException.class, () -> topic.read(refund));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "int64, 4294967297, int32",
+        "uint32, 4294967295, int32",
+        "int64, -1, uint32",
+        "uint64, 18446744073709551615, int64"
+    })
+    void shouldNotWrapANumberWhoseTypeHasChanged(String before, String number, String after) throws Exception {
+        // Given
+        String schema = "message Event { map<string, In> m = 1; message In { optional %s n = 1; } }";
+        int old = topic.register(SchemaType.PROTOBUF, schema.formatted(before));
+        add(topic.register(SchemaType.PROTOBUF, schema.formatted(after)), 0, "");
+
+        // When
+        byte[] small = add(old, 0, "m { key: 'k' value { n: 7 } }");
+        byte[] large = add(old, 0, "m { key: 'k' value { n: " + number + " } }");
+
+        // Then
+        assertEquals("{'m':{'k':{'n':7}}}", topic.json(small));
+        if (after.equals("uint32")) {
+            assertEquals("{'m':{'k':{'n':-1}}}", topic.json(large), "The column is BIGINT");
+        } else {
+            assertThrows(UnfitValueException.class, () -> topic.read(large));
+        }
+    }
+
+    @Test
+    void shouldGiveDefaultsToAMapValueThatTheWriterLeftOut() throws Exception {
+        // Given
+        int id = topic.register(
+                SchemaType.PROTOBUF,
+                "syntax = 'proto3'; message Event { map<string, In> m = 1; message In { int32 n = 1; } }");
+
+        // Then
+        assertEquals("{'m':{'k':{'n':0}}}", topic.json(topic.add(id, new byte[] {0, 10, 3, 10, 1, 'k'})));
     }
 }
