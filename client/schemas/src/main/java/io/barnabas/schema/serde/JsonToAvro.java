@@ -44,8 +44,8 @@ final class JsonToAvro {
                 require(value.isIntegralNumber() && value.canConvertToLong(), "a whole number of 64 bits", value, path);
                 output.writeLong(value.longValue());
             }
-            case FLOAT -> output.writeFloat((float) number(value, path));
-            case DOUBLE -> output.writeDouble(number(value, path));
+            case FLOAT -> output.writeFloat((float) number(value, Float.isFinite(value.floatValue()), path));
+            case DOUBLE -> output.writeDouble(number(value, Double.isFinite(value.doubleValue()), path));
             case STRING -> {
                 require(value.isTextual(), "a string", value, path);
                 output.writeString(value.textValue());
@@ -81,10 +81,11 @@ final class JsonToAvro {
         }
     }
 
-    private static double number(JsonNode value, String path) {
+    private static double number(JsonNode value, boolean isInRange, String path) {
         boolean isSpecial =
                 value.isTextual() && Set.of("NaN", "Infinity", "-Infinity").contains(value.textValue());
         require(value.isNumber() || isSpecial, "a number", value, path);
+        require(isSpecial || isInRange, "a number in the range of its type", value, path);
         return isSpecial ? Double.parseDouble(value.textValue()) : value.doubleValue();
     }
 

@@ -114,4 +114,10 @@ class AvroJsonTest {
         assertThrows(RecordFormatException.class, () -> AvroJson.toJson(list, deep));
         assertThrows(RecordFormatException.class, () -> AvroJson.toJson(list, new byte[] {8}));
     }
+
+    @Test
+    void shouldNotMakeALargeNumberInfinite() {
+        assertThrows(RecordFormatException.class, () -> AvroJson.fromJson(Schema.create(Schema.Type.FLOAT), "1e39"));
+        assertThrows(RecordFormatException.class, () -> AvroJson.fromJson(Schema.create(Schema.Type.DOUBLE), "1e309"));
+    }
 }

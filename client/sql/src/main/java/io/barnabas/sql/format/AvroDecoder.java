@@ -35,11 +35,18 @@ final class AvroDecoder {
      */
     static JsonNode decode(Schema writer, Schema table, BinaryInput input) {
         JsonNode value = new AvroDecoder(input).read(writer, table);
-        boolean isVersion = AvroTypes.withoutNull(writer).getName().equals(table.getName());
-        if (!value.isObject() || (!isVersion && value.size() < table.getFields().size())) {
+        if (!value.isObject() || !isVersion(AvroTypes.withoutNull(writer), table)) {
             throw new RecordFormatException("The record is not of the type " + table.getFullName());
         }
         return value;
+    }
+
+    /** Equal fields are not enough: a refund can have those of a payment. Like Avro, this ignores the namespace of a name. */
+    private static boolean isVersion(Schema writer, Schema table) {
+        return writer.getType() == Schema.Type.RECORD
+                && (writer.getName().equals(table.getName())
+                        || table.getAliases().contains(writer.getFullName())
+                        || writer.getAliases().contains(table.getFullName()));
     }
 
     private JsonNode read(Schema writer, Schema tableOrUnion) {
@@ -114,7 +121,7 @@ final class AvroDecoder {
     private JsonNode record(Schema writer, Schema table) {
         ObjectNode record = JSON.objectNode();
         for (Schema.Field written : writer.getFields()) {
-            Schema.Field field = field(table, written.name());
+            Schema.Field field = field(table, writer, written.name());
             JsonNode value = read(written.schema(), field == null ? written.schema() : field.schema());
             if (field != null) {
                 record.set(field.name(), value);
@@ -131,13 +138,13 @@ final class AvroDecoder {
         return record;
     }
 
-    /** The field that has or had this name, or null. */
-    private static Schema.Field field(Schema record, String name) {
+    /** The field that has or had this name, or null. An alias does not count if the writer also has the field's own name. */
+    private static Schema.Field field(Schema record, Schema writer, String name) {
         Schema.Field field = record.getField(name);
         return field != null
                 ? field
                 : record.getFields().stream()
-                        .filter(renamed -> renamed.aliases().contains(name))
+                        .filter(renamed -> renamed.aliases().contains(name) && writer.getField(renamed.name()) == null)
                         .findFirst()
                         .orElse(null);
     }

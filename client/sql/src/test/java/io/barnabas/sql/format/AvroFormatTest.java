@@ -123,6 +123,31 @@ class AvroFormatTest {
     }
 
     @Test
+    void shouldPreferTheNameOfAFieldToItsAlias() throws Exception {
+        // Given
+        int old = topic.registerRecord("{'name':'total','type':'int'},{'name':'net','type':'int'}");
+        topic.addAvro(topic.registerRecord("{'name':'total','aliases':['net'],'type':'int'}"), "{'total':0}");
+
+        // Then
+        assertEquals("{'total':12}", topic.json(topic.addAvro(old, "{'total':12,'net':10}")));
+    }
+
+    @Test
+    void shouldSkipAnotherTypeEvenIfItHasTheSameFields() throws Exception {
+        // Given
+        String schema = "{'type':'record','name':%s,'fields':[{'name':'amount','type':'int'}]}";
+        int former = topic.register(SchemaType.AVRO, schema.formatted("'Sale'"));
+        int refund = topic.register(SchemaType.AVRO, schema.formatted("'Refund'"));
+        int payment = topic.register(SchemaType.AVRO, schema.formatted("'Payment','aliases':['Sale']"));
+        topic.addAvro(payment, "{'amount':1}");
+        topic.addAvro(payment, "{'amount':2}");
+
+        // Then
+        assertEquals("{'amount':3}", topic.json(topic.addAvro(former, "{'amount':3}")));
+        assertThrows(IOException.class, () -> topic.read(topic.addAvro(refund, "{'amount':4}")));
+    }
+
+    @Test
     void shouldRefuseRecordsThatCanNeverBeRead() throws Exception {
         // Given
         int id = topic.registerRecord(
