@@ -189,7 +189,7 @@ public final class FormatDetector {
             }
             case PROTOBUF -> {
                 RowType row = ProtobufRows.row(messages.message((ProtobufSchema) schema, path));
-                yield new TopicFormat(TopicFormat.Kind.PROTOBUF, row, id, new TopicFormat.Message(path, messages));
+                yield new TopicFormat(TopicFormat.Kind.PROTOBUF, row, id, new ProtobufMessage(path, messages));
             }
         };
     }

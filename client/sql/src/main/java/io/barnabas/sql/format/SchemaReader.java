@@ -17,11 +17,11 @@ import org.apache.flink.table.types.logical.RowType;
 final class SchemaReader implements ValueReader {
     private final RowType row;
     private final SchemaId tableId;
-    private final TopicFormat.Message message;
+    private final ProtobufMessage message;
     private final Schemas schemas;
     private ParsedSchema table;
 
-    SchemaReader(RowType row, SchemaId tableId, TopicFormat.Message message, Schemas schemas) {
+    SchemaReader(RowType row, SchemaId tableId, ProtobufMessage message, Schemas schemas) {
         this.row = row;
         this.tableId = tableId;
         this.message = message;

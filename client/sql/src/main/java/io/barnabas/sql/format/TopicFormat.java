@@ -3,7 +3,6 @@ package io.barnabas.sql.format;
 import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
-import io.barnabas.schema.serde.MessageIndexes;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -28,7 +27,8 @@ import org.apache.flink.table.types.logical.utils.LogicalTypeDuplicator;
  * @param time the form of the field {@code ts}, or null if there is no such field that holds times
  * @param timeDigits the digits of a second in the column {@code ts}
  */
-public record TopicFormat(Kind kind, RowType row, SchemaId schema, Message message, TimeForm time, int timeDigits)
+public record TopicFormat(
+        Kind kind, RowType row, SchemaId schema, ProtobufMessage message, TimeForm time, int timeDigits)
         implements Serializable {
     /** The field that holds the time of an event. */
     public static final String TIME_FIELD = "ts";
@@ -47,19 +47,11 @@ public record TopicFormat(Kind kind, RowType row, SchemaId schema, Message messa
         TEXT
     }
 
-    /**
-     * A message of Protobuf.
-     *
-     * @param indexes its position in the table's schema
-     * @param finder finds it, and the messages of the records
-     */
-    public record Message(List<Integer> indexes, MessageIndexes finder) implements Serializable {}
-
     TopicFormat(Kind kind, RowType row, SchemaId schema) {
         this(kind, row, schema, null);
     }
 
-    TopicFormat(Kind kind, RowType row, SchemaId schema, Message message) {
+    TopicFormat(Kind kind, RowType row, SchemaId schema, ProtobufMessage message) {
         this(kind, row, schema, message, null, WINDOW_DIGITS);
     }
 
