@@ -4,7 +4,7 @@ package io.barnabas.balancer;
 public enum Goal {
     /** A drained broker has no replicas. */
     DRAIN,
-    /** The replicas of a partition are in as many racks as possible (KIP-36). */
+    /** The replicas of a partition are spread over the racks as evenly as possible (KIP-36). */
     RACKS,
     /** No volume is nearly full while another one has room. */
     VOLUMES,

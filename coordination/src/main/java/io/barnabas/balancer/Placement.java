@@ -154,19 +154,18 @@ final class Placement {
             return disks[indexOf(host)];
         }
 
-        /** Whether a replica other than the one on this broker is in the rack. */
-        boolean usesRack(int rack, Host except) {
+        /** The number of its replicas in a rack, without the one on this broker. */
+        int inRack(int rack, Host except) {
+            int count = 0;
             for (Host host : hosts) {
-                if (host != except && host.rack == rack) {
-                    return true;
-                }
+                count += host != except && host.rack == rack ? 1 : 0;
             }
-            return false;
+            return count;
         }
 
-        /** Whether it is in as many racks as before if the replica on this broker goes to that rack. */
+        /** Whether it survives the loss of racks as well as before if the replica on this broker goes to that rack. */
         boolean keepsRacks(Host from, int rack) {
-            return from.rack == UNKNOWN_RACK || usesRack(from.rack, from) || !usesRack(rack, from);
+            return from.rack == UNKNOWN_RACK || Racks.isAsSafe(inRack(from.rack, from), inRack(rack, from));
         }
 
         boolean mayGo(Host from, Host to) {

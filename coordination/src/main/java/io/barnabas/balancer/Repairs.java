@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Moves the replicas that are where they must not be: on a drained broker, or in one rack with another replica. */
+/** Moves the replicas that are where they must not be: on a drained broker, or in a rack with too many others. */
 final class Repairs {
     private final Placement placement;
     private final List<Host> steady;
@@ -72,12 +72,14 @@ final class Repairs {
         return changed;
     }
 
-    /** The rack of a broker that is down is unknown. Its replica waits if a restarting broker may offer a further rack. */
+    /** The rack of a broker that is down is unknown. Its replica waits if a restarting broker may offer a better rack. */
     private boolean mayTake(Host to, Part part, Host from) {
-        boolean mayLoseRack = from.broker.rack() == null && to.broker.rack() != null && part.usesRack(to.rack, from);
+        boolean mayLoseRack = from.broker.rack() == null && to.broker.rack() != null;
         return part.mayGo(from, to)
                 && !(mayLoseRack
-                        && restarting.stream().anyMatch(host -> !part.isOn(host) && !part.usesRack(host.rack, from)));
+                        && restarting.stream()
+                                .anyMatch(host ->
+                                        !part.isOn(host) && part.inRack(host.rack, from) < part.inRack(to.rack, from)));
     }
 
     /**
@@ -110,7 +112,7 @@ final class Repairs {
         }
         return from.broker.rack() == null
                 ? "it may be in fewer racks unless it waits for a broker that restarts"
-                : "it would be in fewer racks, because no other broker can take its place in the rack "
+                : "it would be in fewer racks or less evenly in them, because no other broker can take its place in the rack "
                         + from.broker.rack();
     }
 
@@ -131,35 +133,38 @@ final class Repairs {
     }
 
     private boolean spread(Part part) {
-        Host from = fullestThatSharesRack(part);
-        Disk to = from == null || !part.isFree()
-                ? null
-                : target(
-                        part,
-                        from,
-                        host -> host.rack != from.rack && !part.usesRack(host.rack, from) && !part.isBarredFrom(host));
-        if (from == null || to == null) {
+        Host from = fullestInLargestRack(part);
+        if (from == null || !part.isFree()) {
             return false;
         }
-        placement.move(part, from, to, Goal.RACKS, "several of its replicas are in the rack " + from.broker.rack());
+        int others = part.inRack(from.rack, from);
+        Disk to = target(part, from, host -> part.inRack(host.rack, from) < others && part.mayGo(from, host));
+        if (to == null) {
+            return false;
+        }
+        placement.move(part, from, to, Goal.RACKS, "too many of its replicas are in the rack " + from.broker.rack());
         return true;
     }
 
-    private static @Nullable Host fullestThatSharesRack(Part part) {
+    /** Null if no replica that may move shares its rack. */
+    private static @Nullable Host fullestInLargestRack(Part part) {
         Host fullest = null;
+        int most = 1;
         for (Host host : part.hosts) {
-            if (part.usesRack(host.rack, host) && host.isSteady() && (fullest == null || host.bytes > fullest.bytes)) {
+            int others = host.isSteady() ? part.inRack(host.rack, host) : 0;
+            if (others > most || (others == most && (fullest == null || host.bytes > fullest.bytes))) {
                 fullest = host;
+                most = others;
             }
         }
         return fullest;
     }
 
-    /** A further rack counts most, then a volume with plenty of room, then the load. */
+    /** The rack with the fewest replicas counts most, then a volume with plenty of room, then the load. */
     private @Nullable Disk target(Part part, Host from, Predicate<Host> allowed) {
         return steady.stream()
                 .filter(host -> allowed.test(host) && host.diskFor(part, Volumes.MAX_FILL) != null)
-                .min(Comparator.<Host, Boolean>comparing(host -> part.usesRack(host.rack, from))
+                .min(Comparator.<Host>comparingInt(host -> part.inRack(host.rack, from))
                         .thenComparing(host -> host.diskFor(part, ceiling) == null)
                         .thenComparingLong(host -> part.bytes <= smallBytes ? host.parts.size() : host.bytes))
                 .map(host -> Objects.requireNonNullElse(

@@ -104,6 +104,30 @@ class PlannerTest {
     }
 
     @Test
+    void shouldKeepTwoReplicasInEachOfTwoRacks() {
+        cluster.brokers("a", "b", "a", "b", "a").add(20, MB, 0, 1, 2, 3, 4);
+
+        Plan plan = cluster.plan();
+
+        assertTrue(plan.after().get(5).replicas() > 10);
+        plan.moves().forEach(move -> assertTrue(move.to().containsAll(List.of(2, 4)), move::toString));
+    }
+
+    @Test
+    void shouldRepairThreeReplicasInOneOfTwoRacks() {
+        cluster.brokers("a", "a", "a", "b", "b").add(1, 0, 0, 1, 2, 3, 4);
+
+        assertEquals(List.of(5, 2, 3, 4), cluster.plan().moves().get(0).to());
+    }
+
+    @Test
+    void shouldRefuseADrainThatLeavesThreeReplicasInOneOfTwoRacks() {
+        cluster.brokers("a", "b", "a", "b", "a").add(1, MB, 0, 1, 2, 3, 4).drain(4);
+
+        assertTrue(whyNot(cluster).orElseThrow().contains("take its place in the rack b"));
+    }
+
+    @Test
     void shouldEvenOutTheDirectoriesOfABroker() {
         cluster.brokers("a")
                 .dirs(1, new LogDir("/a", -1, 0), new LogDir("/b", -1, 0))

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.barnabas.balancer.BalancerState.Mode;
 import io.barnabas.balancer.Goal;
 import io.barnabas.balancer.Move;
+import io.barnabas.balancer.Racks;
 import io.barnabas.balancer.Volumes;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
@@ -179,7 +180,7 @@ final class MoveRunner implements Survey.Own {
                 || !state.replicas().equals(move.from())
                 || !Survey.isHealthy(state, live, drained)
                 || !live.containsAll(move.to())
-                || racks(move.to()) < racks(move.from())
+                || !Racks.isAsSafe(racks(move.from()), racks(move.to()))
                 || !Collections.disjoint(move.copies().keySet(), drained)) {
             return false;
         }
@@ -192,14 +193,13 @@ final class MoveRunner implements Survey.Own {
                 .allMatch(id -> drained.contains(id) || (live.contains(id) && restarts.remainingMs(id) == 0));
     }
 
-    /** Counts the racks of live brokers. The plan does not know that of a broker that has returned since. */
-    private long racks(List<Integer> replicas) {
+    /** The racks of live brokers. The plan does not know that of a broker that has returned since. */
+    private List<Optional<String>> racks(List<Integer> replicas) {
         return replicas.stream()
                 .map(calls.metadata().brokers()::get)
                 .filter(Objects::nonNull)
                 .map(BrokerRegistration::rack)
-                .distinct()
-                .count();
+                .toList();
     }
 
     /** Cancelling removes the new replicas, so it must not take in-sync replicas that the partition needs. */
