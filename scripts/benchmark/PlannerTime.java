@@ -24,12 +24,15 @@ public class PlannerTime {
         for (int round = Integer.parseInt(args[1]); round > 0; round--) {
             long start = System.nanoTime();
             Plan plan = Planner.plan(snapshot, options);
-            System.out.println((System.nanoTime() - start) / 1_000_000 + " " + plan.moves().size());
+            System.out.println(
+                    (System.nanoTime() - start) / 1_000_000 + " " + plan.moves().size());
         }
     }
 
     private static Snapshot cluster(int count, Random random) {
-        List<Snapshot.LogDir> dirs = DIRS.stream().map(path -> new Snapshot.LogDir(path, 20L << 40, 0)).toList();
+        List<Snapshot.LogDir> dirs = DIRS.stream()
+                .map(path -> new Snapshot.LogDir(path, 20L << 40, 0, null))
+                .toList();
         List<Snapshot.Broker> brokers = new ArrayList<>();
         for (int id = 0; id < BROKERS; id++) {
             brokers.add(new Snapshot.Broker(id, "rack" + id % 3, true, false, id == 0, dirs));

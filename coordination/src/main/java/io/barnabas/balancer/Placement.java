@@ -37,10 +37,15 @@ final class Placement {
         long writeRate;
         int leaders;
 
-        private Host(Snapshot.Broker broker, int rack) {
+        private Host(Snapshot.Broker broker, int rack, Map<String, Volume> shared) {
             this.broker = broker;
             this.rack = rack;
-            broker.dirs().forEach(dir -> disks.add(new Disk(this, dir)));
+            for (Snapshot.LogDir dir : broker.dirs()) {
+                String name = dir.sharedVolume();
+                Volume volume =
+                        name == null ? new Volume(dir) : shared.computeIfAbsent(name, absent -> new Volume(dir));
+                disks.add(new Disk(this, dir, volume));
+            }
         }
 
         /** Whether it may give and get replicas and leaders to even out the load. */
@@ -79,27 +84,39 @@ final class Placement {
         }
     }
 
+    /** A file system with one or more log directories. */
+    static final class Volume {
+        /** -1 if unknown. */
+        final long totalBytes;
+
+        long usedBytes;
+
+        private Volume(Snapshot.LogDir dir) {
+            this.totalBytes = dir.totalBytes();
+            this.usedBytes = dir.otherBytes();
+        }
+    }
+
     /** A log directory. */
     static final class Disk {
         final Host host;
         final Snapshot.LogDir dir;
+        final Volume volume;
         long bytes;
 
-        private Disk(Host host, Snapshot.LogDir dir) {
+        private Disk(Host host, Snapshot.LogDir dir, Volume volume) {
             this.host = host;
             this.dir = dir;
+            this.volume = volume;
         }
 
         /** The used share of its volume, 0 to 1; 0 if that is unknown. */
         double fill() {
-            return dir.totalBytes() <= 0 ? 0 : (double) (dir.otherBytes() + bytes) / dir.totalBytes();
+            return volume.totalBytes <= 0 ? 0 : (double) volume.usedBytes / volume.totalBytes;
         }
 
-        /** The bytes above this share of the volume. Negative if there is room. */
         long excess(double maxFill) {
-            return dir.totalBytes() <= 0
-                    ? -Long.MAX_VALUE
-                    : dir.otherBytes() + bytes - (long) (maxFill * dir.totalBytes());
+            return Volumes.excess(volume.totalBytes, volume.usedBytes, maxFill);
         }
 
         long room(double maxFill) {
@@ -201,9 +218,14 @@ final class Placement {
     Placement(Snapshot snapshot) {
         Map<Integer, Host> byId = new HashMap<>();
         Map<String, Integer> racks = new HashMap<>();
-        for (Snapshot.Broker broker : snapshot.brokers()) {
+        Map<String, Volume> volumes = new HashMap<>();
+        List<Snapshot.Broker> brokers = new ArrayList<>(snapshot.brokers());
+        brokers.sort(Comparator.comparingInt(Snapshot.Broker::id));
+        for (Snapshot.Broker broker : brokers) {
             int rack = racks.computeIfAbsent(Objects.requireNonNullElse(broker.rack(), ""), name -> racks.size());
-            byId.put(broker.id(), new Host(broker, broker.alive() || broker.rack() != null ? rack : UNKNOWN_RACK));
+            byId.put(
+                    broker.id(),
+                    new Host(broker, broker.alive() || broker.rack() != null ? rack : UNKNOWN_RACK, volumes));
         }
         hosts = List.copyOf(new TreeMap<>(byId).values());
         snapshot.partitions().forEach(partition -> parts.add(new Part(partition, byId)));
@@ -267,6 +289,7 @@ final class Placement {
         host.bytes += sign * part.bytes;
         if (disk != null) {
             disk.bytes += sign * part.bytes;
+            disk.volume.usedBytes += sign * part.bytes;
         }
         if (index == 0) {
             host.leaders += sign;

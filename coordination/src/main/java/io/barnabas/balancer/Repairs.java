@@ -103,7 +103,13 @@ final class Repairs {
             return "it has " + part.hosts.length + " replicas, and " + steady.size() + " of the brokers can take one";
         }
         if (steady.stream().anyMatch(host -> mayTake(host, part, from))) {
-            return "no volume that it may go to has room for it";
+            boolean shared = steady.stream()
+                    .flatMap(host -> host.disks.stream())
+                    .anyMatch(disk -> disk.dir.sharedVolume() != null);
+            return "no volume that it may go to has room for it"
+                    + (shared
+                            ? ". Log directories on one host with the same size and free space count as one volume"
+                            : "");
         }
         for (Host host : steady) {
             if (part.fits(from, host) && part.isBarredFrom(host)) {

@@ -27,9 +27,10 @@ public record Snapshot(List<Broker> brokers, List<Partition> partitions) {
      * A log directory.
      *
      * @param totalBytes the size of its volume; -1 if unknown, as with Apache Kafka before 3.3
-     * @param otherBytes the part of the volume that is neither free nor taken by the replicas of this directory
+     * @param otherBytes the part of the volume that is neither free nor taken by the replicas of its log directories
+     * @param sharedVolume a name that all directories have which may be on this volume; null if there is no other
      */
-    public record LogDir(String path, long totalBytes, long otherBytes) {}
+    public record LogDir(String path, long totalBytes, long otherBytes, @Nullable String sharedVolume) {}
 
     /**
      * A partition.

@@ -3,6 +3,7 @@ package io.barnabas.balancer;
 import io.barnabas.balancer.Placement.Disk;
 import io.barnabas.balancer.Placement.Host;
 import io.barnabas.balancer.Placement.Part;
+import io.barnabas.balancer.Placement.Volume;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,12 +31,22 @@ public final class Volumes {
         this.placement = placement;
         this.steady = placement.steadyHosts();
         // No step changes this share. Limits that moved with the plan would let the goals undo each other.
-        double used = disks().mapToDouble(disk -> (double) disk.dir.otherBytes() + disk.bytes)
-                .sum();
-        double total = disks().mapToDouble(
-                        disk -> disk.dir.totalBytes() > 0 ? (double) disk.dir.totalBytes() : Double.POSITIVE_INFINITY)
+        List<Volume> volumes = disks().map(disk -> disk.volume).distinct().toList();
+        double used =
+                volumes.stream().mapToDouble(each -> (double) each.usedBytes).sum();
+        double total = volumes.stream()
+                .mapToDouble(each -> each.totalBytes > 0 ? (double) each.totalBytes : Double.POSITIVE_INFINITY)
                 .sum();
         this.ceiling = Math.max(MIN_CEILING, Math.min(MAX_CEILING, used / Math.max(1, total) + ABOVE_CLUSTER));
+    }
+
+    /**
+     * The bytes above a share of a volume. Negative if there is room.
+     *
+     * @param totalBytes -1 if unknown, which counts as unlimited
+     */
+    public static long excess(long totalBytes, long usedBytes, double maxFill) {
+        return totalBytes <= 0 ? -Long.MAX_VALUE : usedBytes - (long) (maxFill * totalBytes);
     }
 
     /** The share of a volume up to which it takes replicas to even out the load. */

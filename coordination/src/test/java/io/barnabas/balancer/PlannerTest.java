@@ -1,6 +1,7 @@
 package io.barnabas.balancer;
 
 import static io.barnabas.balancer.TestCluster.MB;
+import static io.barnabas.balancer.TestCluster.dir;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -129,9 +130,7 @@ class PlannerTest {
 
     @Test
     void shouldEvenOutTheDirectoriesOfABroker() {
-        cluster.brokers("a")
-                .dirs(1, new LogDir("/a", -1, 0), new LogDir("/b", -1, 0))
-                .add(10, 10 * MB, 0, 1);
+        cluster.brokers("a").dirs(1, dir("/a", -1, 0), dir("/b", -1, 0)).add(10, 10 * MB, 0, 1);
 
         Plan plan = cluster.plan();
 
@@ -141,7 +140,7 @@ class PlannerTest {
 
     @Test
     void shouldTakeFromAllDirectoriesAndLeadersAlike() {
-        cluster.brokers("a", "a", "a").dirs(1, new LogDir("/a", -1, 0), new LogDir("/b", -1, 0));
+        cluster.brokers("a", "a", "a").dirs(1, dir("/a", -1, 0), dir("/b", -1, 0));
         for (int i = 0; i < 12; i++) {
             String dir = i < 6 ? "/a" : "/b";
             cluster.add(
@@ -161,7 +160,7 @@ class PlannerTest {
     @Test
     void shouldRelieveAFullVolumeAndNotFillItAgain() {
         cluster.brokers("a", "a")
-                .dirs(1, new LogDir("/a", 200 * MB, 70 * MB))
+                .dirs(1, dir("/a", 200 * MB, 70 * MB))
                 .add(100, MB, 0, 1)
                 .add(100, MB, 0, 2);
 
@@ -174,10 +173,21 @@ class PlannerTest {
 
     @Test
     void shouldBalanceBrokersThatShareANearlyFullVolume() {
-        LogDir shared = new LogDir("/a", 100_000 * MB, 85_000 * MB);
+        LogDir shared = dir("/a", 100_000 * MB, 85_000 * MB);
         cluster.brokers("a", "a").dirs(1, shared).dirs(2, shared).add(10, 10 * MB, 0, 1);
 
         assertEquals(List.of(50L, 50L), megabytes(cluster.plan()));
+    }
+
+    @Test
+    void shouldCountTheRoomOfASharedVolumeOnce() {
+        LogDir a = new LogDir("/a", 100 * MB, 0, "shared");
+        LogDir b = new LogDir("/b", 100 * MB, 0, "shared");
+        cluster.brokers("a", "a").drain(1).add(4, 30 * MB, 0, 1);
+
+        assertTrue(whyNot(cluster.dirs(2, a, b)).orElseThrow().contains("count as one volume"));
+        assertTrue(whyNot(cluster.brokers("a").dirs(2, a).dirs(3, a)).isPresent());
+        assertEquals(Optional.empty(), whyNot(cluster.dirs(3, dir("/a", 100 * MB, 0))));
     }
 
     @Test
@@ -236,7 +246,7 @@ class PlannerTest {
                 whyNot(new TestCluster().brokers("a", "a").drain(2).add(1, MB, 0, 1, 2)));
         cluster.brokers("a", "b", "a").drain(2).add(1, MB, 0, 1, 2);
         assertTrue(whyNot(cluster).orElseThrow().contains("it would be in fewer racks"));
-        cluster.brokers("b").dirs(4, new LogDir("/a", 100 * MB, 95 * MB));
+        cluster.brokers("b").dirs(4, dir("/a", 100 * MB, 95 * MB));
         assertTrue(whyNot(cluster).orElseThrow().contains("no volume that it may go to has room"));
         cluster.brokers("b").state(5, true, true, false);
         assertEquals(Optional.empty(), whyNot(cluster));

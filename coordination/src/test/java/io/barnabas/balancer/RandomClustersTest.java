@@ -1,6 +1,7 @@
 package io.barnabas.balancer;
 
 import static io.barnabas.balancer.TestCluster.MB;
+import static io.barnabas.balancer.TestCluster.dir;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -132,7 +133,7 @@ class RandomClustersTest {
                     id,
                     Stream.of("/a", "/b", "/c")
                             .limit(random.nextBoolean() ? 1 : 1 + random.nextInt(3))
-                            .map(path -> new LogDir(path, -1, 0))
+                            .map(path -> dir(path, -1, 0))
                             .toArray(LogDir[]::new));
         }
         addPartitions(cluster, random);
@@ -143,7 +144,7 @@ class RandomClustersTest {
                 long other = random.nextInt(500) * MB;
                 double fill = tight ? 0.55 + 0.44 * random.nextDouble() : 0.01 + 0.9 * random.nextDouble();
                 long total = (long) ((other + cluster.bytes(id, dir.path())) / fill) + MB;
-                dirs.add(random.nextInt(30) == 0 ? dir : new LogDir(dir.path(), total, other));
+                dirs.add(random.nextInt(30) == 0 ? dir : dir(dir.path(), total, other));
             }
             cluster.dirs(id, dirs.toArray(LogDir[]::new));
             cluster.state(id, random.nextInt(20) > 0, random.nextInt(20) == 0, random.nextInt(12) == 0);

@@ -25,9 +25,14 @@ final class TestCluster {
     /** Adds brokers with the next ids, from 1 on. Each has one log directory on a large volume. */
     TestCluster brokers(String... racks) {
         for (String rack : racks) {
-            put(new Broker(brokers.size() + 1, rack, true, false, false, List.of(new LogDir("/a", 1_000_000 * MB, 0))));
+            put(new Broker(brokers.size() + 1, rack, true, false, false, List.of(dir("/a", 1_000_000 * MB, 0))));
         }
         return this;
+    }
+
+    /** A log directory with its own volume. */
+    static LogDir dir(String path, long totalBytes, long otherBytes) {
+        return new LogDir(path, totalBytes, otherBytes, null);
     }
 
     TestCluster put(Broker broker) {

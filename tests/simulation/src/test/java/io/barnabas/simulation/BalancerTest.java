@@ -23,10 +23,12 @@ import io.barnabas.simulation.client.SimLoad;
 import io.barnabas.simulation.client.SimLoad.Kind;
 import io.barnabas.simulation.client.SimOperator;
 import io.barnabas.simulation.world.SimProcess;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -155,6 +157,43 @@ class BalancerTest {
             }
         }
         throw new AssertionError("No broker runs the balancer");
+    }
+
+    @Test
+    void shouldCancelACopyToAVolumeThatFillsUpAndSaySo() {
+        // Given a slow drain
+        SimulatedCluster cluster = new SimulatedCluster(1, 2, Map.of("log.segment.bytes", "1000000"), Hooks.NONE);
+        List<Integer> ids = List.of(0, 1);
+        cluster.brokers().forEach(SimBroker::start);
+        assertTrue(cluster.runUntil(() -> cluster.brokers().stream().allMatch(SimBroker::isServing), 60_000));
+        cluster.brokers()
+                .get(0)
+                .configStore()
+                .alter(new ConfigEntity("clients/<default>"), none -> Map.of("producer_byte_rate", "200000"));
+        SimAdmin admin = new SimAdmin(cluster.network(), 10, ids);
+        admin.create("hot", List.of(List.of(0)));
+        new SimLoad(cluster.network(), 12, ids, new TopicPartition("hot", 0), Kind.PRODUCE, 1).start();
+        cluster.run(15_000);
+        SimOperator operator = new SimOperator(cluster.network(), 11, ids, admin);
+        operator.alter(new AlterBalancerRequestData().setDrain(0).setThrottle(1_000));
+        Supplier<List<Integer>> replicas = () -> cluster.brokers()
+                .get(0)
+                .broker()
+                .metadataCache()
+                .image()
+                .partition("hot", 0)
+                .replicas();
+        assertTrue(cluster.runUntil(() -> replicas.get().size() == 2, 20_000));
+
+        // When
+        cluster.brokers().get(1).disk().volumes().forEach(volume -> volume.fill(20_000_000));
+
+        // Then
+        assertTrue(cluster.runUntil(() -> replicas.get().equals(List.of(0)), 5_000));
+        List<String> waiting = new ArrayList<>();
+        operator.describe(status -> waiting.addAll(status.waiting()));
+        cluster.run(1_000);
+        assertTrue(waiting.toString().contains("on broker 1 is too full"), waiting::toString);
     }
 
     private static List<Integer> leaders(SimulatedCluster cluster) {

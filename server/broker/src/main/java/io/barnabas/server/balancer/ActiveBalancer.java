@@ -211,7 +211,7 @@ final class ActiveBalancer {
         // kafka-balance.sh checks the result of a task with a plan, which must not be older than this one.
         preview = null;
         obstacles = survey.obstacles();
-        runner.enqueue(plan.moves(), survey.operatorsCopies());
+        runner.enqueue(plan.moves(), survey);
         planned = !plan.moves().isEmpty() || runner.isMoving();
         boolean waits = task != Task.NONE && !plan.notes().isEmpty() && !obstacles.isEmpty();
         nextPlanMs = loop.nowMs() + (waits && !planned ? Math.min(RETRY_MS, intervalMs) : intervalMs);
@@ -395,6 +395,7 @@ final class ActiveBalancer {
         if (wantsPlans()) {
             waiting.addAll(obstacles);
         }
+        waiting.addAll(runner.fullVolumes());
         Set<Integer> live = parts.calls().metadata().brokers().keySet();
         runner.runningMoves().stream()
                 .flatMap(run -> run.move.to().stream())

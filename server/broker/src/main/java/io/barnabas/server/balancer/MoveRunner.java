@@ -6,13 +6,13 @@ import io.barnabas.balancer.BalancerState.Mode;
 import io.barnabas.balancer.Goal;
 import io.barnabas.balancer.Move;
 import io.barnabas.balancer.Racks;
-import io.barnabas.balancer.Volumes;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.server.balancer.RunningMove.Phase;
+import io.barnabas.server.balancer.SharedVolumes.Location;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.loop.Loop;
 import java.util.ArrayList;
@@ -57,6 +57,10 @@ final class MoveRunner implements Survey.Own {
     private final Map<TopicPartition, RunningMove> running = new TreeMap<>();
     private final Set<TopicPartition> cancelled = new HashSet<>();
     private final Map<TopicPartition, Long> avoidedUntilMs = new HashMap<>();
+    /** The log directories that had no room for a copy. */
+    private final Map<String, Long> fullUntilMs = new TreeMap<>();
+
+    private SharedVolumes volumes = SharedVolumes.NONE;
     private boolean dropped;
     private @Nullable Long relievedMs;
 
@@ -73,8 +77,9 @@ final class MoveRunner implements Survey.Own {
     }
 
     /** Replaces the moves that have not started. */
-    void enqueue(List<Move> moves, Map<Integer, Integer> operatorsCopies) {
-        queue.replace(moves, operatorsCopies);
+    void enqueue(List<Move> moves, Survey survey) {
+        queue.replace(moves, survey.operatorsCopies());
+        volumes = survey.volumes();
         dropped = false;
     }
 
@@ -102,6 +107,14 @@ final class MoveRunner implements Survey.Own {
     public boolean avoids(TopicPartition partition) {
         Long untilMs = avoidedUntilMs.get(partition);
         return untilMs != null && untilMs > loop.nowMs();
+    }
+
+    /** A sentence for each volume that has lately had no room for a copy. */
+    List<String> fullVolumes() {
+        fullUntilMs.values().removeIf(untilMs -> untilMs <= loop.nowMs());
+        return fullUntilMs.keySet().stream()
+                .map(dir -> "The volume of " + dir + " is too full. Copies to it wait or are cancelled.")
+                .toList();
     }
 
     /** Whether some moves of the last plan have not started, or have not been completed. */
@@ -168,7 +181,7 @@ final class MoveRunner implements Survey.Own {
 
     private void drop(Move move, long avoidMs) {
         dropped = true;
-        avoidedUntilMs.put(move.partition(), loop.nowMs() + avoidMs);
+        avoidedUntilMs.merge(move.partition(), loop.nowMs() + avoidMs, Math::max);
     }
 
     /** The plan may be a minute old, and was made from metadata that lags behind the store. */
@@ -213,6 +226,7 @@ final class MoveRunner implements Survey.Own {
     private final class Round {
         private final Map<TopicPartition, PartitionImage> states;
         private final Map<Integer, LogDirs> logDirs;
+        private final CopyBudget budget;
         private final List<RunningMove> starts = new ArrayList<>();
         private final List<RunningMove> cancels = new ArrayList<>();
         private final Set<TopicPartition> elections = new TreeSet<>();
@@ -220,6 +234,7 @@ final class MoveRunner implements Survey.Own {
         Round(Map<TopicPartition, PartitionImage> states, Map<Integer, LogDirs> logDirs) {
             this.states = states;
             this.logDirs = logDirs;
+            this.budget = new CopyBudget(logDirs, volumes);
         }
 
         CompletableFuture<Boolean> run(List<Move> candidates) {
@@ -255,6 +270,7 @@ final class MoveRunner implements Survey.Own {
                 elections.add(name);
             } else if (phase == Phase.COPYING
                     && (isUnwanted(run.move)
+                            || lacksRoom(run.move, budget.tooFullToFinish(run.move))
                             || run.withoutDrained(state, stored.orders().drained())
                                     .isPresent())) {
                 cancels.add(run);
@@ -274,13 +290,10 @@ final class MoveRunner implements Survey.Own {
             TopicPartition name = move.partition();
             if (running.containsKey(name)
                     || !isSafe(move, states.get(name))
-                    || !logDirs.keySet().containsAll(move.to())
+                    || !areTargetsUp(move)
                     || logDirs.values().stream().anyMatch(dirs -> dirs.futures().containsKey(name))) {
                 drop(move, 0);
-            } else if (!move.copies().keySet().stream().allMatch(broker -> hasRoom(broker, move))) {
-                LOG.info("{} does not move yet, because there is no room for it in {}", name, move.copies());
-                drop(move, AFTER_REFUSAL_MS);
-            } else {
+            } else if (!lacksRoom(move, budget.tooFullToStart(move, moves()))) {
                 RunningMove run = new RunningMove(move, loop.nowMs());
                 LOG.info(
                         "Moving {} from {} to {}, {} bytes, because {}",
@@ -294,19 +307,24 @@ final class MoveRunner implements Survey.Own {
             }
         }
 
-        /** The plan may count on room that other moves have not made yet. */
-        private boolean hasRoom(int broker, Move move) {
-            String path = requireNonNull(move.copies().get(broker));
-            LogDirs.Dir dir = requireNonNull(logDirs.get(broker)).dirs().get(path);
-            long coming = running.values().stream()
-                    .filter(run -> path.equals(run.move.copies().get(broker)))
-                    .mapToLong(run -> run.move.bytes() - run.copiedBytes())
-                    .sum();
-            return dir != null
-                    && (dir.totalBytes() <= 0
-                            || move.replicaBytes() == 0
-                            || dir.usableBytes() - coming - move.replicaBytes()
-                                    >= (1 - Volumes.MAX_FILL) * dir.totalBytes());
+        /** Whether the brokers of a move have answered, and its target directories work. */
+        private boolean areTargetsUp(Move move) {
+            return logDirs.keySet().containsAll(move.to())
+                    && move.copies().entrySet().stream().allMatch(copy -> requireNonNull(logDirs.get(copy.getKey()))
+                            .dirs()
+                            .containsKey(copy.getValue()));
+        }
+
+        /** Returns whether there is such a directory, and then keeps it for the status. */
+        private boolean lacksRoom(Move move, Optional<Location> full) {
+            full.ifPresent(dir -> {
+                if (!avoids(move.partition())) {
+                    LOG.warn("{} cannot move for now, because the volume of {} is too full", move.partition(), dir);
+                }
+                fullUntilMs.put(dir.toString(), loop.nowMs() + AFTER_REFUSAL_MS);
+                drop(move, AFTER_REFUSAL_MS);
+            });
+            return full.isPresent();
         }
 
         /** Also chooses the directories of new replicas. A move between directories is cancelled by a move to the old one. */

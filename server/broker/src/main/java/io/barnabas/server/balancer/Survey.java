@@ -1,5 +1,7 @@
 package io.barnabas.server.balancer;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.balancer.Move;
 import io.barnabas.balancer.Snapshot;
 import io.barnabas.common.TopicPartition;
@@ -8,14 +10,17 @@ import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.ReplicaAssignment;
+import io.barnabas.server.balancer.SharedVolumes.Location;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One measurement of the cluster, as a {@link Snapshot} and as sentences about what the planner has to leave alone. */
@@ -25,6 +30,7 @@ final class Survey {
     private final MetadataImage image;
     private final Map<TopicPartition, ReplicaAssignment> reassignments;
     private final Map<Integer, LogDirs> logDirs;
+    private final SharedVolumes volumes;
     private final Set<Integer> drained;
     private final Limits limits;
     private final Set<Integer> brokerIds = new TreeSet<>();
@@ -67,7 +73,9 @@ final class Survey {
             Limits limits) {
         this.image = image;
         this.reassignments = reassignments;
-        this.logDirs = logDirs;
+        this.logDirs = new TreeMap<>(logDirs);
+        this.logDirs.keySet().retainAll(image.brokers().keySet());
+        this.volumes = SharedVolumes.guess(this.logDirs, this::hostOf);
         this.drained = drained;
         this.limits = limits;
     }
@@ -154,6 +162,7 @@ final class Survey {
     private void finish(Restarts restarts, WriteRates rates) {
         brokerIds.addAll(image.brokers().keySet());
         brokerIds.addAll(drained);
+        logDirs.forEach(this::addStrays);
         brokerIds.forEach(id -> addBroker(id, restarts.remainingMs(id)));
         held.forEach((hold, count) -> obstacles.add(hold.sentence + count + "."));
         if (leaderless > 0) {
@@ -168,7 +177,7 @@ final class Survey {
 
     private void addBroker(int id, long graceMs) {
         BrokerRegistration registration = image.brokers().get(id);
-        LogDirs described = registration == null ? null : logDirs.get(id);
+        LogDirs described = logDirs.get(id);
         boolean silent = registration != null && described == null;
         if (silent) {
             obstacles.add("Broker " + id + " does not answer.");
@@ -180,16 +189,33 @@ final class Survey {
         }
         List<Snapshot.LogDir> dirs = new ArrayList<>();
         if (described != null) {
-            addStrays(id, described);
-            described.dirs().forEach((path, dir) -> {
-                long replicaBytes = dir.logBytes() - strayBytes(id, path);
-                dirs.add(new Snapshot.LogDir(
-                        path, dir.totalBytes(), Math.max(0, dir.totalBytes() - dir.usableBytes() - replicaBytes)));
-            });
+            described.dirs().forEach((path, dir) -> dirs.add(logDir(new Location(id, path), dir)));
         }
         String rack = registration == null ? null : registration.rack().orElse(null);
         brokers.add(
                 new Snapshot.Broker(id, rack, described != null, silent || graceMs > 0, drained.contains(id), dirs));
+    }
+
+    private Snapshot.LogDir logDir(Location location, LogDirs.Dir dir) {
+        List<Location> sharers = volumes.onVolumeOf(location);
+        long otherBytes = dir.totalBytes() - dir.usableBytes();
+        for (Location each : sharers) {
+            LogDirs described = requireNonNull(logDirs.get(each.broker()));
+            otherBytes -= requireNonNull(described.dirs().get(each.path())).logBytes()
+                    - strayBytes(each.broker(), each.path());
+        }
+        return new Snapshot.LogDir(
+                location.path(),
+                dir.totalBytes(),
+                Math.max(0, otherBytes),
+                sharers.size() > 1 ? sharers.get(0).toString() : null);
+    }
+
+    private String hostOf(int broker) {
+        return requireNonNull(image.brokers().get(broker)).endPoints().stream()
+                .flatMap(endPoint -> Stream.ofNullable(endPoint.host()))
+                .findFirst()
+                .orElse("");
     }
 
     /** Logs that are no replicas take room, but no move can free it. */
@@ -224,6 +250,10 @@ final class Survey {
     /** By broker; without those that have not answered. */
     Map<Integer, LogDirs> logDirs() {
         return logDirs;
+    }
+
+    SharedVolumes volumes() {
+        return volumes;
     }
 
     /** The number of replicas that an operator's reassignments copy to each broker. */

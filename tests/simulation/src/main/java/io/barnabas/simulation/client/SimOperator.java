@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Controls the balancer. It also moves replicas and sets throttles of its own, and aims at the balancer's moves. */
@@ -180,6 +181,11 @@ public final class SimOperator extends SimClient {
                     }
                 },
                 () -> askAgain(-1, () -> alter(request)));
+    }
+
+    /** Requests the status from the broker that has got the last {@link #alter}. */
+    public void describe(Consumer<DescribeBalancerResponseData> callback) {
+        send(balancerId, new DescribeBalancerRequestData(), 0, callback, () -> describe(callback));
     }
 
     private void askAgain(int id, Runnable ask) {
