@@ -8,10 +8,10 @@ public enum Goal {
     RACKS,
     /** No volume is nearly full while another one has room. */
     VOLUMES,
-    /** The brokers have about the same bytes, and so have the log directories of each broker. */
+    /** The brokers have bytes in proportion to their capacity, and so have the log directories of each broker. */
     BYTES,
     /** The brokers lead about the same write rate. */
     LEADERS,
-    /** The brokers have about the same number of replicas. */
+    /** The brokers have replicas in proportion to their capacity. */
     REPLICAS
 }

@@ -5,12 +5,14 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
  * Evens out one kind of load among brokers, or among log directories. It acts when one of them is more than 10 % from the mean,
  * and stops at 5 %, so that a cluster at the limit does not move data all the time. Every step lowers the variance, so it ends.
+ * Loads are divided by weights before they are compared.
  *
  * @param <B> what has the load
  */
@@ -21,6 +23,7 @@ final class Leveller<B> {
 
     private final List<B> members;
     private final ToLongFunction<B> load;
+    private final ToDoubleFunction<B> weight;
     private final String what;
     private final double mean;
     private final double trigger;
@@ -41,12 +44,12 @@ final class Leveller<B> {
         /** The numbers of the bins to which it cannot give. */
         final BitSet refused = new BitSet();
 
-        long current;
+        double current;
 
         Bin(B member, int number) {
             this.member = member;
             this.number = number;
-            this.current = load.applyAsLong(member);
+            this.current = scaled(member);
             this.firstDistance = Math.abs(current - mean);
             this.reason = describe(member);
         }
@@ -54,45 +57,59 @@ final class Leveller<B> {
 
     /**
      * @param members all that count for the mean
+     * @param weight its share of the load; the mean is 1
      * @param floor smaller distances from the mean never count
      * @param what the name of the load, such as "bytes"
      */
-    Leveller(List<B> members, ToLongFunction<B> load, long floor, String what) {
+    Leveller(List<B> members, ToLongFunction<B> load, ToDoubleFunction<B> weight, long floor, String what) {
         this.members = members;
         this.load = load;
+        this.weight = weight;
         this.what = what;
         this.mean = members.stream().mapToLong(load).average().orElse(0);
         this.trigger = Math.max(TRIGGER_SHARE * mean, (double) floor);
     }
 
-    double mean() {
-        return mean;
+    private double scaled(B member) {
+        return load.applyAsLong(member) / weight.applyAsDouble(member);
+    }
+
+    /** The load that a member lacks to its share. Negative if it has more. */
+    double deficit(B member) {
+        return mean * weight.applyAsDouble(member) - load.applyAsLong(member);
+    }
+
+    /** The most load that can go from one member to another without taking one of them out of the band. */
+    double slack(B from, B to) {
+        return Math.min(
+                band() * weight.applyAsDouble(from) - deficit(from), band() * weight.applyAsDouble(to) + deficit(to));
     }
 
     /** The distance from the mean at which it stops. */
-    double band() {
+    private double band() {
         return trigger / 2;
     }
 
     /** The members that are too far from the mean. */
     Stream<B> outliers() {
-        return members.stream().filter(member -> Math.abs(load.applyAsLong(member) - mean) > trigger);
+        return members.stream().filter(member -> Math.abs(scaled(member) - mean) > trigger);
     }
 
     /** A clause such as "broker 1 has 33 % more bytes than the mean". */
     String describe(B member) {
-        double distance = load.applyAsLong(member) - mean;
+        double distance = scaled(member) - mean;
         if (distance == -mean) {
             return member + " has no " + what;
         }
         return member + " has " + Math.round(100 * Math.abs(distance) / mean) + " % "
-                + (distance > 0 ? "more " : "fewer ") + what + " than the mean";
+                + (distance > 0 ? "more " : "fewer ") + what + " than the mean"
+                + (Math.abs(weight.applyAsDouble(member) - 1) > 0.01 ? ", for its capacity" : "");
     }
 
     /** Whether there is work for {@link #level}. If it has begun earlier, it goes on until the band is reached. */
     boolean isUneven(Predicate<B> active, boolean begun) {
         double limit = begun ? band() : trigger;
-        return members.stream().filter(active).anyMatch(member -> Math.abs(load.applyAsLong(member) - mean) > limit);
+        return members.stream().filter(active).anyMatch(member -> Math.abs(scaled(member) - mean) > limit);
     }
 
     /**
@@ -111,7 +128,7 @@ final class Leveller<B> {
 
     private boolean sweep(List<Bin> bins, boolean sameSide, Step<B> step) {
         Comparator<Bin> lowestFirst =
-                Comparator.<Bin>comparingLong(bin -> bin.current).thenComparingInt(bin -> bin.number);
+                Comparator.<Bin>comparingDouble(bin -> bin.current).thenComparingInt(bin -> bin.number);
         BitSet finished = new BitSet();
         boolean changed = false;
         bins.sort(lowestFirst);
@@ -143,11 +160,15 @@ final class Leveller<B> {
             if (Math.max(above, below) <= (opposite ? band() : trigger) || from.refused.get(to.number)) {
                 continue;
             }
-            double enough = opposite ? Math.min(above, below) : gap / 2;
+            double fromWeight = weight.applyAsDouble(from.member);
+            double toWeight = weight.applyAsDouble(to.member);
+            double equalizing = gap / (1 / fromWeight + 1 / toWeight);
+            double enough = opposite ? Math.min(above * fromWeight, below * toWeight) : equalizing;
+            Amount amount = new Amount(enough, enough, MAX_SHARE_OF_GAP * 2 * equalizing);
             String reason = from.firstDistance >= to.firstDistance ? from.reason : to.reason;
-            if (step.take(from.member, to.member, new Amount(enough, enough, MAX_SHARE_OF_GAP * gap), reason)) {
-                from.current = load.applyAsLong(from.member);
-                to.current = load.applyAsLong(to.member);
+            if (step.take(from.member, to.member, amount, reason)) {
+                from.current = scaled(from.member);
+                to.current = scaled(to.member);
                 return true;
             }
             from.refused.set(to.number);

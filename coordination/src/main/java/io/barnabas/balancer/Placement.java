@@ -33,6 +33,9 @@ final class Placement {
         /** The smallest first. */
         final List<Part> parts = new ArrayList<>();
 
+        /** See {@link Capacities}. */
+        double weight = 1;
+
         long bytes;
         long writeRate;
         int leaders;
@@ -42,8 +45,8 @@ final class Placement {
             this.rack = rack;
             for (Snapshot.LogDir dir : broker.dirs()) {
                 String name = dir.sharedVolume();
-                Volume volume =
-                        name == null ? new Volume(dir) : shared.computeIfAbsent(name, absent -> new Volume(dir));
+                Volume volume = name == null ? new Volume(dir) : shared.computeIfAbsent(name, absent -> new Volume(dir));
+                volume.dirs++;
                 disks.add(new Disk(this, dir, volume));
             }
         }
@@ -53,12 +56,17 @@ final class Placement {
             return broker.alive() && !broker.restarting() && !broker.drained() && !disks.isEmpty();
         }
 
-        /** The disk with the fewest bytes among those that have room. */
+        /** Its bytes as if it had the mean capacity. */
+        double scaledBytes() {
+            return bytes / weight;
+        }
+
+        /** The disk with the fewest bytes for its size among those that have room. */
         @Nullable
         Disk diskFor(Part part, double maxFill) {
             Disk best = null;
             for (Disk disk : disks) {
-                if (disk.room(maxFill) >= part.bytes && (best == null || disk.bytes < best.bytes)) {
+                if (disk.room(maxFill) >= part.bytes && (best == null || disk.scaledBytes() < best.scaledBytes())) {
                     best = disk;
                 }
             }
@@ -90,6 +98,7 @@ final class Placement {
         final long totalBytes;
 
         long usedBytes;
+        int dirs;
 
         private Volume(Snapshot.LogDir dir) {
             this.totalBytes = dir.totalBytes();
@@ -102,12 +111,19 @@ final class Placement {
         final Host host;
         final Snapshot.LogDir dir;
         final Volume volume;
+        /** See {@link Capacities}. */
+        double weight = 1;
+
         long bytes;
 
         private Disk(Host host, Snapshot.LogDir dir, Volume volume) {
             this.host = host;
             this.dir = dir;
             this.volume = volume;
+        }
+
+        double scaledBytes() {
+            return bytes / weight;
         }
 
         /** The used share of its volume, 0 to 1; 0 if that is unknown. */
@@ -238,6 +254,7 @@ final class Placement {
                 count(part, i, 1);
             }
         }
+        Capacities.assign(hosts);
     }
 
     /** Moves the replica on a broker to a disk of the same or of another broker. It keeps its place in the list of replicas. */

@@ -114,9 +114,9 @@ public final class Planner {
             case DRAIN -> new Repairs(placement, ceiling).drain();
             case RACKS -> new Repairs(placement, ceiling).spreadOverRacks();
             case VOLUMES -> volumes.relieve(options.begun());
-            case BYTES -> levelBytes(ceiling);
+            case BYTES -> levelBytes(volumes.levellingCeiling());
             case LEADERS -> levelLeaders();
-            case REPLICAS -> levelReplicas(ceiling);
+            case REPLICAS -> levelReplicas(volumes.levellingCeiling());
         };
     }
 
@@ -146,15 +146,15 @@ public final class Planner {
     }
 
     private Leveller<Host> bytes() {
-        return new Leveller<>(members, host -> host.bytes, options.minBytes(), "bytes");
+        return new Leveller<>(members, host -> host.bytes, host -> host.weight, options.minBytes(), "bytes");
     }
 
     private Leveller<Host> writeRates() {
-        return new Leveller<>(members, host -> host.writeRate, MIN_WRITE_RATE, "writes to lead");
+        return new Leveller<>(members, host -> host.writeRate, host -> 1, MIN_WRITE_RATE, "writes to lead");
     }
 
     private Leveller<Host> replicas() {
-        return new Leveller<>(members, host -> host.parts.size(), MIN_REPLICAS, "replicas");
+        return new Leveller<>(members, host -> host.parts.size(), host -> host.weight, MIN_REPLICAS, "replicas");
     }
 
     private boolean levelBytes(double ceiling) {
@@ -167,7 +167,7 @@ public final class Planner {
 
     private boolean levelBrokers(double ceiling) {
         Leveller<Host> bytes = bytes();
-        double meanReplicas = replicas().mean();
+        Leveller<Host> counts = replicas();
         RackExits exits = new RackExits();
         return bytes.isUneven(Host::isSteady, options.begun())
                 && bytes.level(Host::isSteady, nobodyRestarts, (from, to, amount, reason) -> {
@@ -175,7 +175,7 @@ public final class Planner {
                         return false;
                     }
                     // Replicas of this size even out the counts with the same bytes.
-                    double size = (bytes.mean() - to.bytes) / Math.max(1, meanReplicas - to.parts.size());
+                    double size = bytes.deficit(to) / Math.max(1, counts.deficit(to));
                     Part part = pickReplica(
                             from, to, (size > 0 ? amount.aimingAt(size) : amount).atMost((double) to.room(ceiling)));
                     return part != null && move(part, from, to.diskFor(part, ceiling), Goal.BYTES, reason);
@@ -185,7 +185,7 @@ public final class Planner {
     /** Prefers one that leaves the disks and the shares of leaders even, which saves later moves. */
     private static @Nullable Part pickReplica(Host from, Host to, Amount amount) {
         Predicate<Part> allowed = part -> part.mayGo(from, to) && part.isFree();
-        Disk fullest = Collections.max(from.disks, Comparator.comparingLong(disk -> disk.bytes));
+        Disk fullest = Collections.max(from.disks, Comparator.comparingDouble(Disk::scaledBytes));
         boolean leader = (to.leaders + 0.5) * from.parts.size() < (to.parts.size() + 1.0) * from.leaders;
         Predicate<Part> preferred = part -> (part.hosts[0] == from) == leader && part.diskOn(from) == fullest;
         Part best =
@@ -194,7 +194,7 @@ public final class Planner {
     }
 
     private boolean levelDisks(Host host, double ceiling) {
-        Leveller<Disk> bytes = new Leveller<>(host.disks, disk -> disk.bytes, options.minBytes(), "bytes");
+        Leveller<Disk> bytes = new Leveller<>(host.disks, disk -> disk.bytes, disk -> disk.weight, options.minBytes(), "bytes");
         return bytes.isUneven(disk -> true, options.begun())
                 && bytes.level(disk -> true, true, (from, to, amount, reason) -> {
                     Part part = amount.atMost((double) to.room(ceiling))
@@ -241,9 +241,9 @@ public final class Planner {
         RackExits exits = new RackExits();
         return counts.isUneven(Host::isSteady, options.begun())
                 && counts.level(Host::isSteady, nobodyRestarts, (from, to, amount, reason) -> {
-                    double slack = bytes.band() + Math.min(from.bytes - bytes.mean(), bytes.mean() - to.bytes);
-                    double most = Math.min(Math.max(0, slack), (double) to.room(ceiling));
-                    return exits.exist(from, to)
+                    double most = Math.min(Math.max(0, bytes.slack(from, to)), (double) to.room(ceiling));
+                    return amount.most() >= 1
+                            && exits.exist(from, to)
                             && from.parts.stream()
                                     .takeWhile(part -> part.bytes <= most)
                                     .filter(part -> part.mayGo(from, to) && part.isFree())

@@ -158,7 +158,7 @@ final class Repairs {
         int most = 1;
         for (Host host : part.hosts) {
             int others = host.isSteady() ? part.inRack(host.rack, host) : 0;
-            if (others > most || (others == most && (fullest == null || host.bytes > fullest.bytes))) {
+            if (others > most || (others == most && (fullest == null || host.scaledBytes() > fullest.scaledBytes()))) {
                 fullest = host;
                 most = others;
             }
@@ -172,7 +172,7 @@ final class Repairs {
                 .filter(host -> allowed.test(host) && host.diskFor(part, Volumes.MAX_FILL) != null)
                 .min(Comparator.<Host>comparingInt(host -> part.inRack(host.rack, from))
                         .thenComparing(host -> host.diskFor(part, ceiling) == null)
-                        .thenComparingLong(host -> part.bytes <= smallBytes ? host.parts.size() : host.bytes))
+                        .thenComparingDouble(host -> part.bytes <= smallBytes ? host.parts.size() / host.weight : host.scaledBytes()))
                 .map(host -> Objects.requireNonNullElse(
                         host.diskFor(part, ceiling), Objects.requireNonNull(host.diskFor(part, Volumes.MAX_FILL))))
                 .orElse(null);

@@ -21,10 +21,13 @@ public final class Volumes {
     private static final double MIN_CEILING = 0.75;
     private static final double MAX_CEILING = 0.90;
     private static final double ABOVE_CLUSTER = 0.02;
+    private static final double MIN_LEVELLING_CEILING = 0.60;
+    private static final double LEVELLING_ABOVE_CLUSTER = 0.05;
     private static final double TRIGGER_ABOVE_CEILING = 0.05;
 
     private final Placement placement;
     private final List<Host> steady;
+    private final double clusterFill;
     private final double ceiling;
 
     Volumes(Placement placement) {
@@ -37,7 +40,8 @@ public final class Volumes {
         double total = volumes.stream()
                 .mapToDouble(each -> each.totalBytes > 0 ? (double) each.totalBytes : Double.POSITIVE_INFINITY)
                 .sum();
-        this.ceiling = Math.max(MIN_CEILING, Math.min(MAX_CEILING, used / Math.max(1, total) + ABOVE_CLUSTER));
+        this.clusterFill = used / Math.max(1, total);
+        this.ceiling = Math.max(MIN_CEILING, Math.min(MAX_CEILING, clusterFill + ABOVE_CLUSTER));
     }
 
     /**
@@ -49,9 +53,17 @@ public final class Volumes {
         return totalBytes <= 0 ? -Long.MAX_VALUE : usedBytes - (long) (maxFill * totalBytes);
     }
 
-    /** The share of a volume up to which it takes replicas to even out the load. */
+    /** The share of a volume down to which it is relieved, and up to which it takes the replicas that have to move. */
     double ceiling() {
         return ceiling;
+    }
+
+    /**
+     * The share of a volume up to which it takes replicas to even out the load. It is lower, or else a volume would be refilled when
+     * retention has just deleted segments, and relieved again when the logs have grown.
+     */
+    double levellingCeiling() {
+        return Math.min(ceiling, Math.max(MIN_LEVELLING_CEILING, clusterFill + LEVELLING_ABOVE_CLUSTER));
     }
 
     /**
@@ -81,7 +93,7 @@ public final class Volumes {
     private boolean moveOne(Disk full, String reason) {
         Host from = full.host;
         List<Host> targets = new ArrayList<>(steady);
-        targets.sort(Comparator.comparingLong(host -> host == from ? -1 : host.bytes));
+        targets.sort(Comparator.comparingDouble(host -> host == from ? -1 : host.scaledBytes()));
         double excess = (double) full.excess(ceiling);
         for (Host to : targets) {
             Part part = new Amount(excess, excess, Double.MAX_VALUE)

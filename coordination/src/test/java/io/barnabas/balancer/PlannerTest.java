@@ -161,6 +161,7 @@ class PlannerTest {
     void shouldRelieveAFullVolumeAndNotFillItAgain() {
         cluster.brokers("a", "a")
                 .dirs(1, dir("/a", 200 * MB, 70 * MB))
+                .dirs(2, dir("/a", 200 * MB, 0))
                 .add(100, MB, 0, 1)
                 .add(100, MB, 0, 2);
 
@@ -169,6 +170,55 @@ class PlannerTest {
         assertEquals(List.of(80L, 120L), megabytes(plan));
         assertEquals(
                 "the volume of /a on broker 1 is 85 % full", plan.moves().get(0).reason());
+    }
+
+    @Test
+    void shouldLevelByTheShareOfCapacity() {
+        cluster.brokers("a", "a")
+                .dirs(1, dir("/a", 1_000 * MB, 0))
+                .dirs(2, dir("/a", 1_000 * MB, 0), dir("/b", 3_000 * MB, 0))
+                .add(1_000, MB, 0, 2);
+
+        Plan plan = cluster.plan();
+
+        assertEquals(200, plan.after().get(1).bytes() / MB, 10);
+        assertEquals(600, plan.after().get(2).bytesByDir().get("/b") / MB, 30);
+    }
+
+    @Test
+    void shouldKeepTheSharesWhileALargeBrokerIsAway() {
+        cluster.brokers("a", "a", "a", "a")
+                .dirs(1, dir("/a", 250_000 * MB, 0))
+                .dirs(2, dir("/a", 250_000 * MB, 0))
+                .add(23, MB, 0, 1)
+                .add(27, MB, 0, 2)
+                .add(100, MB, 0, 3)
+                .add(100, MB, 0, 4);
+
+        assertEquals(List.of(), cluster.state(4, false, true, false).plan().moves());
+    }
+
+    @Test
+    void shouldMoveNothingAmongEqualBrokersForAGuessAboutSharedVolumes() {
+        cluster.brokers("a", "a")
+                .dirs(1, dir("/a", 1_000 * MB, 0), dir("/b", 1_000 * MB, 0))
+                .dirs(2, new LogDir("/a", 1_000 * MB, 0, "guess"), new LogDir("/b", 1_000 * MB, 0, "guess"));
+        for (int i = 0; i < 40; i++) {
+            cluster.add(List.of(1 + i % 2), List.of(i < 20 ? "/a" : "/b"), MB, 0, true);
+        }
+
+        assertEquals(List.of(), cluster.plan().moves());
+    }
+
+    @Test
+    void shouldNotRefillARelievedVolumeWhenRetentionHasMadeRoom() {
+        cluster.brokers("a", "a")
+                .dirs(1, dir("/a", 200 * MB, 100 * MB))
+                .dirs(2, dir("/a", 200 * MB, 0))
+                .add(35, MB, 0, 1)
+                .add(80, MB, 0, 2);
+
+        assertEquals(List.of(), cluster.plan().moves());
     }
 
     @Test
