@@ -12,17 +12,19 @@ import org.jspecify.annotations.Nullable;
  * @param aim the best weight, at most {@code enough}
  * @param enough a heavier step overshoots
  * @param most a heavier step does not help
+ * @param first whether it would start the levelling. It then has to be twice as heavy as the lightest later step, so that a step that
+ *     the last plan has just rejected is not taken after a little growth
  */
-record Amount(double aim, double enough, double most) {
+record Amount(double aim, double enough, double most, boolean first) {
     /** Steps below this share of the mean weight are not worth a reassignment. */
     private static final double MIN_SHARE = 0.1;
 
     Amount atMost(double limit) {
-        return new Amount(Math.min(aim, limit), Math.min(enough, limit), Math.min(most, limit));
+        return new Amount(Math.min(aim, limit), Math.min(enough, limit), Math.min(most, limit), first);
     }
 
     Amount aimingAt(double weight) {
-        return new Amount(Math.min(weight, enough), enough, most);
+        return new Amount(Math.min(weight, enough), enough, most, first);
     }
 
     /**
@@ -33,7 +35,7 @@ record Amount(double aim, double enough, double most) {
      */
     @Nullable
     Part pick(List<Part> parts, long total, ToLongFunction<Part> weight, Predicate<Part> allowed) {
-        double least = Math.max(1, MIN_SHARE * total / Math.max(1, parts.size()));
+        double least = least(total, parts.size());
         if (least > most) {
             return null;
         }
@@ -55,6 +57,11 @@ record Amount(double aim, double enough, double most) {
             }
         }
         return null;
+    }
+
+    /** The lightest step that is worth taking from this many partitions with this total weight. */
+    double least(long total, int count) {
+        return Math.max(1, (first ? 2 : 1) * MIN_SHARE * total / Math.max(1, count));
     }
 
     static int firstAtLeast(List<Part> parts, ToLongFunction<Part> weight, double least) {

@@ -14,15 +14,18 @@ final class Capacities {
 
     /** Sets the weights of the brokers that are not drained, and of the log directories of each. Each mean is 1. */
     static void assign(List<Host> hosts) {
-        List<Host> members = hosts.stream().filter(host -> !host.broker.drained()).toList();
+        List<Host> members =
+                hosts.stream().filter(host -> !host.broker.drained()).toList();
         List<Host> measured = members.stream().filter(Capacities::isMeasured).toList();
-        List<Host> certain = measured.stream().filter(host -> least(host) == most(host)).toList();
+        List<Host> certain =
+                measured.stream().filter(host -> least(host) == most(host)).toList();
         double[] sizes = (certain.isEmpty() ? measured : certain)
                 .stream().mapToDouble(Capacities::most).sorted().toArray();
         double typical = sizes.length == 0 ? 1 : sizes[sizes.length / 2];
         members.forEach(host -> host.weight = isMeasured(host) ? clamp(typical, least(host), most(host)) : typical);
         estimateAbsent(hosts, members);
-        double mean = members.stream().mapToDouble(host -> host.weight).average().orElse(1);
+        double mean =
+                members.stream().mapToDouble(host -> host.weight).average().orElse(1);
         members.forEach(host -> host.weight /= mean);
         for (Host host : measured) {
             double meanBytes = most(host) / host.disks.size();
@@ -32,8 +35,10 @@ final class Capacities {
 
     /** A broker that is away is taken to be as full as the others, so that its restart does not change their shares. */
     private static void estimateAbsent(List<Host> hosts, List<Host> members) {
-        List<Host> present = members.stream().filter(host -> !host.disks.isEmpty()).toList();
-        List<Host> absent = members.stream().filter(host -> host.disks.isEmpty()).toList();
+        List<Host> present =
+                members.stream().filter(host -> !host.disks.isEmpty()).toList();
+        List<Host> absent =
+                members.stream().filter(host -> host.disks.isEmpty()).toList();
         double bytes = sum(hosts, host -> (double) host.bytes) - sum(absent, host -> (double) host.bytes);
         double weightPerByte = sum(present, host -> host.weight) / Math.max(1, bytes);
         double least = present.stream().mapToDouble(host -> host.weight).min().orElse(1);

@@ -8,9 +8,11 @@ public enum Goal {
     RACKS,
     /** No volume is nearly full while another one has room. */
     VOLUMES,
+    /** The brokers have replicas of each topic in proportion to their capacity. */
+    TOPICS,
     /** The brokers have bytes in proportion to their capacity, and so have the log directories of each broker. */
     BYTES,
-    /** The brokers lead about the same write rate. */
+    /** The brokers lead about the same number of each topic's partitions, and about the same write rate. */
     LEADERS,
     /** The brokers have replicas in proportion to their capacity. */
     REPLICAS

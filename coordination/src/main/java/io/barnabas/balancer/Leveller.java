@@ -27,6 +27,7 @@ final class Leveller<B> {
     private final String what;
     private final double mean;
     private final double trigger;
+    private boolean begun;
 
     /** Tries to shift load. */
     @FunctionalInterface
@@ -106,10 +107,20 @@ final class Leveller<B> {
                 + (Math.abs(weight.applyAsDouble(member) - 1) > 0.01 ? ", for its capacity" : "");
     }
 
-    /** Whether there is work for {@link #level}. If it has begun earlier, it goes on until the band is reached. */
-    boolean isUneven(Predicate<B> active, boolean begun) {
-        double limit = begun ? band() : trigger;
-        return members.stream().filter(active).anyMatch(member -> Math.abs(scaled(member) - mean) > limit);
+    /** Lets it act between 5 and 10 % from the mean too, as it does after its own first step. */
+    Leveller<B> begun(boolean earlier) {
+        begun = earlier;
+        return this;
+    }
+
+    /** Whether there may be work for {@link #level}. */
+    boolean isUneven(Predicate<B> active) {
+        return members.stream().filter(active).anyMatch(member -> Math.abs(scaled(member) - mean) > limit());
+    }
+
+    /** Only a step that is possible ends the wait for the trigger. A member that cannot be helped does not. */
+    private double limit() {
+        return begun ? band() : trigger;
     }
 
     /**
@@ -120,6 +131,9 @@ final class Leveller<B> {
      * @return whether it has changed anything
      */
     boolean level(Predicate<B> active, boolean sameSide, Step<B> step) {
+        if (!isUneven(active)) {
+            return false;
+        }
         List<Bin> bins = new ArrayList<>();
         members.stream().filter(active).forEach(member -> bins.add(new Bin(member, bins.size())));
         boolean changed = sweep(bins, false, step);
@@ -136,6 +150,10 @@ final class Leveller<B> {
         while (highest > 0) {
             Bin from = bins.get(highest);
             if (!finished.get(from.number) && give(from, bins, sameSide, step)) {
+                if (!begun) {
+                    finished.clear();
+                }
+                begun = true;
                 changed = true;
                 bins.sort(lowestFirst);
                 highest = bins.size() - 1;
@@ -154,17 +172,17 @@ final class Leveller<B> {
             double below = mean - to.current;
             double gap = above + below;
             boolean opposite = above > 0 && below > 0;
-            if (gap <= band() || (!opposite && !sameSide)) {
+            if (gap <= limit() || (!opposite && !sameSide)) {
                 return false;
             }
-            if (Math.max(above, below) <= (opposite ? band() : trigger) || from.refused.get(to.number)) {
+            if (Math.max(above, below) <= limit() || from.refused.get(to.number)) {
                 continue;
             }
             double fromWeight = weight.applyAsDouble(from.member);
             double toWeight = weight.applyAsDouble(to.member);
             double equalizing = gap / (1 / fromWeight + 1 / toWeight);
             double enough = opposite ? Math.min(above * fromWeight, below * toWeight) : equalizing;
-            Amount amount = new Amount(enough, enough, MAX_SHARE_OF_GAP * 2 * equalizing);
+            Amount amount = new Amount(enough, enough, MAX_SHARE_OF_GAP * 2 * equalizing, !begun);
             String reason = from.firstDistance >= to.firstDistance ? from.reason : to.reason;
             if (step.take(from.member, to.member, amount, reason)) {
                 from.current = scaled(from.member);

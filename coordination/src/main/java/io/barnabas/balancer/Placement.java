@@ -23,12 +23,30 @@ final class Placement {
     /** The smallest first. */
     final List<Part> parts = new ArrayList<>();
 
+    /** Those with several partitions, by name. */
+    final List<Topic> topics = new ArrayList<>();
+
+    private final List<Part> byName = new ArrayList<>();
+
+    /** A topic. */
+    record Topic(Spread replicas, Spread leaders) {
+        /** Stands for all topics with one partition. */
+        static final Topic SINGLE = new Topic(Spread.NONE, Spread.NONE);
+    }
+
     /** A broker. */
     static final class Host {
+        /** Its index in {@link #hosts}. */
+        final int number;
+
         final Snapshot.Broker broker;
         /** Brokers without a rack share one. */
         final int rack;
 
+        /** Reasons for moves. Large plans share them, instead of building one for each step. */
+        final String fewReplicas;
+
+        final String fewLeaders;
         final List<Disk> disks = new ArrayList<>();
         /** The smallest first. */
         final List<Part> parts = new ArrayList<>();
@@ -40,12 +58,16 @@ final class Placement {
         long writeRate;
         int leaders;
 
-        private Host(Snapshot.Broker broker, int rack, Map<String, Volume> shared) {
+        private Host(int number, Snapshot.Broker broker, int rack, Map<String, Volume> shared) {
+            this.number = number;
             this.broker = broker;
+            this.fewReplicas = "broker " + broker.id() + " has too few replicas of the topic";
+            this.fewLeaders = "broker " + broker.id() + " leads too few partitions of the topic";
             this.rack = rack;
             for (Snapshot.LogDir dir : broker.dirs()) {
                 String name = dir.sharedVolume();
-                Volume volume = name == null ? new Volume(dir) : shared.computeIfAbsent(name, absent -> new Volume(dir));
+                Volume volume =
+                        name == null ? new Volume(dir) : shared.computeIfAbsent(name, absent -> new Volume(dir));
                 volume.dirs++;
                 disks.add(new Disk(this, dir, volume));
             }
@@ -74,7 +96,11 @@ final class Placement {
         }
 
         long room(double maxFill) {
-            return disks.stream().mapToLong(disk -> disk.room(maxFill)).max().orElse(0);
+            long most = 0;
+            for (Disk disk : disks) {
+                most = Math.max(most, disk.room(maxFill));
+            }
+            return most;
         }
 
         private @Nullable Disk disk(String path) {
@@ -148,9 +174,14 @@ final class Placement {
     /** A partition. */
     static final class Part {
         final Snapshot.Partition origin;
+        // These three copies save a cache miss for each candidate of each step.
         final long bytes;
+        final long writeRate;
+        private final boolean unrestricted;
         /** The preferred leader first. */
         final Host[] hosts;
+
+        Topic topic = Topic.SINGLE;
 
         private final @Nullable Disk[] disks;
         private int rank;
@@ -160,6 +191,8 @@ final class Placement {
         private Part(Snapshot.Partition origin, Map<Integer, Host> byId) {
             this.origin = origin;
             this.bytes = origin.bytes();
+            this.writeRate = origin.writeRate();
+            this.unrestricted = origin.movable() && origin.barred().isEmpty();
             this.hosts = new Host[origin.replicas().size()];
             this.disks = new Disk[hosts.length];
             for (int i = 0; i < hosts.length; i++) {
@@ -175,7 +208,7 @@ final class Placement {
                     return false;
                 }
             }
-            return origin.movable();
+            return unrestricted || origin.movable();
         }
 
         boolean isOn(Host host) {
@@ -205,12 +238,17 @@ final class Placement {
             return fits(from, to) && !isBarredFrom(to);
         }
 
+        /** Whether it may go there to even out the load, which must not make its topic uneven. */
+        boolean mayLevel(Host from, Host to) {
+            return mayGo(from, to) && isFree() && topic.replicas.allows(from, to);
+        }
+
         boolean fits(Host from, Host to) {
             return !isOn(to) && keepsRacks(from, to.rack);
         }
 
         boolean isBarredFrom(Host host) {
-            return origin.barred().contains(host.broker.id());
+            return !unrestricted && origin.barred().contains(host.broker.id());
         }
 
         private int indexOf(Host host) {
@@ -241,11 +279,18 @@ final class Placement {
             int rack = racks.computeIfAbsent(Objects.requireNonNullElse(broker.rack(), ""), name -> racks.size());
             byId.put(
                     broker.id(),
-                    new Host(broker, broker.alive() || broker.rack() != null ? rack : UNKNOWN_RACK, volumes));
+                    new Host(
+                            byId.size(),
+                            broker,
+                            broker.alive() || broker.rack() != null ? rack : UNKNOWN_RACK,
+                            volumes));
         }
         hosts = List.copyOf(new TreeMap<>(byId).values());
-        snapshot.partitions().forEach(partition -> parts.add(new Part(partition, byId)));
-        parts.sort(Comparator.<Part>comparingLong(part -> part.bytes).thenComparing(part -> part.origin.name()));
+        snapshot.partitions().forEach(partition -> byName.add(new Part(partition, byId)));
+        byName.sort(Comparator.comparing(part -> part.origin.name()));
+        parts.addAll(byName);
+        parts.sort(Comparator.comparingLong(part -> part.bytes));
+        addTopics();
         int rank = 0;
         for (Part part : parts) {
             part.rank = rank++;
@@ -255,6 +300,22 @@ final class Placement {
             }
         }
         Capacities.assign(hosts);
+    }
+
+    private void addTopics() {
+        Map<String, List<Part>> byTopic = new HashMap<>();
+        parts.forEach(part -> byTopic.computeIfAbsent(part.origin.name().topic(), name -> new ArrayList<>())
+                .add(part));
+        byTopic.values().removeIf(ofTopic -> ofTopic.size() == 1);
+        int members =
+                (int) hosts.stream().filter(host -> !host.broker.drained()).count();
+        for (List<Part> ofTopic : new TreeMap<>(byTopic).values()) {
+            Topic topic = new Topic(
+                    new Spread(ofTopic, false, hosts.size(), members),
+                    new Spread(ofTopic, true, hosts.size(), members));
+            ofTopic.forEach(part -> part.topic = topic);
+            topics.add(topic);
+        }
     }
 
     /** Moves the replica on a broker to a disk of the same or of another broker. It keeps its place in the list of replicas. */
@@ -308,9 +369,12 @@ final class Placement {
             disk.bytes += sign * part.bytes;
             disk.volume.usedBytes += sign * part.bytes;
         }
+        part.topic.replicas.add(host, sign);
+        // A new follower also gives the leaders new ways to go.
+        part.topic.leaders.add(host, index == 0 ? sign : 0);
         if (index == 0) {
             host.leaders += sign;
-            host.writeRate += sign * part.origin.writeRate();
+            host.writeRate += sign * part.writeRate;
         }
     }
 
@@ -328,10 +392,10 @@ final class Placement {
         return loads;
     }
 
-    /** The difference to the snapshot. So a replica that the planner has moved twice is copied once, or not at all. */
+    /** The difference to the snapshot, by name. So a replica that the planner has moved twice is copied once, or not at all. */
     List<Move> moves() {
         List<Move> moves = new ArrayList<>();
-        for (Part part : parts) {
+        for (Part part : byName) {
             Goal goal = part.goal;
             if (goal == null) {
                 continue;

@@ -7,6 +7,7 @@ import io.barnabas.common.TopicPartition;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,8 @@ public final class Planner {
     private static final long MIN_WRITE_RATE = 100 * 1024;
 
     private static final int MIN_REPLICAS = 2;
+    private static final int GOALS = Goal.values().length;
+    private static final ToLongFunction<Part> RATE = part -> part.writeRate;
 
     private final Placement placement;
     private final Options options;
@@ -39,6 +42,12 @@ public final class Planner {
     private final List<Host> members;
     /** Otherwise the others would share out what has to go to that broker soon. */
     private final boolean nobodyRestarts;
+    // Once a plan changes anything, it levels what was uneven at its start. Else other goals could leave that just
+    // below the trigger.
+    private final boolean bytesWereUneven;
+    private final boolean ratesWereUneven;
+    private final Set<Goal> acted = EnumSet.noneOf(Goal.class);
+    private final RackExits exits = new RackExits();
 
     /**
      * What to plan.
@@ -54,6 +63,8 @@ public final class Planner {
         this.members =
                 placement.hosts.stream().filter(host -> !host.broker.drained()).toList();
         this.nobodyRestarts = members.stream().noneMatch(host -> host.broker.restarting());
+        this.bytesWereUneven = bytes().isUneven(Host::isSteady);
+        this.ratesWereUneven = writeRates().isUneven(Host::isSteady);
     }
 
     /** The same arguments give the same plan, in whatever order the snapshot lists brokers and partitions. */
@@ -91,14 +102,17 @@ public final class Planner {
         boolean changed = true;
         for (int pass = 0; changed && pass < MAX_PASSES; pass++) {
             changed = false;
+            exits.known.clear();
             for (Goal goal : Goal.values()) {
-                changed |= options.goals().contains(goal) && pursue(goal);
+                if (options.goals().contains(goal) && pursue(goal)) {
+                    acted.add(goal);
+                    changed = true;
+                }
             }
         }
         List<Move> moves = placement.moves();
-        moves.sort(Comparator.<Move, Boolean>comparing(move -> !move.copies().isEmpty())
-                .thenComparing(Move::goal)
-                .thenComparing(Move::partition));
+        moves.sort(Comparator.comparingInt(
+                move -> move.goal().ordinal() + (move.copies().isEmpty() ? 0 : GOALS)));
         List<String> notes = Stream.of(Goal.values())
                 .filter(options.goals()::contains)
                 .flatMap(this::notes)
@@ -114,6 +128,7 @@ public final class Planner {
             case DRAIN -> new Repairs(placement, ceiling).drain();
             case RACKS -> new Repairs(placement, ceiling).spreadOverRacks();
             case VOLUMES -> volumes.relieve(options.begun());
+            case TOPICS -> TopicReplicas.spreadAll(placement, volumes.levellingCeiling(), nobodyRestarts);
             case BYTES -> levelBytes(volumes.levellingCeiling());
             case LEADERS -> levelLeaders();
             case REPLICAS -> levelReplicas(volumes.levellingCeiling());
@@ -126,10 +141,12 @@ public final class Planner {
             case RACKS -> Stream.empty();
             case VOLUMES -> new Volumes(placement).notes();
             case BYTES ->
-                notes(bytes(), "Racks, full volumes, large partitions or brokers that are away allow no better.");
+                notes(
+                        bytes(),
+                        "Racks, full volumes, even topics, large partitions or brokers that are away allow no better.");
             case LEADERS -> notes(writeRates(), "No leader change improves that.");
-            // Bytes come first, so uneven counts are normal.
-            case REPLICAS -> Stream.empty();
+            // Racks or bytes come first, so uneven counts are normal.
+            case TOPICS, REPLICAS -> Stream.empty();
         };
     }
 
@@ -168,9 +185,9 @@ public final class Planner {
     private boolean levelBrokers(double ceiling) {
         Leveller<Host> bytes = bytes();
         Leveller<Host> counts = replicas();
-        RackExits exits = new RackExits();
-        return bytes.isUneven(Host::isSteady, options.begun())
-                && bytes.level(Host::isSteady, nobodyRestarts, (from, to, amount, reason) -> {
+        boolean copies = acted.stream().anyMatch(goal -> goal != Goal.LEADERS);
+        return bytes.begun(options.begun() || (bytesWereUneven && copies))
+                .level(Host::isSteady, nobodyRestarts, (from, to, amount, reason) -> {
                     if (!exits.exist(from, to)) {
                         return false;
                     }
@@ -178,13 +195,33 @@ public final class Planner {
                     double size = bytes.deficit(to) / Math.max(1, counts.deficit(to));
                     Part part = pickReplica(
                             from, to, (size > 0 ? amount.aimingAt(size) : amount).atMost((double) to.room(ceiling)));
-                    return part != null && move(part, from, to.diskFor(part, ceiling), Goal.BYTES, reason);
+                    return part != null
+                            ? move(part, from, to.diskFor(part, ceiling), Goal.BYTES, reason)
+                            : swapReplicas(from, to, amount, ceiling, reason);
                 });
+    }
+
+    private boolean swapReplicas(Host from, Host to, Amount amount, double ceiling, String reason) {
+        // Both copies may go to one volume.
+        double roomThere = to.room(ceiling) / 1.5;
+        long roomBack = from.room(ceiling);
+        Swap swap = Swap.find(
+                from.parts.stream().filter(part -> part.bytes <= roomThere && part.mayGo(from, to) && part.isFree()),
+                to.parts.stream().filter(part -> part.bytes <= roomBack && part.mayGo(to, from) && part.isFree()),
+                part -> part.bytes,
+                amount,
+                amount.least(from.bytes, from.parts.size()));
+        if (swap == null) {
+            return false;
+        }
+        Disk back = from.diskFor(swap.light(), ceiling);
+        return move(swap.heavy(), from, to.diskFor(swap.heavy(), ceiling), Goal.BYTES, reason)
+                && move(swap.light(), to, back, Goal.BYTES, reason);
     }
 
     /** Prefers one that leaves the disks and the shares of leaders even, which saves later moves. */
     private static @Nullable Part pickReplica(Host from, Host to, Amount amount) {
-        Predicate<Part> allowed = part -> part.mayGo(from, to) && part.isFree();
+        Predicate<Part> allowed = part -> part.mayLevel(from, to);
         Disk fullest = Collections.max(from.disks, Comparator.comparingDouble(Disk::scaledBytes));
         boolean leader = (to.leaders + 0.5) * from.parts.size() < (to.parts.size() + 1.0) * from.leaders;
         Predicate<Part> preferred = part -> (part.hosts[0] == from) == leader && part.diskOn(from) == fullest;
@@ -194,63 +231,80 @@ public final class Planner {
     }
 
     private boolean levelDisks(Host host, double ceiling) {
-        Leveller<Disk> bytes = new Leveller<>(host.disks, disk -> disk.bytes, disk -> disk.weight, options.minBytes(), "bytes");
-        return bytes.isUneven(disk -> true, options.begun())
-                && bytes.level(disk -> true, true, (from, to, amount, reason) -> {
-                    Part part = amount.atMost((double) to.room(ceiling))
-                            .pick(
-                                    host.parts,
-                                    host.bytes,
-                                    each -> each.bytes,
-                                    each -> each.diskOn(host) == from && each.isFree());
-                    return part != null && move(part, host, to, Goal.BYTES, reason);
-                });
+        Leveller<Disk> bytes =
+                new Leveller<>(host.disks, disk -> disk.bytes, disk -> disk.weight, options.minBytes(), "bytes");
+        return bytes.begun(options.begun()).level(disk -> true, true, (from, to, amount, reason) -> {
+            Part part = amount.atMost((double) to.room(ceiling))
+                    .pick(
+                            host.parts,
+                            host.bytes,
+                            each -> each.bytes,
+                            each -> each.diskOn(host) == from && each.isFree());
+            return part != null && move(part, host, to, Goal.BYTES, reason);
+        });
     }
 
     /** Changes only the order of replicas, so it copies nothing. */
     private boolean levelLeaders() {
-        Leveller<Host> rates = writeRates();
-        if (!rates.isUneven(Host::isSteady, false)) {
+        boolean changed = TopicLeaders.spreadAll(placement, nobodyRestarts);
+        return levelWriteRates() || changed;
+    }
+
+    private boolean levelWriteRates() {
+        Leveller<Host> rates = writeRates().begun(ratesWereUneven && !acted.isEmpty());
+        if (!rates.isUneven(Host::isSteady)) {
             return false;
         }
-        ToLongFunction<Part> rate = part -> part.origin.writeRate();
         Map<Host, List<Part>> led = new HashMap<>();
-        placement.parts.stream()
-                .filter(part -> rate.applyAsLong(part) > 0)
-                .sorted(Comparator.comparingLong(rate))
-                .forEach(part -> led.computeIfAbsent(part.hosts[0], host -> new ArrayList<>())
-                        .add(part));
+        placement.parts.stream().filter(part -> part.writeRate > 0).forEach(part -> led.computeIfAbsent(
+                        part.hosts[0], host -> new ArrayList<>())
+                .add(part));
+        led.values().forEach(parts -> parts.sort(Comparator.comparingLong(RATE)));
         return rates.level(Host::isSteady, nobodyRestarts, (from, to, amount, reason) -> {
             List<Part> given = led.getOrDefault(from, List.of());
-            Part part = amount.pick(given, from.writeRate, rate, each -> each.isOn(to) && each.isFree());
-            if (part == null) {
-                return false;
+            Predicate<Part> shared = each -> each.isOn(from) && each.isOn(to) && each.isFree();
+            Part part = amount.pick(given, from.writeRate, RATE, shared.and(each -> each.topic
+                    .leaders()
+                    .allows(from, to)));
+            if (part != null) {
+                return lead(part, to, led, reason);
             }
-            List<Part> taken = led.computeIfAbsent(to, host -> new ArrayList<>());
-            given.remove(part);
-            taken.add(Amount.firstAtLeast(taken, rate, (double) rate.applyAsLong(part)), part);
-            placement.lead(part, to, reason);
-            return true;
+            Swap swap = Swap.find(
+                    given.stream().filter(shared),
+                    to.parts.stream().filter(each -> each.hosts[0] == to).filter(shared),
+                    RATE,
+                    amount,
+                    amount.least(from.writeRate, given.size()));
+            return swap != null && lead(swap.heavy(), to, led, reason) && lead(swap.light(), from, led, reason);
         });
+    }
+
+    /** @param led the partitions with writes that each broker leads, the lowest rate first */
+    private boolean lead(Part part, Host leader, Map<Host, List<Part>> led, String reason) {
+        if (part.writeRate > 0) {
+            Objects.requireNonNull(led.get(part.hosts[0])).remove(part);
+            List<Part> taken = led.computeIfAbsent(leader, host -> new ArrayList<>());
+            taken.add(Amount.firstAtLeast(taken, RATE, (double) part.writeRate), part);
+        }
+        placement.lead(part, leader, reason);
+        return true;
     }
 
     /** Moves the smallest replicas, as long as the bytes of both brokers stay even. */
     private boolean levelReplicas(double ceiling) {
         Leveller<Host> counts = replicas();
         Leveller<Host> bytes = bytes();
-        RackExits exits = new RackExits();
-        return counts.isUneven(Host::isSteady, options.begun())
-                && counts.level(Host::isSteady, nobodyRestarts, (from, to, amount, reason) -> {
-                    double most = Math.min(Math.max(0, bytes.slack(from, to)), (double) to.room(ceiling));
-                    return amount.most() >= 1
-                            && exits.exist(from, to)
-                            && from.parts.stream()
-                                    .takeWhile(part -> part.bytes <= most)
-                                    .filter(part -> part.mayGo(from, to) && part.isFree())
-                                    .findFirst()
-                                    .map(part -> move(part, from, to.diskFor(part, ceiling), Goal.REPLICAS, reason))
-                                    .orElse(false);
-                });
+        return counts.begun(options.begun()).level(Host::isSteady, nobodyRestarts, (from, to, amount, reason) -> {
+            double most = Math.min(Math.max(0, bytes.slack(from, to)), (double) to.room(ceiling));
+            return amount.most() >= 1
+                    && exits.exist(from, to)
+                    && from.parts.stream()
+                            .takeWhile(part -> part.bytes <= most)
+                            .filter(part -> part.mayLevel(from, to))
+                            .findFirst()
+                            .map(part -> move(part, from, to.diskFor(part, ceiling), Goal.REPLICAS, reason))
+                            .orElse(false);
+        });
     }
 
     private boolean move(Part part, Host from, @Nullable Disk to, Goal goal, String reason) {
@@ -259,7 +313,7 @@ public final class Planner {
     }
 
     /**
-     * Remembers whether any replica of a broker may go to a rack. With as many racks as replicas none may, and the planner would
+     * Remembers for one pass whether any replica of a broker may go to a rack. With as many racks as replicas none may, and the planner would
      * search all of them again for each broker of that rack.
      */
     private static final class RackExits {

@@ -36,7 +36,10 @@ public final class Racks {
 
     /** The numbers of replicas per rack, the smallest first. */
     private static <R> long[] sizes(List<R> racks) {
-        return racks.stream().collect(Collectors.groupingBy(Function.identity(), Collectors.counting())).values().stream()
+        return racks.stream()
+                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()))
+                .values()
+                .stream()
                 .mapToLong(Long::longValue)
                 .sorted()
                 .toArray();

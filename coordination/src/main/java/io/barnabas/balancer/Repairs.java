@@ -166,13 +166,15 @@ final class Repairs {
         return fullest;
     }
 
-    /** The rack with the fewest replicas counts most, then a volume with plenty of room, then the load. */
+    /** The rack with the fewest replicas counts most, then a volume with plenty of room, then the topic, then the load. */
     private @Nullable Disk target(Part part, Host from, Predicate<Host> allowed) {
         return steady.stream()
                 .filter(host -> allowed.test(host) && host.diskFor(part, Volumes.MAX_FILL) != null)
                 .min(Comparator.<Host>comparingInt(host -> part.inRack(host.rack, from))
                         .thenComparing(host -> host.diskFor(part, ceiling) == null)
-                        .thenComparingDouble(host -> part.bytes <= smallBytes ? host.parts.size() / host.weight : host.scaledBytes()))
+                        .thenComparingDouble(host -> part.topic.replicas().cost(host, 1))
+                        .thenComparingDouble(host ->
+                                part.bytes <= smallBytes ? host.parts.size() / host.weight : host.scaledBytes()))
                 .map(host -> Objects.requireNonNullElse(
                         host.diskFor(part, ceiling), Objects.requireNonNull(host.diskFor(part, Volumes.MAX_FILL))))
                 .orElse(null);

@@ -96,7 +96,7 @@ public final class Volumes {
         targets.sort(Comparator.comparingDouble(host -> host == from ? -1 : host.scaledBytes()));
         double excess = (double) full.excess(ceiling);
         for (Host to : targets) {
-            Part part = new Amount(excess, excess, Double.MAX_VALUE)
+            Part part = new Amount(excess, excess, Double.MAX_VALUE, false)
                     .atMost((double) to.room(ceiling))
                     .pick(
                             from.parts,

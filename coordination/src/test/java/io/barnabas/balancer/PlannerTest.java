@@ -21,7 +21,7 @@ class PlannerTest {
     void shouldFillANewBrokerWithFewBytes() {
         for (int seed = 0; seed < 100; seed++) {
             Random random = new Random(seed);
-            TestCluster grown = new TestCluster().brokers("a", "b", "c", "a");
+            TestCluster grown = new TestCluster().brokers("a", "b", "c", "a").topic(seed % 2 == 0 ? null : "t");
             for (int i = 0; i < 60; i++) {
                 grown.add(1, (1 + random.nextInt(50)) * MB, 0, 1 + i % 3, 1 + (i + 1) % 3);
             }
@@ -70,6 +70,50 @@ class PlannerTest {
         assertEquals(0, copied(plan));
         plan.moves().forEach(move -> assertEquals(List.of(2, 1), move.to()));
         assertEquals(5 * MB, plan.after().get(2).writeRate());
+    }
+
+    @Test
+    void shouldGiveANewBrokerItsShareOfEachTopic() {
+        cluster.brokers("a", "a", "a", "a");
+        for (int i = 0; i < 3; i++) {
+            cluster.topic("archive").add(4, 40 * MB, 0, 1 + i, 1 + (i + 1) % 3);
+            cluster.topic("clicks").add(8, MB, MB, 1 + i, 1 + (i + 1) % 3);
+            cluster.topic("empty").add(8, 0, 0, 1 + i, 1 + (i + 1) % 3);
+        }
+
+        Plan plan = cluster.plan();
+        cluster.apply(plan);
+
+        assertEquals(List.of(6L, 6L, 6L, 6L), cluster.counts("archive", false));
+        assertEquals(List.of(3L, 3L, 3L, 3L), cluster.counts("archive", true));
+        for (String topic : List.of("clicks", "empty")) {
+            assertEquals(List.of(12L, 12L, 12L, 12L), cluster.counts(topic, false));
+            assertEquals(List.of(6L, 6L, 6L, 6L), cluster.counts(topic, true));
+        }
+        assertEquals(plan.after().get(4).bytes(), copied(plan));
+    }
+
+    @Test
+    void shouldPassLeadersAlongAChain() {
+        cluster.brokers("a", "a", "a").topic("t").add(2, 0, 0, 1, 2).add(1, 0, 0, 2, 3);
+
+        cluster.apply(Planner.plan(cluster.snapshot(), new Planner.Options(Set.of(Goal.LEADERS), MB, false)));
+
+        assertEquals(List.of(1L, 1L, 1L), cluster.counts("t", true));
+    }
+
+    @Test
+    void shouldSwapPartitionsOfAnEvenTopicToEvenOutBytesAndWrites() {
+        cluster.brokers("a", "a").topic("large").add(4, 10 * MB, 0, 1).add(4, MB, 0, 2);
+        cluster.topic("busy").add(4, 0, MB, 1, 2).add(4, 0, 0, 2, 1);
+
+        Plan plan = cluster.plan();
+        cluster.apply(plan);
+
+        assertEquals(List.of(22L, 22L), megabytes(plan));
+        assertEquals(2 * MB, plan.after().get(2).writeRate());
+        assertEquals(List.of(4L, 4L), cluster.counts("large", false));
+        assertEquals(List.of(4L, 4L), cluster.counts("busy", true));
     }
 
     @Test
@@ -181,8 +225,8 @@ class PlannerTest {
 
         Plan plan = cluster.plan();
 
-        assertEquals(200, plan.after().get(1).bytes() / MB, 10);
-        assertEquals(600, plan.after().get(2).bytesByDir().get("/b") / MB, 30);
+        assertEquals(200, (double) plan.after().get(1).bytes() / MB, 10);
+        assertEquals(600, (double) plan.after().get(2).bytesByDir().get("/b") / MB, 30);
     }
 
     @Test
@@ -292,7 +336,7 @@ class PlannerTest {
                 Optional.of("No broker would be left."),
                 whyNot(new TestCluster().brokers("a").drain(1)));
         assertEquals(
-                Optional.of("t-0 cannot leave broker 2: it has 2 replicas, and 1 of the brokers can take one."),
+                Optional.of("t0-0 cannot leave broker 2: it has 2 replicas, and 1 of the brokers can take one."),
                 whyNot(new TestCluster().brokers("a", "a").drain(2).add(1, MB, 0, 1, 2)));
         cluster.brokers("a", "b", "a").drain(2).add(1, MB, 0, 1, 2);
         assertTrue(whyNot(cluster).orElseThrow().contains("it would be in fewer racks"));
@@ -325,11 +369,11 @@ class PlannerTest {
 
         // Then
         assertEquals(
-                List.of("t-0"),
+                List.of("t0-0"),
                 moves.stream().map(move -> move.partition().toString()).toList());
         assertEquals(
                 Optional.of(
-                        "t-1 cannot leave broker 2: it is encrypted, and broker 3 runs Apache Kafka or has no master"
+                        "t1-1 cannot leave broker 2: it is encrypted, and broker 3 runs Apache Kafka or has no master"
                                 + " key."),
                 whyNot(cluster.drain(2)));
     }

@@ -24,6 +24,7 @@ class RacksTest {
     }
 
     private static boolean isAsSafe(String before, String after) {
-        return Racks.isAsSafe(before.chars().boxed().toList(), after.chars().boxed().toList());
+        return Racks.isAsSafe(
+                before.chars().boxed().toList(), after.chars().boxed().toList());
     }
 }

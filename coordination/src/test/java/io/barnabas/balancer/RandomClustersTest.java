@@ -61,7 +61,9 @@ class RandomClustersTest {
                 plan.moves().size(),
                 plan.moves().stream().map(Move::partition).distinct().count());
         plan.moves().forEach(move -> checkMove(cluster, move));
+        Map<String, Long> usedBefore = cluster.usedBytes();
         cluster.apply(plan);
+        checkVolumes(cluster, usedBefore);
         checkDirs(cluster, plan);
         assertEquals(List.of(), Planner.plan(cluster.snapshot(), options).moves());
         assertEquals(List.of(), cluster.plan().moves());
@@ -75,7 +77,7 @@ class RandomClustersTest {
         assertEquals(partition.replicas(), move.from(), what);
         assertEquals(move.from().size(), Set.copyOf(move.to()).size(), what);
         assertEquals(move.from().size(), move.to().size(), what);
-        assertTrue(racks(cluster, move.to()) >= racks(cluster, move.from()), what);
+        checkRacks(racks(cluster, move.from()), racks(cluster, move.to()), what);
         assertTrue(move.copies().keySet().containsAll(move.added()), what);
         assertTrue(Collections.disjoint(move.added(), partition.barred()), what);
         assertFalse(move.reason().isBlank(), what);
@@ -93,27 +95,57 @@ class RandomClustersTest {
         }
     }
 
-    /** The loads are right, and no directory that grows is filled too far. */
     private static void checkDirs(TestCluster cluster, Plan plan) {
         for (Broker broker : cluster.brokers.values()) {
             for (LogDir dir : broker.dirs()) {
-                long bytes = cluster.bytes(broker.id(), dir.path());
-                assertEquals(bytes, plan.after().get(broker.id()).bytesByDir().get(dir.path()));
-                if (dir.totalBytes() > 0
-                        && bytes > plan.before().get(broker.id()).bytesByDir().get(dir.path())) {
-                    assertTrue(dir.otherBytes() + bytes <= 0.95 * dir.totalBytes(), broker.toString());
+                assertEquals(
+                        cluster.bytes(broker.id(), dir.path()),
+                        plan.after().get(broker.id()).bytesByDir().get(dir.path()));
+            }
+        }
+    }
+
+    /** No volume that grows is filled too far. */
+    private static void checkVolumes(TestCluster cluster, Map<String, Long> usedBefore) {
+        Map<String, Long> used = cluster.usedBytes();
+        for (Broker broker : cluster.brokers.values()) {
+            for (LogDir dir : broker.dirs()) {
+                String volume = TestCluster.volume(broker, dir);
+                if (dir.totalBytes() > 0 && used.get(volume) > usedBefore.get(volume)) {
+                    assertTrue(used.get(volume) <= 0.95 * dir.totalBytes(), broker.toString());
                 }
             }
         }
     }
 
-    private static long racks(TestCluster cluster, List<Integer> replicas) {
+    /** The worst loss of any number of racks leaves as many replicas as before. The check before a move agrees. */
+    private static void checkRacks(List<String> before, List<String> after, String what) {
+        for (int lost = 0; lost <= after.size(); lost++) {
+            assertTrue(survivors(after, lost) >= survivors(before, lost), what);
+        }
+        assertTrue(Racks.isAsSafe(before, after), what);
+    }
+
+    private static int survivors(List<String> racks, int lost) {
+        return lost == 0
+                ? racks.size()
+                : racks.stream()
+                        .distinct()
+                        .mapToInt(rack -> survivors(
+                                racks.stream()
+                                        .filter(each -> !each.equals(rack))
+                                        .toList(),
+                                lost - 1))
+                        .min()
+                        .orElse(0);
+    }
+
+    private static List<String> racks(TestCluster cluster, List<Integer> replicas) {
         return replicas.stream()
                 .map(cluster.brokers::get)
                 .filter(Broker::alive)
-                .map(Broker::rack)
-                .distinct()
-                .count();
+                .map(broker -> String.valueOf(broker.rack()))
+                .toList();
     }
 
     private static Snapshot shuffled(Snapshot snapshot, Random random) {
@@ -147,9 +179,33 @@ class RandomClustersTest {
                 dirs.add(random.nextInt(30) == 0 ? dir : dir(dir.path(), total, other));
             }
             cluster.dirs(id, dirs.toArray(LogDir[]::new));
+        }
+        for (int id = 1; id <= brokers; id++) {
+            if (random.nextInt(4) == 0) {
+                shareVolume(cluster, id, Math.min(brokers, id + random.nextInt(2)));
+                id++;
+            }
+        }
+        for (int id = 1; id <= brokers; id++) {
             cluster.state(id, random.nextInt(20) > 0, random.nextInt(20) == 0, random.nextInt(12) == 0);
         }
         return cluster;
+    }
+
+    /** Joins the volumes of one or two brokers. */
+    private static void shareVolume(TestCluster cluster, int first, int last) {
+        List<Broker> sharers =
+                Stream.of(first, last).distinct().map(cluster.brokers::get).toList();
+        List<LogDir> all =
+                sharers.stream().flatMap(broker -> broker.dirs().stream()).toList();
+        long total =
+                all.stream().mapToLong(dir -> Math.max(MB, dir.totalBytes())).sum();
+        long other = all.stream().mapToLong(LogDir::otherBytes).sum();
+        sharers.forEach(broker -> cluster.dirs(
+                broker.id(),
+                broker.dirs().stream()
+                        .map(dir -> new LogDir(dir.path(), total, other, "shared" + first))
+                        .toArray(LogDir[]::new)));
     }
 
     /** Some brokers are new and empty. Sizes and rates are even in some clusters, and span several magnitudes in others. */
@@ -160,15 +216,26 @@ class RandomClustersTest {
         Set<Integer> unfit = new HashSet<>(random.nextInt(4) == 0 ? cluster.brokers.keySet() : Set.of());
         unfit.removeIf(id -> random.nextInt(3) > 0);
         double encrypted = 1.5 * random.nextDouble();
+        double newTopics = Math.pow(random.nextDouble(), 4);
+        int factor = 1;
+        double size = 1;
+        double traffic = 1;
         for (int left = random.nextInt(300); left > 0; left--) {
+            if (cluster.topic == null || random.nextDouble() < newTopics) {
+                cluster.topic("topic" + left);
+                factor = 1 + random.nextInt(random.nextBoolean() ? 3 : 6);
+                size = Math.pow(random.nextDouble(), 4);
+                traffic = Math.pow(random.nextDouble(), 4);
+            }
             Collections.shuffle(used, random);
-            List<Integer> replicas = List.copyOf(used.subList(0, Math.min(used.size(), 1 + random.nextInt(3))));
+            List<Integer> replicas = List.copyOf(
+                    used.subList(0, Math.min(used.size(), random.nextInt(20) == 0 ? 1 + random.nextInt(3) : factor)));
             List<String> dirs = replicas.stream()
                     .map(id -> cluster.brokers.get(id).dirs())
                     .map(all -> all.get(random.nextInt(all.size())).path())
                     .toList();
-            long bytes = random.nextInt(6) == 0 ? 0 : (long) (Math.pow(random.nextDouble(), skew) * 200 * MB);
-            long rate = random.nextBoolean() ? 0 : (long) (Math.pow(random.nextDouble(), skew) * MB);
+            long bytes = random.nextInt(6) == 0 ? 0 : (long) (Math.pow(random.nextDouble(), skew) * size * 1_000 * MB);
+            long rate = random.nextBoolean() ? 0 : (long) (Math.pow(random.nextDouble(), skew) * traffic * 5 * MB);
             cluster.barred = random.nextDouble() < encrypted ? unfit : Set.of();
             cluster.add(replicas, dirs, bytes, rate, random.nextInt(25) > 0);
         }

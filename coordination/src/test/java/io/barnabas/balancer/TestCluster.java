@@ -22,6 +22,9 @@ final class TestCluster {
     /** The brokers from which the partitions that are added next are barred. */
     Set<Integer> barred = Set.of();
 
+    /** The topic of the partitions that are added next. Null gives each its own. */
+    String topic;
+
     /** Adds brokers with the next ids, from 1 on. Each has one log directory on a large volume. */
     TestCluster brokers(String... racks) {
         for (String rack : racks) {
@@ -51,6 +54,11 @@ final class TestCluster {
                 new Broker(id, alive ? old.rack() : null, alive, restarting, drained, alive ? old.dirs() : List.of()));
     }
 
+    TestCluster topic(String name) {
+        topic = name;
+        return this;
+    }
+
     TestCluster drain(int id) {
         return state(id, true, false, true);
     }
@@ -64,7 +72,7 @@ final class TestCluster {
     }
 
     void add(List<Integer> replicas, List<String> dirs, long bytes, long writeRate, boolean movable) {
-        TopicPartition name = new TopicPartition("t", partitions.size());
+        TopicPartition name = new TopicPartition(topic == null ? "t" + partitions.size() : topic, partitions.size());
         partitions.put(name, new Partition(name, replicas, dirs, bytes, writeRate, movable, barred));
     }
 
@@ -93,6 +101,32 @@ final class TestCluster {
                     new Partition(
                             old.name(), move.to(), dirs, old.bytes(), old.writeRate(), old.movable(), old.barred()));
         }
+    }
+
+    /** The number of a topic's replicas on each broker, or of its leaders. */
+    List<Long> counts(String name, boolean leaders) {
+        return brokers.keySet().stream()
+                .map(id -> partitions.values().stream()
+                        .filter(each -> each.name().topic().equals(name))
+                        .filter(each -> leaders
+                                ? each.replicas().get(0).equals(id)
+                                : each.replicas().contains(id))
+                        .count())
+                .toList();
+    }
+
+    static String volume(Broker broker, LogDir dir) {
+        return dir.sharedVolume() != null ? dir.sharedVolume() : broker.id() + dir.path();
+    }
+
+    /** By {@link #volume}. */
+    Map<String, Long> usedBytes() {
+        Map<String, Long> used = new TreeMap<>();
+        brokers.values().forEach(broker -> broker.dirs().forEach(dir -> {
+            used.putIfAbsent(volume(broker, dir), dir.otherBytes());
+            used.merge(volume(broker, dir), bytes(broker.id(), dir.path()), Long::sum);
+        }));
+        return used;
     }
 
     long bytes(int id, String dir) {
