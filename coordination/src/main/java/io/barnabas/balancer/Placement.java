@@ -28,14 +28,24 @@ final class Placement {
 
     private final List<Part> byName = new ArrayList<>();
 
-    /** A topic. */
-    record Topic(Spread replicas, Spread leaders) {
+    /** A topic, with its smallest partition first. */
+    static final class Topic {
         /** Stands for all topics with one partition. */
-        static final Topic SINGLE = new Topic(Spread.NONE, Spread.NONE);
+        static final Topic SINGLE = new Topic(List.of(), Spread.NONE, Spread.NONE);
+
+        final List<Part> parts;
+        final Spread replicas;
+        final Spread leaders;
+
+        private Topic(List<Part> parts, Spread replicas, Spread leaders) {
+            this.parts = parts;
+            this.replicas = replicas;
+            this.leaders = leaders;
+        }
     }
 
     /** A broker. */
-    static final class Host {
+    static final class Host implements Spread.Member {
         /** Its index in {@link #hosts}. */
         final int number;
 
@@ -51,7 +61,7 @@ final class Placement {
         /** The smallest first. */
         final List<Part> parts = new ArrayList<>();
 
-        /** See {@link Capacities}. */
+        /** Its capacity, as a multiple of the mean. */
         double weight = 1;
 
         long bytes;
@@ -71,6 +81,16 @@ final class Placement {
                 volume.dirs++;
                 disks.add(new Disk(this, dir, volume));
             }
+        }
+
+        @Override
+        public int number() {
+            return number;
+        }
+
+        @Override
+        public double weight() {
+            return weight;
         }
 
         /** Whether it may give and get replicas and leaders to even out the load. */
@@ -137,7 +157,7 @@ final class Placement {
         final Host host;
         final Snapshot.LogDir dir;
         final Volume volume;
-        /** See {@link Capacities}. */
+        /** Its capacity, as a multiple of the mean. */
         double weight = 1;
 
         long bytes;
@@ -158,7 +178,7 @@ final class Placement {
         }
 
         long excess(double maxFill) {
-            return Volumes.excess(volume.totalBytes, volume.usedBytes, maxFill);
+            return Snapshot.LogDir.excess(volume.totalBytes, volume.usedBytes, maxFill);
         }
 
         long room(double maxFill) {
@@ -299,7 +319,6 @@ final class Placement {
                 count(part, i, 1);
             }
         }
-        Capacities.assign(hosts);
     }
 
     private void addTopics() {
@@ -311,8 +330,9 @@ final class Placement {
                 (int) hosts.stream().filter(host -> !host.broker.drained()).count();
         for (List<Part> ofTopic : new TreeMap<>(byTopic).values()) {
             Topic topic = new Topic(
-                    new Spread(ofTopic, false, hosts.size(), members),
-                    new Spread(ofTopic, true, hosts.size(), members));
+                    ofTopic,
+                    new Spread(ofTopic.size(), false, hosts.size(), members),
+                    new Spread(ofTopic.size(), true, hosts.size(), members));
             ofTopic.forEach(part -> part.topic = topic);
             topics.add(topic);
         }

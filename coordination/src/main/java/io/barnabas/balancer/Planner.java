@@ -59,6 +59,7 @@ public final class Planner {
 
     private Planner(Snapshot snapshot, Options options) {
         this.placement = new Placement(snapshot);
+        Capacities.assign(placement.hosts);
         this.options = options;
         this.members =
                 placement.hosts.stream().filter(host -> !host.broker.drained()).toList();
@@ -92,6 +93,7 @@ public final class Planner {
         if (placement.steadyHosts().isEmpty()) {
             return Optional.of("No broker would be left.");
         }
+        Capacities.assign(placement.hosts);
         Repairs repairs = new Repairs(placement, new Volumes(placement).ceiling());
         repairs.drain();
         return repairs.drainObstacles(TopicPartition::toString).findFirst();
@@ -263,9 +265,8 @@ public final class Planner {
         return rates.level(Host::isSteady, nobodyRestarts, (from, to, amount, reason) -> {
             List<Part> given = led.getOrDefault(from, List.of());
             Predicate<Part> shared = each -> each.isOn(from) && each.isOn(to) && each.isFree();
-            Part part = amount.pick(given, from.writeRate, RATE, shared.and(each -> each.topic
-                    .leaders()
-                    .allows(from, to)));
+            Part part =
+                    amount.pick(given, from.writeRate, RATE, shared.and(each -> each.topic.leaders.allows(from, to)));
             if (part != null) {
                 return lead(part, to, led, reason);
             }

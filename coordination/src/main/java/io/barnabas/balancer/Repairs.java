@@ -172,7 +172,7 @@ final class Repairs {
                 .filter(host -> allowed.test(host) && host.diskFor(part, Volumes.MAX_FILL) != null)
                 .min(Comparator.<Host>comparingInt(host -> part.inRack(host.rack, from))
                         .thenComparing(host -> host.diskFor(part, ceiling) == null)
-                        .thenComparingDouble(host -> part.topic.replicas().cost(host, 1))
+                        .thenComparingDouble(host -> part.topic.replicas.cost(host, 1))
                         .thenComparingDouble(host ->
                                 part.bytes <= smallBytes ? host.parts.size() / host.weight : host.scaledBytes()))
                 .map(host -> Objects.requireNonNullElse(

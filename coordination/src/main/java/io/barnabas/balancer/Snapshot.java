@@ -30,7 +30,12 @@ public record Snapshot(List<Broker> brokers, List<Partition> partitions) {
      * @param otherBytes the part of the volume that is neither free nor taken by the replicas of its log directories
      * @param sharedVolume a name that all directories have which may be on this volume; null if there is no other
      */
-    public record LogDir(String path, long totalBytes, long otherBytes, @Nullable String sharedVolume) {}
+    public record LogDir(String path, long totalBytes, long otherBytes, @Nullable String sharedVolume) {
+        /** The bytes above a share of a volume. Negative if there is room, as there always is in a volume of unknown size. */
+        public static long excess(long totalBytes, long usedBytes, double maxFill) {
+            return totalBytes <= 0 ? -Long.MAX_VALUE : usedBytes - (long) (maxFill * totalBytes);
+        }
+    }
 
     /**
      * A partition.

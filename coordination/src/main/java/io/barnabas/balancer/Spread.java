@@ -1,9 +1,7 @@
 package io.barnabas.balancer;
 
-import io.barnabas.balancer.Placement.Host;
-import io.barnabas.balancer.Placement.Part;
+import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The numbers of one topic's replicas, or of its leaders, on the brokers. Each broker has a range: its share, rounded down and up, or
@@ -13,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Spread {
     /** For topics with one partition, which have nothing to spread. */
-    static final Spread NONE = new Spread(List.of(), false, 1, 1);
+    static final Spread NONE = new Spread(0, false, 1, 1);
 
     private static final double TOLERANCE = 0.1;
     /** Volumes of nearly the same size get the same range. */
@@ -23,56 +21,76 @@ final class Spread {
     /** Smaller topics are counted on demand, so that the memory does not grow with topics times brokers. */
     private static final int MAX_COUNTS_PER_PARTITION = 8;
 
-    /** The smallest first. */
-    final List<Part> parts;
     /** Whether no step can improve it before one of its partitions changes. */
     boolean settled;
 
     private final boolean leaders;
     private final int members;
-    private final int @Nullable [] counts;
+    private final boolean indexed;
+    /** If indexed, the count of each broker. Otherwise the numbers of the brokers, one for each replica or leader. */
+    private int[] slots;
+
     private int total;
+
+    /** A broker. */
+    interface Member {
+        /** From 0 on, without gaps. */
+        int number();
+
+        /** Its capacity, as a multiple of the mean. */
+        double weight();
+    }
 
     /**
      * @param hosts the number of brokers
      * @param members the number of those that are not drained
      */
-    Spread(List<Part> parts, boolean leaders, int hosts, int members) {
-        this.parts = parts;
+    Spread(int partitions, boolean leaders, int hosts, int members) {
         this.leaders = leaders;
         this.members = members;
-        this.counts = hosts <= MAX_COUNTS_PER_PARTITION * parts.size() ? new int[hosts] : null;
+        this.indexed = hosts <= MAX_COUNTS_PER_PARTITION * partitions;
+        this.slots = new int[indexed ? hosts : partitions];
     }
 
-    void add(Host host, int sign) {
+    /** @param change -1, 0 or 1 */
+    void add(Member host, int change) {
         if (this == NONE) {
             return;
         }
         settled = false;
-        total += sign;
-        if (counts != null) {
-            counts[host.number] += sign;
+        if (indexed) {
+            slots[host.number()] += change;
+        } else if (change > 0) {
+            slots = total < slots.length ? slots : Arrays.copyOf(slots, 2 * total);
+            slots[total] = host.number();
+        } else if (change < 0) {
+            int slot = 0;
+            while (slots[slot] != host.number()) {
+                slot++;
+            }
+            slots[slot] = slots[total - 1];
         }
+        total += change;
     }
 
-    int count(Host host) {
-        if (counts != null) {
-            return counts[host.number];
+    int count(Member host) {
+        if (indexed) {
+            return slots[host.number()];
         }
         int count = 0;
-        for (Part part : parts) {
-            count += (leaders ? part.hosts[0] == host : part.isOn(host)) ? 1 : 0;
+        for (int slot = 0; slot < total; slot++) {
+            count += slots[slot] == host.number() ? 1 : 0;
         }
         return count;
     }
 
     /** Replicas follow the capacity of the disks. Leaders take no room. */
-    double share(Host host) {
-        return (leaders ? 1 : host.weight) * total / members;
+    double share(Member host) {
+        return (leaders ? 1 : host.weight()) * total / members;
     }
 
     /** The change of the cost if a broker has this many more. */
-    double cost(Host host, int change) {
+    double cost(Member host, int change) {
         if (this == NONE) {
             return 0;
         }
@@ -86,15 +104,15 @@ final class Spread {
     }
 
     /** Whether a step between these brokers does not raise the cost. */
-    boolean allows(Host from, Host to) {
+    boolean allows(Member from, Member to) {
         return cost(from, -1) + cost(to, 1) < EPSILON;
     }
 
     /** Whether a step between two of these brokers may lower the cost. */
-    boolean isUneven(List<Host> hosts) {
+    boolean isUneven(List<? extends Member> hosts) {
         double giving = Double.POSITIVE_INFINITY;
         double taking = Double.POSITIVE_INFINITY;
-        for (Host host : hosts) {
+        for (Member host : hosts) {
             giving = Math.min(giving, cost(host, -1));
             taking = Math.min(taking, cost(host, 1));
         }
@@ -106,16 +124,16 @@ final class Spread {
      *
      * @param begun whether a step has lowered the cost. Then it goes on within the ranges
      */
-    boolean wants(Host from, Host to, boolean begun) {
+    boolean wants(Member from, Member to, boolean begun) {
         return level(from, -1) > level(to, 1) + EPSILON && cost(from, -1) + cost(to, 1) < (begun ? EPSILON : -EPSILON);
     }
 
     /** A broker's count as a part of its share, halfway through a change. */
-    double level(Host host, int change) {
+    double level(Member host, int change) {
         return (count(host) + change / 2.0) / share(host);
     }
 
-    boolean areOnOppositeSides(Host from, Host to) {
+    boolean areOnOppositeSides(Member from, Member to) {
         return count(from) > share(from) && count(to) < share(to);
     }
 }

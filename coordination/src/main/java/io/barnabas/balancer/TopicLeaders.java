@@ -23,15 +23,15 @@ final class TopicLeaders {
     private final Comparator<Host> leastBusy;
     private boolean begun;
 
-    private TopicLeaders(Placement placement, Spread spread, boolean sameSide) {
+    private TopicLeaders(Placement placement, Placement.Topic topic, boolean sameSide) {
         this.placement = placement;
-        this.spread = spread;
+        this.spread = topic.leaders;
         this.sameSide = sameSide;
-        this.leastBusy = Comparator.comparingInt(spread::count)
+        this.leastBusy = Comparator.<Host>comparingInt(spread::count)
                 .thenComparingLong(host -> host.writeRate)
                 .thenComparingInt(host -> host.leaders);
         placement.hosts.forEach(host -> led.add(new ArrayList<>()));
-        spread.parts.stream().filter(Part::isFree).forEach(part -> led.get(part.hosts[0].number)
+        topic.parts.stream().filter(Part::isFree).forEach(part -> led.get(part.hosts[0].number)
                 .add(part));
     }
 
@@ -44,9 +44,9 @@ final class TopicLeaders {
         List<Host> steady = placement.steadyHosts();
         boolean changed = false;
         for (Placement.Topic topic : placement.topics) {
-            Spread spread = topic.leaders();
+            Spread spread = topic.leaders;
             if (!spread.settled && spread.isUneven(steady)) {
-                TopicLeaders leaders = new TopicLeaders(placement, spread, sameSide);
+                TopicLeaders leaders = new TopicLeaders(placement, topic, sameSide);
                 while (leaders.sweep(steady)) {
                     changed = true;
                 }
@@ -59,7 +59,7 @@ final class TopicLeaders {
     private boolean sweep(List<Host> steady) {
         int fewest = steady.stream().mapToInt(spread::count).min().orElse(0);
         Queue<Host> givers =
-                new PriorityQueue<>(Comparator.comparingInt(spread::count).reversed());
+                new PriorityQueue<>(Comparator.<Host>comparingInt(spread::count).reversed());
         steady.stream().filter(host -> spread.count(host) > fewest + 1).forEach(givers::add);
         boolean changed = false;
         while (!givers.isEmpty()) {

@@ -42,14 +42,14 @@ final class TopicReplicas {
         }
     }
 
-    private TopicReplicas(Placement placement, Spread spread, double ceiling) {
+    private TopicReplicas(Placement placement, Placement.Topic topic, double ceiling) {
         this.placement = placement;
-        this.spread = spread;
+        this.spread = topic.replicas;
         this.ceiling = ceiling;
         placement.hosts.forEach(host -> holdings.add(new Holding(host)));
         long bytes = 0;
         int replicas = 0;
-        for (Part part : spread.parts) {
+        for (Part part : topic.parts) {
             for (Host host : part.hosts) {
                 holdings.get(host.number).parts.add(part);
                 holdings.get(host.number).bytes += part.bytes;
@@ -70,9 +70,9 @@ final class TopicReplicas {
         List<Host> steady = placement.steadyHosts();
         boolean changed = false;
         for (Placement.Topic topic : placement.topics) {
-            Spread spread = topic.replicas();
+            Spread spread = topic.replicas;
             spread.settled = spread.settled || !spread.isUneven(steady);
-            changed |= !spread.settled && new TopicReplicas(placement, spread, ceiling).spread(sameSide);
+            changed |= !spread.settled && new TopicReplicas(placement, topic, ceiling).spread(sameSide);
         }
         return changed;
     }

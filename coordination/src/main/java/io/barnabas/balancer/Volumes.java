@@ -44,15 +44,6 @@ public final class Volumes {
         this.ceiling = Math.max(MIN_CEILING, Math.min(MAX_CEILING, clusterFill + ABOVE_CLUSTER));
     }
 
-    /**
-     * The bytes above a share of a volume. Negative if there is room.
-     *
-     * @param totalBytes -1 if unknown, which counts as unlimited
-     */
-    public static long excess(long totalBytes, long usedBytes, double maxFill) {
-        return totalBytes <= 0 ? -Long.MAX_VALUE : usedBytes - (long) (maxFill * totalBytes);
-    }
-
     /** The share of a volume down to which it is relieved, and up to which it takes the replicas that have to move. */
     double ceiling() {
         return ceiling;

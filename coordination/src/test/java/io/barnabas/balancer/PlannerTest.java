@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.balancer.Plan.Load;
 import io.barnabas.balancer.Snapshot.LogDir;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,6 +92,16 @@ class PlannerTest {
             assertEquals(List.of(6L, 6L, 6L, 6L), cluster.counts(topic, true));
         }
         assertEquals(plan.after().get(4).bytes(), copied(plan));
+    }
+
+    @Test
+    void shouldSpreadASmallTopicInALargeCluster() {
+        cluster.brokers(new String[40]).topic("t").add(3, 0, 0, 1, 2, 3);
+
+        cluster.apply(cluster.plan());
+
+        assertEquals(9, Collections.frequency(cluster.counts("t", false), 1L));
+        assertEquals(3, Collections.frequency(cluster.counts("t", true), 1L));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.barnabas.server.balancer;
 
 import io.barnabas.balancer.Move;
+import io.barnabas.balancer.Snapshot;
 import io.barnabas.balancer.Volumes;
 import io.barnabas.server.balancer.SharedVolumes.Location;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ record CopyBudget(Map<Integer, LogDirs> logDirs, SharedVolumes volumes) {
         for (Location each : volumes.onVolumeOf(target)) {
             coming += moves.stream().mapToLong(move -> missingBytes(move, each)).sum();
         }
-        return Volumes.excess(dir.totalBytes(), dir.totalBytes() - dir.usableBytes() + coming, maxFill) <= 0;
+        return Snapshot.LogDir.excess(dir.totalBytes(), dir.totalBytes() - dir.usableBytes() + coming, maxFill) <= 0;
     }
 
     /** The bytes that a move has yet to write to a directory. The partition may have grown since the plan. */
