@@ -3,7 +3,7 @@ package io.barnabas.server.handler;
 import io.barnabas.common.Time;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
-import io.barnabas.server.feature.FeatureLevels;
+import io.barnabas.server.levels.FeatureLevels;
 import io.barnabas.server.plugin.PluginHost;
 import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.quota.QuotaWindows;

@@ -8,10 +8,10 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.group.common.GroupRequest;
 import io.barnabas.coordinator.group.share.ShareProtocol;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
-import io.barnabas.server.feature.ClusterFeature;
-import io.barnabas.server.feature.ClusterFeatures;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.levels.ClusterFeature;
+import io.barnabas.server.levels.ClusterFeatures;
 
 /** ShareGroupHeartbeat 1 (KIP-932). Version 0 was a draft. */
 record ShareGroupHeartbeatHandler(GroupCoordinator coordinator, ClusterFeatures features)

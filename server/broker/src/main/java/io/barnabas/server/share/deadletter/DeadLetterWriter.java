@@ -15,7 +15,7 @@ import io.barnabas.partition.Partition;
 import io.barnabas.partition.share.GivenUp;
 import io.barnabas.server.config.GroupConfigKey;
 import io.barnabas.server.config.StoredGroupConfigs;
-import io.barnabas.server.feature.FeatureLevels;
+import io.barnabas.server.levels.FeatureLevels;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.LinksByBroker;

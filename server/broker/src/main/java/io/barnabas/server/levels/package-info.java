@@ -3,6 +3,6 @@
  * brokers with ZooKeeper exit when they find one there.
  */
 @NullMarked
-package io.barnabas.server.feature;
+package io.barnabas.server.levels;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.barnabas.server.feature;
+package io.barnabas.server.levels;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.protocol.ApiException;

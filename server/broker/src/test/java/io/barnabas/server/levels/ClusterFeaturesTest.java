@@ -1,6 +1,6 @@
-package io.barnabas.server.feature;
+package io.barnabas.server.levels;
 
-import static io.barnabas.server.feature.ClusterFeature.CONSUMER_GROUPS;
+import static io.barnabas.server.levels.ClusterFeature.CONSUMER_GROUPS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;

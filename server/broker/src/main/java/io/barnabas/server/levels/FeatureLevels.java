@@ -1,4 +1,4 @@
-package io.barnabas.server.feature;
+package io.barnabas.server.levels;
 
 import java.util.EnumMap;
 import java.util.Map;
