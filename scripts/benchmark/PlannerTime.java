@@ -1,8 +1,8 @@
 import io.barnabas.balancer.Goal;
-import io.barnabas.balancer.Plan;
-import io.barnabas.balancer.Planner;
-import io.barnabas.balancer.Snapshot;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.feature.balancer.rules.Plan;
+import io.barnabas.feature.balancer.rules.Planner;
+import io.barnabas.feature.balancer.rules.Snapshot;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

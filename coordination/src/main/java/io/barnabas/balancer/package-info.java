@@ -1,7 +1,4 @@
-/**
- * The balancer's planner: a {@link io.barnabas.balancer.Snapshot} goes in, and moves with reasons come out. It is
- * deterministic: no clock, thread, random number or I/O.
- */
+/** What the balancer stores in ZooKeeper: its goals, drained brokers and running moves. */
 @NullMarked
 package io.barnabas.balancer;
 

@@ -23,6 +23,7 @@ class LayersTest {
         "io.barnabas.metadata..",
         "io.barnabas.controller..",
         "io.barnabas.balancer..",
+        "io.barnabas.feature.*.rules..",
         "io.barnabas.partition..",
         "io.barnabas.coordinator..",
         "io.barnabas.storage.compaction..",
@@ -131,6 +132,7 @@ class LayersTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage(
                         "io.barnabas.server..",
+                        "io.barnabas.feature..",
                         "io.barnabas.clients..",
                         "io.barnabas.tools..",
                         "io.barnabas.coordination..",
@@ -166,6 +168,7 @@ class LayersTest {
                         "io.barnabas.common.network..",
                         "io.barnabas.common.security..",
                         "io.barnabas.server..",
+                        "io.barnabas.feature..",
                         "io.barnabas.http..",
                         "io.barnabas.clients..")
                 .should()

@@ -5,6 +5,7 @@ import io.barnabas.common.message.DescribeProblemsRequestData;
 import io.barnabas.common.message.DescribeProblemsResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.server.handler.Permissions;
+import io.barnabas.server.handler.PrivateHandler;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.replica.BrokerProblems;
 import java.util.concurrent.CompletableFuture;

@@ -11,6 +11,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.encryption.Encryption;
 import io.barnabas.server.handler.Permissions;
+import io.barnabas.server.handler.PrivateHandler;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.storage.encryption.KeyUnavailableException;

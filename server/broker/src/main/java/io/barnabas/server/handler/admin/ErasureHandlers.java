@@ -17,6 +17,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.Erasure;
 import io.barnabas.server.erasure.ErasureRequests;
 import io.barnabas.server.handler.Futures;
+import io.barnabas.server.handler.PrivateHandler;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.loop.Loop;

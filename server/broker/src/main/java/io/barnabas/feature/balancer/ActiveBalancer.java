@@ -1,0 +1,418 @@
+package io.barnabas.feature.balancer;
+
+import io.barnabas.balancer.BalancerState;
+import io.barnabas.balancer.BalancerState.Mode;
+import io.barnabas.balancer.BalancerState.Orders;
+import io.barnabas.balancer.BalancerState.Task;
+import io.barnabas.balancer.Goal;
+import io.barnabas.balancer.Move;
+import io.barnabas.common.Failures;
+import io.barnabas.common.message.AlterBalancerRequestData;
+import io.barnabas.common.message.DescribeBalancerRequestData;
+import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordination.CoordinationException;
+import io.barnabas.coordination.store.Futures;
+import io.barnabas.coordination.store.MetadataStoreException;
+import io.barnabas.feature.balancer.Reports.Preview;
+import io.barnabas.feature.balancer.rules.Plan;
+import io.barnabas.feature.balancer.rules.Planner;
+import io.barnabas.feature.balancer.rules.Snapshot;
+import io.barnabas.server.config.keys.BarnabasConfigs;
+import io.barnabas.server.config.keys.LogRetentionConfigs;
+import io.barnabas.server.loop.Loop;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The balancer during one term. It decides when to plan, and when a task is finished. Whatever writes to the store is a job, and jobs
+ * run one after the other. Without work, and outside the mode on, it has no timer.
+ */
+final class ActiveBalancer {
+    private static final Logger LOG = LoggerFactory.getLogger(ActiveBalancer.class);
+    private static final long ROUND_MS = 1_000;
+    /** After a move has started or ended, because small ones take no time. */
+    private static final long QUICK_ROUND_MS = 200;
+    /** Between plans while something is in the way. */
+    private static final long RETRY_MS = 5_000;
+
+    private static final String PAUSED = "It is paused, and starts no move until kafka-balance.sh --resume.";
+    private static final long PREVIEW_LIFE_MS = 5_000;
+    private static final int MAX_JOBS = 16;
+    /** Each one plans on the loop, which delays the rounds. */
+    private static final int MAX_DRY_RUNS = 2;
+
+    private final BalancerParts parts;
+    private final Loop loop;
+    private final StoredState stored;
+    private final WriteRates rates;
+    private final MoveRunner runner;
+    private final OperatorRates.Reader operatorRates;
+    private final long intervalMs;
+    /** A removed replica frees its space only after a delay. Until then its volume looks as full as before. */
+    private final long deletionMs;
+
+    private CompletableFuture<?> lastJob = CompletableFuture.completedFuture(null);
+    private int jobs;
+    private int dryRuns;
+    private @Nullable ScheduledFuture<?> timer;
+    private boolean inRound;
+    private boolean planning;
+    private long nextPlanMs;
+    /** Whether to measure again as soon as the moves have ended. */
+    private boolean planned;
+    /** See {@link Planner.Options#begun}. */
+    private boolean begun;
+    /** Rises with each change of the orders, which makes a plan that is under way useless. */
+    private int changes;
+
+    private List<String> notes = List.of();
+    private List<String> obstacles = List.of();
+    private String problem = "";
+    private long problemMs;
+    private @Nullable CompletableFuture<Preview> preview;
+    private volatile DescribeBalancerResponseData published;
+
+    ActiveBalancer(BalancerParts parts, StoredState stored) {
+        this.parts = parts;
+        this.loop = parts.loop();
+        this.stored = stored;
+        this.intervalMs = parts.config().get(BarnabasConfigs.BALANCER_INTERVAL_MS);
+        this.rates = new WriteRates(parts.calls(), loop, intervalMs);
+        this.runner = new MoveRunner(parts, stored, rates);
+        this.operatorRates = new OperatorRates.Reader(parts.configs(), stored::get, loop);
+        this.deletionMs = 2 * parts.config().get(LogRetentionConfigs.LOG_SEGMENT_DELETE_DELAY_MS) + RETRY_MS;
+        this.nextPlanMs = loop.nowMs();
+        this.begun = stored.orders().task() == Task.BALANCE;
+        this.published = status(OperatorRates.NONE);
+    }
+
+    StoredState stored() {
+        return stored;
+    }
+
+    /** The status after the last round, for the metrics: its times ignore the operator's rates. Any thread may call it. */
+    DescribeBalancerResponseData published() {
+        return published;
+    }
+
+    /** Starts a round soon, unless one is running. */
+    void wake() {
+        if (!inRound) {
+            schedule(0);
+        }
+    }
+
+    private void schedule(long delayMs) {
+        if (timer != null) {
+            timer.cancel(false);
+        }
+        timer = loop.schedule(this::round, delayMs);
+    }
+
+    private void round() {
+        if (stored.term() == null) {
+            return;
+        }
+        inRound = true;
+        job(() -> runner.round(!planning && isWorking())).whenComplete((changed, thrown) -> {
+            inRound = false;
+            if (thrown != null) {
+                onProblem(thrown);
+            }
+            planIfDue();
+            published = status(OperatorRates.NONE);
+            boolean watching =
+                    runner.isMoving() || !stored.get().throttledReplicas().isEmpty();
+            if (watching || isWorking()) {
+                schedule(thrown == null && changed ? QUICK_ROUND_MS : ROUND_MS);
+            } else if (wantsPlans() && !planning) {
+                schedule(Math.max(QUICK_ROUND_MS, nextPlanMs - loop.nowMs()));
+            }
+        });
+    }
+
+    private boolean isWorking() {
+        return !stored.orders().paused() && stored.orders().task() != Task.NONE;
+    }
+
+    private boolean wantsPlans() {
+        return isWorking() || (!stored.orders().paused() && stored.orders().mode() == Mode.ON);
+    }
+
+    private void planIfDue() {
+        boolean finished = planned && runner.queued().isEmpty() && !runner.isMoving();
+        // A new plan could not go on with the relief of a volume.
+        boolean relieving =
+                runner.hasRelievedVolume(deletionMs) && !runner.queued().isEmpty();
+        if (planning || !wantsPlans() || !(finished || (loop.nowMs() >= nextPlanMs && !relieving))) {
+            return;
+        }
+        planning = true;
+        int changesBefore = changes;
+        measure()
+                .thenCompose(survey ->
+                        job(() -> changes == changesBefore ? adopt(survey) : CompletableFuture.completedFuture(null)))
+                .whenComplete((nothing, thrown) -> {
+                    planning = false;
+                    if (thrown != null) {
+                        onProblem(thrown);
+                    }
+                    wake();
+                });
+    }
+
+    private CompletableFuture<Survey> measure() {
+        return rates.measure()
+                .thenCompose(logDirs -> Survey.take(
+                        parts, logDirs, rates, runner, stored.orders().drained()));
+    }
+
+    private Plan plan(Survey survey, Set<Goal> goals) {
+        if (runner.hasRelievedVolume(deletionMs)) {
+            goals.remove(Goal.VOLUMES);
+        }
+        // The next plans would undo leader changes that follow a burst. In the mode suggest a human decides, and cannot
+        // wait so long.
+        if (stored.orders().mode() == Mode.ON && !rates.isSettled() && goals.remove(Goal.LEADERS)) {
+            survey.addNote(
+                    "Leaders are not evened out yet: the mode on first measures the write rates for five intervals.");
+        }
+        long minBytes = parts.config().get(BarnabasConfigs.BALANCER_MIN_BYTES);
+        return Planner.plan(survey.snapshot(), new Planner.Options(goals, minBytes, isBegun()));
+    }
+
+    private static Set<Goal> goalsOf(Task task) {
+        return task == Task.DRAIN ? EnumSet.of(Goal.DRAIN) : EnumSet.allOf(Goal.class);
+    }
+
+    private boolean isBegun() {
+        return begun || (stored.orders().task() == Task.BALANCE && runner.isPlanUnfinished());
+    }
+
+    /** Plans, and begins or ends the task. A task that misses a goal waits for as long as time may help. */
+    private CompletableFuture<Void> adopt(Survey survey) {
+        Task task = stored.orders().task();
+        Plan plan = plan(survey, goalsOf(task));
+        begun = isBegun() && !survey.obstacles().isEmpty();
+        notes = Reports.notesOf(survey, plan);
+        // kafka-balance.sh checks the result of a task with a plan, which must not be older than this one.
+        preview = null;
+        obstacles = survey.obstacles();
+        runner.enqueue(plan.moves(), survey);
+        planned = !plan.moves().isEmpty() || runner.isMoving();
+        boolean waits = task != Task.NONE && !plan.notes().isEmpty() && !obstacles.isEmpty();
+        nextPlanMs = loop.nowMs() + (waits && !planned ? Math.min(RETRY_MS, intervalMs) : intervalMs);
+        Task next = task == Task.NONE && !plan.moves().isEmpty() ? Task.BALANCE : planned || waits ? task : Task.NONE;
+        if (!plan.moves().isEmpty()) {
+            long bytes = plan.moves().stream().mapToLong(Move::bytes).sum();
+            LOG.info(
+                    "The balancer has planned {} moves of {} bytes",
+                    plan.moves().size(),
+                    bytes);
+        } else if (next != task) {
+            LOG.info("The balancer has finished. {}", String.join(" ", notes));
+        }
+        return stored.change(state -> state.withOrders(state.orders().withTask(next)));
+    }
+
+    /** The queue may be wrong by now, so a new plan follows after a pause. */
+    private void onProblem(Throwable thrown) {
+        Throwable cause = Futures.cause(thrown);
+        String sentence = (cause instanceof Error ? Failures.triage(cause) : cause).getMessage() + ".";
+        if (!sentence.equals(problem) && stored.term() != null) {
+            boolean expected = cause instanceof ApiException
+                    || cause instanceof TimeoutException
+                    || cause instanceof CoordinationException
+                    || cause instanceof MetadataStoreException;
+            LOG.warn("The balancer tries again soon: {}", sentence, expected ? null : cause);
+        }
+        problem = sentence;
+        problemMs = loop.nowMs();
+        runner.clearQueue();
+        planned = false;
+        nextPlanMs = loop.nowMs() + Math.min(RETRY_MS, intervalMs);
+    }
+
+    private <T> CompletableFuture<T> job(Supplier<CompletableFuture<T>> work) {
+        jobs++;
+        CompletableFuture<T> job = lastJob.handle((result, thrown) -> null).thenCompose(nothing -> work.get());
+        lastJob = job;
+        return job.whenComplete((result, thrown) -> jobs--);
+    }
+
+    /**
+     * Completes when the change is stored, with sentences about the rates that replace the throttle. It fails with an {@link
+     * ApiException} if the change is refused.
+     */
+    CompletableFuture<List<String>> alter(AlterBalancerRequestData request) {
+        if (jobs >= MAX_JOBS) {
+            throw new ApiException(Errors.REQUEST_TIMED_OUT, "Too many changes of the balancer are waiting.");
+        }
+        return job(() -> {
+                    Orders next = OrderChanges.apply(stored.orders(), request);
+                    return throwIfUndrainable(request.drain(), next).thenCompose(nothing -> obey(next));
+                })
+                .thenCompose(nothing -> readOperatorRates())
+                .thenApply(OperatorRates::sentences);
+    }
+
+    private CompletableFuture<OperatorRates> readOperatorRates() {
+        return operatorRates.read(parts.calls().metadata().brokers().keySet());
+    }
+
+    private CompletableFuture<Void> throwIfUndrainable(int broker, Orders next) {
+        if (broker == OrderChanges.NO_BROKER) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Survey> surveyed = parts.calls()
+                .allLogDirs()
+                .thenCompose(logDirs -> Survey.take(parts, logDirs, rates, runner, next.drained()));
+        return surveyed.thenAccept(survey -> throwIfUndrainable(broker, survey.snapshot()));
+    }
+
+    private void throwIfUndrainable(int broker, Snapshot snapshot) {
+        if (!stored.orders().drained().contains(broker)
+                && !parts.calls().metadata().brokers().containsKey(broker)
+                && snapshot.partitions().stream()
+                        .noneMatch(each -> each.replicas().contains(broker))) {
+            throw OrderChanges.refusal("Broker " + broker + " does not run and has no replicas.");
+        }
+        Planner.whyUndrainable(snapshot).ifPresent(why -> {
+            throw OrderChanges.refusal("Broker " + broker + " cannot be drained. " + why);
+        });
+    }
+
+    private CompletableFuture<Void> obey(Orders next) {
+        Orders before = stored.orders();
+        return stored.change(state -> state.withOrders(next)).thenRun(() -> {
+            if (next.task() != before.task() || !next.drained().equals(before.drained())) {
+                runner.clearQueue();
+                notes = List.of();
+            }
+            begun &= next.task() == Task.BALANCE;
+            changes++;
+            nextPlanMs = loop.nowMs();
+            obstacles = List.of();
+            preview = null;
+            published = status(OperatorRates.NONE);
+            wake();
+        });
+    }
+
+    /** The status, and the plan if the request asks for it. Requests within a few seconds share one plan. */
+    CompletableFuture<DescribeBalancerResponseData> describe(DescribeBalancerRequestData request) {
+        if (request.plan() && request.dryRun()) {
+            return dryRun(request);
+        }
+        if (!request.plan() || stored.orders().mode() == Mode.OFF) {
+            return readOperatorRates().thenApply(this::status);
+        }
+        CompletableFuture<Preview> shared = preview;
+        if (shared == null) {
+            CompletableFuture<Preview> made =
+                    measure().thenApply(survey -> Preview.of(survey, plan(survey, EnumSet.allOf(Goal.class))));
+            made.whenComplete((result, thrown) -> loop.schedule(
+                    () -> preview = preview == made ? null : preview, thrown == null ? PREVIEW_LIFE_MS : 0));
+            preview = made;
+            shared = made;
+        }
+        return shared.thenCompose(made -> report(made, request.maxMoves()));
+    }
+
+    /** The moves that a change would start, and why they would wait. */
+    private CompletableFuture<DescribeBalancerResponseData> dryRun(DescribeBalancerRequestData request) {
+        Orders next = OrderChanges.apply(
+                stored.orders(),
+                new AlterBalancerRequestData()
+                        .setExecute(request.execute())
+                        .setResume(request.resume())
+                        .setDrain(request.drain())
+                        .setUndrain(request.undrain()));
+        CompletableFuture<DescribeBalancerResponseData> response;
+        if (next.task() == Task.NONE && next.mode() != Mode.ON) {
+            response = report(Preview.EMPTY, 0);
+        } else if (dryRuns >= MAX_DRY_RUNS) {
+            throw new ApiException(
+                    Errors.REQUEST_TIMED_OUT,
+                    "Other previews are waiting for the balancer. Try again in some seconds.");
+        } else {
+            CompletableFuture<Survey> surveyed =
+                    rates.measure().thenCompose(logDirs -> Survey.take(parts, logDirs, rates, runner, next.drained()));
+            dryRuns++;
+            response = surveyed.whenComplete((survey, thrown) -> dryRuns--).thenCompose(survey -> {
+                if (request.drain() != OrderChanges.NO_BROKER) {
+                    throwIfUndrainable(request.drain(), survey.snapshot());
+                }
+                return report(Preview.of(survey, plan(survey, goalsOf(next.task()))), request.maxMoves());
+            });
+        }
+        return response.thenApply(report -> report.setWaiting(report.waiting().stream()
+                .filter(reason -> next.paused() || !reason.equals(PAUSED))
+                .toList()));
+    }
+
+    private CompletableFuture<DescribeBalancerResponseData> report(Preview made, int maxMoves) {
+        return readOperatorRates().thenApply(overrides -> made.addTo(status(overrides), overrides, maxMoves));
+    }
+
+    private DescribeBalancerResponseData status(OperatorRates overrides) {
+        Orders orders = stored.orders();
+        boolean endsMoves = orders.task() == Task.NONE && runner.isMoving();
+        DescribeBalancerResponseData status = new DescribeBalancerResponseData()
+                .setBalancerId(parts.brokerId())
+                .setMode(BalancerState.nameOf(orders.mode()))
+                .setPaused(orders.paused())
+                .setTask(BalancerState.nameOf(endsMoves ? Task.BALANCE : orders.task()))
+                .setThrottle(orders.throttle())
+                .setOverrides(overrides.sentences())
+                .setDrained(List.copyOf(orders.drained()))
+                .setWaiting(waiting())
+                .setNotes(notes);
+        return Reports.addProgress(status, runner, overrides, loop.nowMs());
+    }
+
+    private List<String> waiting() {
+        List<String> waiting = new ArrayList<>();
+        if (stored.orders().paused()) {
+            waiting.add(PAUSED);
+        }
+        if (!problem.isEmpty() && loop.nowMs() - problemMs < 3 * RETRY_MS) {
+            waiting.add(problem);
+        }
+        if (wantsPlans()) {
+            waiting.addAll(obstacles);
+        }
+        waiting.addAll(runner.fullVolumes());
+        Set<Integer> live = parts.calls().metadata().brokers().keySet();
+        runner.runningMoves().stream()
+                .flatMap(run -> run.move.to().stream())
+                .filter(id -> !live.contains(id))
+                .distinct()
+                .forEach(id -> waiting.add("Running moves cannot end until broker " + id + " is back or drained."));
+        runner.runningMoves().stream()
+                .flatMap(run -> Stream.ofNullable(parts.calls().metadata().partition(run.move.partition()))
+                        .flatMap(partition -> partition.offlineReplicas().stream())
+                        .filter(run.move.to()::contains))
+                .filter(live::contains)
+                .distinct()
+                .forEach(id -> waiting.add("Running moves need a log directory of broker " + id
+                        + " that has failed. Repair or drain that broker."));
+        if (runner.runningMoves().stream().anyMatch(run -> Collections.disjoint(run.move.from(), live))) {
+            waiting.add("Running moves cannot copy, because all old replicas of their partitions are down.");
+        }
+        return waiting;
+    }
+}

@@ -1,0 +1,21 @@
+package io.barnabas.feature.balancer;
+
+import io.barnabas.coordination.ConfigStore;
+import io.barnabas.coordination.EncryptionRules;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.loop.Loop;
+
+/**
+ * What a broker gives the balancer, whether it is elected or not.
+ *
+ * @param config has the balancer's settings
+ */
+record BalancerParts(
+        int brokerId,
+        KafkaConfig config,
+        Loop loop,
+        ClusterCalls calls,
+        Restarts restarts,
+        ConfigStore configs,
+        EncryptionRules encryption,
+        BalancerMetrics metrics) {}

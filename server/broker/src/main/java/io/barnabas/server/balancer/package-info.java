@@ -1,8 +1,0 @@
-/**
- * Runs the balancer on one elected broker. It measures the cluster, has {@link io.barnabas.balancer.Planner} plan, and carries the
- * plan out with the requests and settings that an operator would use. All of it runs on one thread, and never blocks it.
- */
-@NullMarked
-package io.barnabas.server.balancer;
-
-import org.jspecify.annotations.NullMarked;
