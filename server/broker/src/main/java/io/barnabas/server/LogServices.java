@@ -2,8 +2,8 @@ package io.barnabas.server;
 
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.ErasureStore;
-import io.barnabas.server.encryption.Encryption;
-import io.barnabas.server.erasure.Erasures;
+import io.barnabas.feature.encryption.Encryption;
+import io.barnabas.feature.erasure.Erasures;
 import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import java.util.concurrent.ScheduledExecutorService;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.security.scram.ScramMechanism;
+import io.barnabas.feature.token.SignedToken;
 import io.barnabas.server.security.KafkaPrincipal;
-import io.barnabas.server.security.token.SignedToken;
 import io.barnabas.simulation.broker.Hooks;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.store.SimZooKeeper;

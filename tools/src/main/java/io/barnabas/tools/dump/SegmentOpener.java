@@ -1,9 +1,9 @@
 package io.barnabas.tools.dump;
 
+import io.barnabas.feature.encryption.KeyFile;
+import io.barnabas.feature.encryption.MasterKeys;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
-import io.barnabas.server.encryption.KeyFile;
-import io.barnabas.server.encryption.MasterKeys;
 import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.MasterKey;
 import io.barnabas.storage.encryption.SegmentKey;

@@ -12,7 +12,7 @@ import io.barnabas.common.record.Header;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatchBuilder;
-import io.barnabas.server.encryption.KeyFile;
+import io.barnabas.feature.encryption.KeyFile;
 import io.barnabas.storage.encryption.KeyWrap;
 import io.barnabas.storage.encryption.SegmentKey;
 import io.barnabas.storage.encryption.TopicKey;

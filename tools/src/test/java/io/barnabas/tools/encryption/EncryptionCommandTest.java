@@ -19,7 +19,7 @@ import io.barnabas.common.message.RewrapKeysResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.server.encryption.KeyFile;
+import io.barnabas.feature.encryption.KeyFile;
 import io.barnabas.tools.Progress;
 import io.barnabas.tools.ScriptedCluster;
 import java.io.ByteArrayOutputStream;

@@ -1,0 +1,266 @@
+package io.barnabas.feature.erasure;
+
+import io.barnabas.common.InternalTopics;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.message.DescribeErasuresResponseData.DescribedErasure;
+import io.barnabas.common.message.DescribeErasuresResponseData.ErasedReplica;
+import io.barnabas.common.message.EraseRecordsRequestData;
+import io.barnabas.common.message.PreviewErasureRequestData;
+import io.barnabas.common.message.PreviewErasureResponseData;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.KeyHashes;
+import io.barnabas.coordination.ErasureStore;
+import io.barnabas.coordination.ErasureStore.Progress;
+import io.barnabas.metadata.Erasure;
+import io.barnabas.metadata.Erasure.Receipt;
+import io.barnabas.storage.compaction.BatchEraser;
+import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.cleaner.LogRewrites;
+import io.barnabas.storage.log.cleaner.SegmentRewriter;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What clients ask of erasures. The caller has checked their permissions. Thread-safe. Refusals are {@link ApiException}s. */
+public final class ErasureRequests {
+    private static final Logger LOG = LoggerFactory.getLogger(Erasures.class);
+    private static final int MAX_TOPICS = 100;
+    /** The receipts of one broker must fit into a znode. */
+    private static final int MAX_PARTITIONS = 10_000;
+
+    /** It is printed on the terminals of other users. */
+    private static final Pattern REFERENCE = Pattern.compile("\\P{Cc}{0,200}");
+
+    private static final int PREVIEW_BYTES = 16 * 1024 * 1024;
+
+    private final Erasures erasures;
+    private final ErasureStore store;
+    private final LogRewrites rewrites;
+
+    public ErasureRequests(Erasures erasures, LogRewrites rewrites) {
+        this.erasures = erasures;
+        this.store = erasures.store();
+        this.rewrites = rewrites;
+    }
+
+    /** Reads a part of a log, and so may wait for the disk. */
+    public PreviewErasureResponseData preview(PreviewErasureRequestData request) {
+        throwIfInternal(request.topic());
+        KeyHashes keys = keys(request.secret(), request.hashes());
+        TopicPartition partition = new TopicPartition(request.topic(), request.partition());
+        UnifiedLog log = rewrites.logs().getLog(partition).orElseThrow(Errors.NOT_LEADER_OR_FOLLOWER::exception);
+        try {
+            SegmentRewriter.Inspected part =
+                    SegmentRewriter.inspect(log, keys, Math.max(0, request.fromOffset()), PREVIEW_BYTES);
+            BatchEraser.Left unreadable = part.found().left();
+            return new PreviewErasureResponseData()
+                    .setUnreadableOffset(unreadable == null ? -1 : unreadable.offset())
+                    .setRecords(part.found().matches())
+                    .setFirstOffset(part.found().firstMatch())
+                    .setLastOffset(part.found().lastMatch())
+                    .setMovesEnd(part.found().movesEnd())
+                    .setReadBytes(part.readBytes())
+                    .setNextOffset(part.nextOffset());
+        } catch (IOException e) {
+            // Also if the log was truncated meanwhile. The error is retriable.
+            throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "The log of " + partition + " cannot be read: " + e);
+        }
+    }
+
+    /** Completes when the request is stored. */
+    public CompletableFuture<Void> erase(EraseRecordsRequestData request, String principal) {
+        KeyHashes keys = keys(request.secret(), request.hashes());
+        Set<String> names = new TreeSet<>(request.topics());
+        if (request.id().equals(Uuid.ZERO_UUID) || names.isEmpty() || names.size() > MAX_TOPICS) {
+            throw new ApiException(Errors.INVALID_REQUEST, "A request has an id, and 1 to " + MAX_TOPICS + " topics.");
+        }
+        if (!REFERENCE.matcher(request.reference()).matches()) {
+            throw new ApiException(
+                    Errors.INVALID_REQUEST, "A reference has at most 200 characters, and no control characters.");
+        }
+        names.forEach(ErasureRequests::throwIfInternal);
+        return store.topics(names)
+                .thenCompose(topics -> {
+                    if (topics.stream()
+                                    .mapToInt(topic -> topic.endOffsets().size())
+                                    .sum()
+                            > MAX_PARTITIONS) {
+                        throw new ApiException(
+                                Errors.INVALID_REQUEST,
+                                "A request covers at most " + MAX_PARTITIONS + " partitions. Name fewer topics.");
+                    }
+                    Erasure erasure = new Erasure(
+                            request.id(),
+                            principal,
+                            request.reference(),
+                            keys.size(),
+                            topics,
+                            Erasure.State.OPEN,
+                            rewrites.time().milliseconds(),
+                            -1);
+                    return store.create(erasure, keys);
+                })
+                .thenRun(() -> {
+                    LOG.info(
+                            "{} has asked for erasure {} of {} keys in the topics {}",
+                            principal,
+                            request.id(),
+                            keys.size(),
+                            names);
+                    erasures.onTaken(request.id());
+                });
+    }
+
+    /**
+     * Lets withheld logs be served, and returns their partitions. Only leaders are accepted: their followers copy them, and those of
+     * other leaders must not bring erased records back. It waits for the disk.
+     */
+    public List<String> acceptRestored(Set<String> topics, String principal) {
+        List<String> accepted = new ArrayList<>();
+        for (UnifiedLog log : rewrites.logs().allLogs()) {
+            TopicPartition partition = log.topicPartition();
+            if (!log.repair().isWithheld() || !topics.contains(partition.topic())) {
+                continue;
+            }
+            if (erasures.leads(partition)) {
+                // The copy of a running move has the old mark.
+                if (rewrites.logs().upkeep().hasOtherLog(partition)) {
+                    throw new ApiException(
+                            Errors.KAFKA_STORAGE_ERROR,
+                            partition + " is moving to another log directory. Try again later.");
+                }
+                try {
+                    erasures.ages().accept(log);
+                } catch (IOException e) {
+                    throw log.failed("Error while writing the erasure mark of " + partition, e);
+                }
+                LOG.warn(
+                        "{} has accepted {}, which is older than an erasure. Erase its keys again",
+                        principal,
+                        log.directory());
+                accepted.add(partition.toString());
+            }
+            log.repair().askForRole();
+        }
+        return accepted;
+    }
+
+    /** Reads no receipts. Empty if there is no such erasure. */
+    public CompletableFuture<Optional<Erasure>> find(Uuid id) {
+        return store.summary(id);
+    }
+
+    /** Does nothing if the erasure has ended. */
+    public CompletableFuture<Void> abandon(Erasure erasure, String principal) {
+        return read(erasure).thenCompose(found -> found.filter(
+                        seen -> seen.erasure().state() == Erasure.State.OPEN)
+                .map(seen -> store.end(
+                                seen, Erasure.State.ABANDONED, rewrites.time().milliseconds())
+                        .thenRun(() -> LOG.warn("{} has abandoned erasure {}", principal, erasure.id())))
+                .orElseGet(() -> CompletableFuture.completedFuture(null)));
+    }
+
+    /** Describes all erasures, without their replicas. */
+    public CompletableFuture<List<DescribedErasure>> describeAll() {
+        return store.all()
+                .thenApply(all -> all.stream().map(ErasureRequests::describe).toList());
+    }
+
+    /** Describes an erasure with its replicas, if it still exists. */
+    public CompletableFuture<List<DescribedErasure>> describeReplicas(Erasure erasure) {
+        return read(erasure).thenApply(found -> found.stream()
+                .map(progress -> describe(progress.erasure()).setReplicas(replicas(progress)))
+                .toList());
+    }
+
+    /** Clients choose the ids, so one that was pruned may belong to other topics by now. */
+    private CompletableFuture<Optional<Progress>> read(Erasure authorized) {
+        return store.read(authorized.id())
+                .thenApply(
+                        found -> found.filter(now -> now.erasure().topicNames().equals(authorized.topicNames())));
+    }
+
+    private static DescribedErasure describe(Erasure erasure) {
+        return new DescribedErasure()
+                .setId(erasure.id())
+                .setPrincipal(erasure.principal())
+                .setReference(erasure.reference())
+                .setTopics(erasure.topicNames())
+                .setKeys(erasure.keys())
+                .setState(erasure.state().name().toLowerCase(Locale.ROOT))
+                .setCreatedMs(erasure.createdMs())
+                .setEndedMs(erasure.endedMs());
+    }
+
+    private static List<ErasedReplica> replicas(Progress progress) {
+        SortedMap<TopicPartition, List<Integer>> replicas = progress.replicas();
+        if (progress.erasure().state() == Erasure.State.DONE) {
+            // They may have moved since.
+            SortedMap<TopicPartition, List<Integer>> signers = new TreeMap<>();
+            progress.reports().forEach((broker, report) -> report.receipts().forEach((partition, receipt) -> {
+                if (receipt.isSigned()) {
+                    signers.computeIfAbsent(partition, each -> new ArrayList<>())
+                            .add(broker);
+                }
+            }));
+            replicas = signers;
+        }
+        Map<TopicPartition, Long> ends = progress.erasure().endOffsets();
+        List<ErasedReplica> described = new ArrayList<>();
+        replicas.forEach((partition, brokers) -> brokers.stream().sorted().forEach(broker -> {
+            Receipt receipt = progress.receipt(partition, broker);
+            String state = state(receipt, progress.liveBrokers().get(broker));
+            described.add(new ErasedReplica()
+                    .setTopic(partition.topic())
+                    .setPartition(partition.partition())
+                    .setBrokerId(broker)
+                    .setEndOffset(ends.getOrDefault(partition, Erasure.UNFIXED))
+                    .setState(state)
+                    .setSignedMs(receipt.signedMs())
+                    .setRemovedRecords(receipt.removedRecords())
+                    .setReadBytes(receipt.readBytes())
+                    .setProblem(state.equals("failing") ? receipt.problem() : null));
+        }));
+        return described;
+    }
+
+    /** @param isOurs null if the broker does not run */
+    private static String state(Receipt receipt, @Nullable Boolean isOurs) {
+        if (receipt.isSigned()) {
+            return "signed";
+        }
+        return isOurs == null
+                ? "absent"
+                : !isOurs ? "apache" : receipt.problem().isEmpty() ? "working" : "failing";
+    }
+
+    private static void throwIfInternal(String topic) {
+        if (InternalTopics.contains(topic)) {
+            throw new ApiException(
+                    Errors.INVALID_TOPIC_EXCEPTION,
+                    "Records of the internal topic " + topic + " cannot be erased: its coordinator depends on them.");
+        }
+    }
+
+    private static KeyHashes keys(byte[] secret, byte[] hashes) {
+        try {
+            return new KeyHashes(secret, hashes);
+        } catch (IllegalArgumentException e) {
+            throw new ApiException(Errors.INVALID_REQUEST, e.getMessage());
+        }
+    }
+}

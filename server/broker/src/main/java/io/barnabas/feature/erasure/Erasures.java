@@ -1,0 +1,370 @@
+package io.barnabas.feature.erasure;
+
+import static java.util.Objects.requireNonNull;
+
+import io.barnabas.common.Failures;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.metrics.MetricName;
+import io.barnabas.common.metrics.Metrics;
+import io.barnabas.coordination.ClusterCoordination;
+import io.barnabas.coordination.ErasureStore;
+import io.barnabas.coordination.ErasureStore.Progress;
+import io.barnabas.coordination.SessionListener;
+import io.barnabas.coordination.store.Futures;
+import io.barnabas.coordination.store.Unreadable;
+import io.barnabas.metadata.Erasure;
+import io.barnabas.metadata.Erasure.Receipt;
+import io.barnabas.metadata.Erasure.Report;
+import io.barnabas.metadata.FinishedErasures;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
+import io.barnabas.server.link.BrokerClient;
+import io.barnabas.server.link.PartitionOffsets;
+import io.barnabas.server.loop.Loop;
+import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.storage.log.LoadHook;
+import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.cleaner.LogRewrites;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows the open erasures of the cluster. In each round it starts the work that is due and takes one step in the store: it fixes end
+ * offsets, writes this broker's receipts, confirms them when all have signed, or ends the erasure when all have confirmed. Without open
+ * erasures it has no timer.
+ */
+public final class Erasures implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Erasures.class);
+    /** Bounds the load on the store, because every write makes every broker read. */
+    private static final long MIN_ROUND_MS = 100;
+    /** No event tells that a high watermark has risen. */
+    private static final long ROUND_MS = 500;
+
+    private static final long REREAD_MS = 30_000;
+    /** The broker that has taken a request fixes its end offsets. The others help after this time. */
+    private static final long HEAD_START_MS = 5_000;
+
+    private final int brokerId;
+    private final ErasureStore store;
+    private final LogRewrites rewrites;
+    private final LogAges ages;
+    private final Loop loop;
+    private final Map<Uuid, OpenErasure> open = new ConcurrentSkipListMap<>();
+    private final Map<Uuid, Fixing> fixing = new HashMap<>();
+    private final Set<Uuid> takenHere = new HashSet<>();
+    private final Set<String> erasedTopics = ConcurrentHashMap.newKeySet();
+    private volatile @Nullable Cluster cluster;
+    private boolean inRound;
+    private boolean woken;
+    private boolean stale = true;
+    private long readMs;
+    private @Nullable ScheduledFuture<?> timer;
+
+    private record Cluster(MetadataCache metadata, BrokerClient brokers) {}
+
+    private record Stored(List<OpenErasure> open, Map<String, FinishedErasures> finished) {}
+
+    /** The search for the end offsets of one erasure. It runs beside the rounds, because a leader may take seconds to answer. */
+    private static final class Fixing {
+        final EndOffsets offsets;
+        long nextMs;
+        boolean running;
+
+        Fixing(EndOffsets offsets, long nextMs) {
+            this.offsets = offsets;
+            this.nextMs = nextMs;
+        }
+    }
+
+    /** @param executor for light work that does not block */
+    public Erasures(
+            int brokerId,
+            ErasureStore store,
+            LogRewrites rewrites,
+            ScheduledExecutorService executor,
+            Metrics metrics) {
+        this.brokerId = brokerId;
+        this.store = store;
+        this.rewrites = rewrites;
+        this.ages = new LogAges(rewrites.logs());
+        this.loop = new Loop(executor, rewrites.time());
+        metrics.gauge(MetricName.of("kafka.server", "Erasure", "OpenErasures"), open::size);
+        metrics.gauge(MetricName.of("kafka.server", "Erasure", "OldestOpenErasureMs"), () -> open.values().stream()
+                .mapToLong(each -> rewrites.time().milliseconds()
+                        - each.progress().erasure().createdMs())
+                .reduce(0, Math::max));
+        rewrites.logs().upkeep().beforeServing(new AtStart());
+    }
+
+    /**
+     * Reads the erasures. Wait for it before the logs are loaded, so that a replica that was away erases before it serves. Not after
+     * {@link #start}.
+     */
+    public CompletableFuture<Void> load() {
+        return read(future -> future)
+                .thenCompose(nothing -> fenceEndOffsets())
+                .thenCompose(nothing -> readErasedTopics());
+    }
+
+    /** A log without an end offset is erased completely. So an offset that was read before this start must not be fixed any more. */
+    private CompletableFuture<Void> fenceEndOffsets() {
+        List<CompletableFuture<Void>> raised = open.values().stream()
+                .filter(each -> !each.unfixed().isEmpty())
+                .map(each -> store.raiseVersion(each.progress()))
+                .toList();
+        return raised.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : Futures.all(raised).thenCompose(nothing -> read(future -> future));
+    }
+
+    /** An erasure does not wait for an absent broker that is no replica, although that may still have an old log. */
+    private CompletableFuture<Void> readErasedTopics() {
+        return store.all().thenAccept(all -> all.forEach(each -> erasedTopics.addAll(each.topicNames())));
+    }
+
+    /** Call once, when the broker is registered. */
+    public void start(MetadataCache metadata, BrokerClient brokers, ClusterCoordination coordination) {
+        cluster = new Cluster(metadata, brokers);
+        ages.onRegistered();
+        store.onChange(this::reread);
+        metadata.addListener((image, delta) -> {
+            if (!open.isEmpty()) {
+                reread();
+            }
+        });
+        coordination.addSessionListener(new SessionListener() {
+            @Override
+            public void onReregistered(long brokerEpoch) {
+                ages.onRegistered();
+                reread();
+                readErasedTopics().exceptionally(thrown -> {
+                    LOG.warn("Could not read the erasures that have ended meanwhile: {}", thrown.toString());
+                    return null;
+                });
+            }
+        });
+        reread();
+    }
+
+    ErasureStore store() {
+        return store;
+    }
+
+    LogAges ages() {
+        return ages;
+    }
+
+    boolean leads(TopicPartition name) {
+        PartitionImage partition = requireNonNull(cluster).metadata().image().partition(name);
+        return partition != null && partition.leader() == brokerId;
+    }
+
+    /** This broker has stored a request, and fixes its end offsets at once. */
+    void onTaken(Uuid id) {
+        loop.execute(() -> {
+            Fixing known = fixing.get(id);
+            if (known == null) {
+                takenHere.add(id);
+            } else {
+                known.nextMs = loop.nowMs();
+            }
+        });
+        reread();
+    }
+
+    private void reread() {
+        loop.execute(() -> {
+            stale = true;
+            wake();
+        });
+    }
+
+    private void wake() {
+        if (!woken) {
+            woken = true;
+            if (!inRound) {
+                schedule(MIN_ROUND_MS);
+            }
+        }
+    }
+
+    private void schedule(long delayMs) {
+        if (timer != null) {
+            timer.cancel(false);
+        }
+        timer = loop.schedule(this::round, delayMs);
+    }
+
+    private void round() {
+        inRound = true;
+        woken = false;
+        boolean reads = stale || loop.nowMs() - readMs >= REREAD_MS;
+        stale = false;
+        readMs = reads ? loop.nowMs() : readMs;
+        (reads ? read(loop::adopt) : CompletableFuture.<Void>completedFuture(null))
+                .thenCompose(nothing ->
+                        Futures.all(open.values().stream().map(this::step).toList()))
+                .whenComplete((nothing, thrown) -> {
+                    inRound = false;
+                    fixing.keySet().retainAll(open.keySet());
+                    if (thrown != null) {
+                        // Mostly another broker has written first.
+                        LOG.debug(
+                                "The erasures are read again",
+                                Futures.cause(thrown) instanceof Error error ? Failures.triage(error) : thrown);
+                        stale = true;
+                    }
+                    if (woken || stale || !open.isEmpty()) {
+                        schedule(woken && thrown == null ? MIN_ROUND_MS : ROUND_MS);
+                    }
+                });
+    }
+
+    private CompletableFuture<Void> read(UnaryOperator<CompletableFuture<Stored>> onThread) {
+        return onThread.apply(store.open()
+                        .thenCompose(ids ->
+                                Futures.values(ids.stream().map(this::read).toList()))
+                        .thenApply(found ->
+                                found.stream().flatMap(Optional::stream).toList())
+                        .thenCompose(found -> store.finished().thenApply(finished -> new Stored(found, finished))))
+                .thenAccept(stored -> {
+                    List<OpenErasure> found = stored.open();
+                    ages.update(found.stream().map(OpenErasure::progress).toList(), stored.finished());
+                    open.values().stream()
+                            .filter(known -> !found.contains(known))
+                            .forEach(OpenErasure::end);
+                    open.values().retainAll(found);
+                    found.forEach(each -> open.put(each.progress().erasure().id(), each));
+                });
+    }
+
+    private CompletableFuture<Optional<OpenErasure>> read(Uuid id) {
+        OpenErasure known = open.get(id);
+        return store.read(id)
+                .thenCompose(found -> {
+                    if (found.isEmpty() || found.get().erasure().state() != Erasure.State.OPEN) {
+                        return CompletableFuture.completedFuture(Optional.<OpenErasure>empty());
+                    }
+                    if (known != null) {
+                        known.update(found.get());
+                        return CompletableFuture.completedFuture(Optional.of(known));
+                    }
+                    return store.keys(id)
+                            .thenApply(keys ->
+                                    keys.map(each -> new OpenErasure(brokerId, found.get(), each, rewrites, ages)));
+                })
+                // One invalid node must not hold up the other erasures, or the start of the broker.
+                .exceptionally(thrown -> Unreadable.<OpenErasure>skip(() -> {
+                    throw Futures.cause(thrown) instanceof IllegalArgumentException invalid
+                            ? invalid
+                            : new CompletionException(Futures.cause(thrown));
+                }));
+    }
+
+    private CompletableFuture<Void> step(OpenErasure erasure) {
+        Progress seen = erasure.progress();
+        fixEndOffsets(erasure);
+        // After the progress was read: a confirmation says that the receipts held when all others had signed.
+        boolean clean = erasure.work(() -> loop.execute(this::wake));
+        SortedMap<TopicPartition, Receipt> receipts = erasure.receipts();
+        Report stored = seen.report(brokerId);
+        if (!receipts.equals(stored.receipts())) {
+            return written(store.report(seen, brokerId, new Report(receipts, stored.revision() + 1, -1)));
+        }
+        if (!seen.isSignedByAll() || !clean) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (stored.confirms() != seen.revision()) {
+            return written(store.report(seen, brokerId, new Report(receipts, stored.revision(), seen.revision())));
+        }
+        if (!seen.isConfirmedByAll()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return written(store.end(seen, Erasure.State.DONE, rewrites.time().milliseconds()))
+                .thenRun(() -> LOG.info(
+                        "Erasure {} is done: every replica has signed",
+                        seen.erasure().id()));
+    }
+
+    private CompletableFuture<Void> written(CompletableFuture<Void> write) {
+        return loop.adopt(write).whenComplete((nothing, thrown) -> stale = true);
+    }
+
+    private void fixEndOffsets(OpenErasure erasure) {
+        Cluster known = requireNonNull(cluster);
+        Progress seen = erasure.progress();
+        MetadataImage image = known.metadata().image();
+        Fixing search = fixing.computeIfAbsent(
+                seen.erasure().id(),
+                id -> new Fixing(
+                        new EndOffsets(new PartitionOffsets(known.brokers(), known.metadata()::image), loop),
+                        loop.nowMs() + (takenHere.remove(id) ? 0 : HEAD_START_MS)));
+        List<TopicPartition> unfixed = erasure.unfixed();
+        if (search.running || loop.nowMs() < search.nextMs || unfixed.isEmpty()) {
+            return;
+        }
+        search.running = true;
+        search.offsets
+                .find(image, unfixed, store.version(seen))
+                .thenCompose(found -> found.isEmpty()
+                        ? CompletableFuture.completedFuture(null)
+                        : written(store.fixEndOffsets(seen, found)))
+                .whenComplete((nothing, thrown) -> {
+                    search.running = false;
+                    search.nextMs = loop.nowMs() + ROUND_MS;
+                });
+    }
+
+    @Override
+    public void close() {
+        loop.close();
+        Cluster known = cluster;
+        if (known != null) {
+            known.brokers().close();
+        }
+    }
+
+    private final class AtStart implements LoadHook {
+        @Override
+        public boolean hasWork(TopicPartition partition) {
+            return open.values().stream().anyMatch(each -> each.concerns(partition));
+        }
+
+        @Override
+        public boolean mayHaveErasedRecords(String topic) {
+            return erasedTopics.contains(topic);
+        }
+
+        @Override
+        public boolean isOutdated(UnifiedLog log) throws IOException {
+            return ages.isOutdated(log);
+        }
+
+        @Override
+        public void prepare(UnifiedLog log, BooleanSupplier cancelled) throws IOException {
+            for (OpenErasure each : open.values()) {
+                if (each.concerns(log.topicPartition())) {
+                    each.eraseAtStart(log, cancelled);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Erases the records with certain keys from this broker's logs, and signs for it in the store. No broker coordinates: each does its
+ * part, and the one that sees the last confirmation ends the erasure.
+ */
+@NullMarked
+package io.barnabas.feature.erasure;
+
+import org.jspecify.annotations.NullMarked;

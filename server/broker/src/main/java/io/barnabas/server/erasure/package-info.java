@@ -1,8 +1,0 @@
-/**
- * Erases the records with certain keys from this broker's logs, and signs for it in the store. No broker coordinates: each does its
- * part, and the one that sees the last confirmation ends the erasure.
- */
-@NullMarked
-package io.barnabas.server.erasure;
-
-import org.jspecify.annotations.NullMarked;

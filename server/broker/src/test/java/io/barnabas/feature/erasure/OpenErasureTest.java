@@ -1,0 +1,235 @@
+package io.barnabas.feature.erasure;
+
+import static io.barnabas.storage.log.RewrittenLogs.TP;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.record.KeyHashes;
+import io.barnabas.coordination.ErasureStore.Progress;
+import io.barnabas.metadata.Erasure;
+import io.barnabas.metadata.Erasure.Receipt;
+import io.barnabas.storage.log.ManualScheduler;
+import io.barnabas.storage.log.RewrittenLogs;
+import io.barnabas.storage.log.cleaner.LogRewrites;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A broker may stop as soon as it has signed, and the erasure then ends without it. So its receipt must hold by itself. */
+class OpenErasureTest {
+    private static final int BROKER = 1;
+    private static final long END = 3;
+
+    private final ManualScheduler thread = new ManualScheduler();
+    private RewrittenLogs logs;
+    private OpenErasure erasure;
+
+    @BeforeEach
+    void start(@TempDir Path root) throws IOException {
+        logs = new RewrittenLogs(root).start();
+        logs.append((int) END, "alice");
+        erasure = open(END);
+    }
+
+    private OpenErasure open(long end) {
+        return new OpenErasure(
+                BROKER,
+                progress(end, BROKER),
+                KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], List.of("alice".getBytes(ISO_8859_1))),
+                new LogRewrites(logs.manager, logs.rewriter, thread, Time.SYSTEM),
+                new LogAges(logs.manager));
+    }
+
+    private static Progress progress(long end, int replica) {
+        Erasure.Topic topic = new Erasure.Topic(TP.topic(), Uuid.ZERO_UUID, List.of(end));
+        return new Progress(
+                new Erasure(new Uuid(1, 1), "User:a", "", 1, List.of(topic), Erasure.State.OPEN, 0, -1),
+                new TreeMap<>(),
+                new TreeMap<>(Map.of(TP, List.of(replica))),
+                Map.of(BROKER, true),
+                Map.of());
+    }
+
+    @AfterEach
+    void close() {
+        logs.close();
+    }
+
+    private Receipt round() {
+        erasure.work(() -> {});
+        thread.runAll();
+        return erasure.receipts().getOrDefault(TP, Receipt.NONE);
+    }
+
+    @Test
+    void shouldClearLeftoverDirectoriesBeforeItSigns() throws IOException {
+        Path segment = logs.log().logSegments().get(0).logFile();
+        Path copy = Files.createDirectory(logs.root.resolve("orders-0.abc-future"));
+        Files.copy(segment, copy.resolve(segment.getFileName()));
+
+        assertTrue(round().isSigned());
+        assertFalse(logs.isOnDisk("alice"));
+    }
+
+    @Test
+    void shouldNotSignForRecordsOfADeposedLeaderUntilTheirFilesAreGone() throws IOException {
+        // They are older than the request, but lie above the end of the new leader's log.
+        logs.append(30, "alice");
+        logs.log().updateHighWatermark(END);
+        assertFalse(round().isSigned());
+
+        logs.log().truncateTo(END);
+
+        assertTrue(round().isSigned());
+        assertFalse(logs.isOnDisk("alice"));
+    }
+
+    @Test
+    void shouldNotSignBeforeTheLogHasItsMark() throws IOException {
+        Files.createDirectories(logs.log().directory().resolve("erasure.mark.tmp/obstacle"));
+
+        Receipt receipt = round();
+
+        assertFalse(receipt.isSigned());
+        assertTrue(receipt.problem().contains("mark cannot be written"), receipt.problem());
+    }
+
+    @Test
+    void shouldMarkALogThatWasErasedAtTheStartOnlyWhenItCannotCopyTheKeysAnyMore() throws IOException {
+        erasure.update(progress(Erasure.UNFIXED, BROKER));
+        erasure.eraseAtStart(logs.log(), () -> false);
+        assertTrue(logs.log().repair().erasureMark().further().isEmpty());
+
+        erasure.update(progress(END, BROKER));
+
+        assertTrue(round().isSigned());
+        assertFalse(logs.log().repair().erasureMark().further().isEmpty());
+    }
+
+    @Test
+    void shouldSignWhenLaterRecordsAreCommitted() {
+        logs.append(1, "alice");
+        logs.log().updateHighWatermark(END);
+        round();
+
+        logs.append(2, "alice");
+        logs.log().updateHighWatermark(END + 1);
+
+        assertTrue(round().isSigned());
+    }
+
+    @Test
+    void shouldEraseWhatALogGotBetweenTheStartAndAMoveAway() throws IOException {
+        // Given a log that was erased at the start, and has grown since
+        erasure.update(progress(Erasure.UNFIXED, BROKER));
+        erasure.eraseAtStart(logs.log(), () -> false);
+        logs.append(2, "alice");
+
+        // When the end offset is fixed after the partition has moved to another broker
+        erasure.update(progress(END + 5, BROKER + 1));
+        round();
+
+        // Then
+        assertFalse(logs.isOnDisk("alice"));
+        assertTrue(erasure.work(() -> {}));
+    }
+
+    private void overwrite(int position, int value) throws IOException {
+        try (FileChannel file = FileChannel.open(logs.log().logSegments().get(0).logFile(), StandardOpenOption.WRITE)) {
+            file.write(ByteBuffer.wrap(new byte[] {(byte) value}), position);
+        }
+    }
+
+    @Test
+    void shouldEraseAroundADamagedBatchAndSignWhenItIsDeleted() throws IOException {
+        // Given a flipped bit in the value of the fourth batch
+        logs.append(1, "bob");
+        overwrite((int) logs.log().size() - 2, '!');
+        logs.append(30, "alice");
+        erasure.update(progress(34, BROKER));
+
+        // When
+        erasure.eraseAtStart(logs.log(), () -> false);
+        Receipt receipt = round();
+
+        // Then
+        assertFalse(logs.isOnDisk("alice"));
+        assertTrue(logs.isOnDisk("MARK bob"));
+        assertFalse(receipt.isSigned());
+        assertTrue(receipt.problem().contains("at offset 3 "), receipt.problem());
+        assertFalse(erasure.work(() -> {}));
+
+        logs.log().maybeIncrementLogStartOffset(20);
+        logs.log().deleteOldSegments();
+        assertTrue(round().isSigned());
+    }
+
+    /** The positions in a header are those of base offset, length, magic, last offset and largest time. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 9, 16, 23, 35})
+    void shouldEraseOtherSegmentsThanOneWithADamagedHeader(int field) throws IOException {
+        // Given
+        int fourthBatch = (int) logs.log().size();
+        logs.append(30, "alice");
+        overwrite(fourthBatch + field, 0x40);
+        Path damaged = logs.log().logSegments().get(0).logFile();
+        byte[] before = Files.readAllBytes(damaged);
+        erasure.update(progress(33, BROKER));
+
+        // When
+        erasure.eraseAtStart(logs.log(), () -> false);
+        Receipt receipt = round();
+
+        // Then
+        assertFalse(receipt.isSigned());
+        assertTrue(receipt.problem().contains("at offset 3 "), receipt.problem());
+        assertArrayEquals(before, Files.readAllBytes(damaged));
+        Files.write(damaged, new byte[0]);
+        assertFalse(logs.isOnDisk("alice"));
+    }
+
+    @Test
+    void shouldEraseASegmentWhoseTransactionIndexWasDamaged() throws IOException {
+        logs.append(30, "alice");
+        logs.close();
+        Path first = logs.root.resolve("orders-0/00000000000000000000.log");
+        byte[] entries = new byte[68];
+        Arrays.fill(entries, (byte) 0xff);
+        Files.write(first.resolveSibling("00000000000000000000.txnindex"), entries);
+        logs.start();
+        erasure = open(33);
+
+        erasure.eraseAtStart(logs.log(), () -> false);
+
+        assertTrue(round().isSigned());
+        assertFalse(logs.isOnDisk("alice"));
+    }
+
+    @Test
+    void shouldNotSignWhileALeftoverDirectoryCannotBeCleared() throws IOException {
+        Path stray = Files.createDirectory(logs.root.resolve("orders-0.abc-stray"));
+        Files.writeString(stray.resolve("encryption.key"), "damaged");
+
+        Receipt receipt = round();
+
+        assertFalse(receipt.isSigned());
+        assertTrue(receipt.problem().contains("orders-0.abc-stray"), receipt.problem());
+    }
+}
