@@ -2,6 +2,8 @@ package io.barnabas.server;
 
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.TopicAdmin;
+import io.barnabas.feature.transaction.handler.DescribeProducersHandler;
+import io.barnabas.feature.transaction.handler.WriteTxnMarkersHandler;
 import io.barnabas.server.config.BrokerSecrets;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.DeadLetterConfigs;
@@ -38,8 +40,6 @@ import io.barnabas.server.handler.security.DescribeAclsHandler;
 import io.barnabas.server.handler.security.DescribeUserScramCredentialsHandler;
 import io.barnabas.server.handler.security.SaslAuthenticateHandler;
 import io.barnabas.server.handler.security.SaslHandshakeHandler;
-import io.barnabas.server.handler.transaction.DescribeProducersHandler;
-import io.barnabas.server.handler.transaction.WriteTxnMarkersHandler;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import io.barnabas.server.replica.ReplicaManager;

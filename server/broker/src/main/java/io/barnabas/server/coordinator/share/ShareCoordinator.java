@@ -7,7 +7,7 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.CompressionType;
-import io.barnabas.coordinator.group.GroupPartitioner;
+import io.barnabas.coordinator.common.GroupPartitioner;
 import io.barnabas.coordinator.share.ShareConfig;
 import io.barnabas.coordinator.share.ShareKey;
 import io.barnabas.coordinator.share.ShareOperation;

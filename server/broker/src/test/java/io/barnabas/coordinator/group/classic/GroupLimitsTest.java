@@ -11,7 +11,7 @@ import io.barnabas.common.message.OffsetCommitRequestData;
 import io.barnabas.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import io.barnabas.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordinator.group.GroupPartitioner;
+import io.barnabas.coordinator.common.GroupPartitioner;
 import io.barnabas.coordinator.group.ShardRunner;
 import io.barnabas.coordinator.group.Words;
 import io.barnabas.coordinator.group.common.GroupConfig;

@@ -1,0 +1,252 @@
+package io.barnabas.feature.transaction.coordinator;
+
+import io.barnabas.common.InternalTopics;
+import io.barnabas.common.config.ConfigKey;
+import io.barnabas.common.message.ListTransactionsResponseData;
+import io.barnabas.common.metrics.Metrics;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.CompressionType;
+import io.barnabas.coordination.ProducerIdAllocator;
+import io.barnabas.coordinator.common.CoordinatorMemory;
+import io.barnabas.coordinator.common.CoordinatorResult;
+import io.barnabas.coordinator.common.GroupPartitioner;
+import io.barnabas.feature.transaction.rules.InitProducerIdRequest;
+import io.barnabas.feature.transaction.rules.InitProducerIdResult;
+import io.barnabas.feature.transaction.rules.TransactionConfig;
+import io.barnabas.feature.transaction.rules.TransactionFilter;
+import io.barnabas.feature.transaction.rules.TransactionMarkers;
+import io.barnabas.feature.transaction.rules.TransactionRecords;
+import io.barnabas.feature.transaction.rules.TransactionShard;
+import io.barnabas.metadata.TopicImage;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.ServerConfigs;
+import io.barnabas.server.config.keys.TransactionConfigs;
+import io.barnabas.server.coordinator.runtime.CoordinatorShards;
+import io.barnabas.server.coordinator.runtime.RecordSerde;
+import io.barnabas.server.coordinator.runtime.ShardMeters;
+import io.barnabas.server.coordinator.runtime.ShardResponses;
+import io.barnabas.server.coordinator.runtime.ShardSettings;
+import io.barnabas.server.coordinator.runtime.ShardThreads;
+import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.server.replica.ReplicaManager;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Coordinates the transactions whose partition of {@code __transaction_state} this broker leads. It never blocks. It
+ * calls replies in an event of the partition's owner.
+ */
+public final class TransactionCoordinator {
+    private static final Logger LOG = LoggerFactory.getLogger("kafka.coordinator.transaction.TransactionCoordinator");
+    private static final short ACKS_ALL = -1;
+
+    private final String prefix;
+    private final KafkaConfig config;
+    private final MetadataCache metadataCache;
+    private final ShardThreads threads;
+    private final ProducerIdAllocator producerIds;
+    private final TransactionMarkerSender sender;
+    private final CoordinatorShards<TransactionShard> shards;
+    private volatile boolean active = true;
+
+    /**
+     * @param brokerId this broker's
+     * @param metadataCache how many partitions {@code __transaction_state} has
+     * @param producerIds ids for new transactional ids
+     * @param sender takes the markers
+     * @param memory shared with the group coordinator
+     * @param metrics gets the values of {@code transaction-coordinator-metrics}
+     */
+    public TransactionCoordinator(
+            int brokerId,
+            KafkaConfig config,
+            MetadataCache metadataCache,
+            ShardThreads threads,
+            ProducerIdAllocator producerIds,
+            TransactionMarkerSender sender,
+            CoordinatorMemory memory,
+            Metrics metrics) {
+        this.prefix = "[TransactionCoordinator id=" + brokerId + "] ";
+        this.config = config;
+        this.metadataCache = metadataCache;
+        this.threads = threads;
+        this.producerIds = producerIds;
+        this.sender = sender;
+        sender.register(metrics);
+        TransactionConfig transactionConfig = new TransactionConfig(
+                brokerId,
+                config.get(TransactionConfigs.TRANSACTION_MAX_TIMEOUT_MS),
+                config.get(TransactionConfigs.TRANSACTIONAL_ID_EXPIRATION_MS),
+                memory);
+        this.shards = new CoordinatorShards<>(
+                (partition, epoch, timer) -> new TransactionShard(
+                        transactionConfig, partition, epoch, timer, markersOf(partition.partition())),
+                new RecordSerde(TransactionRecords::newKey, TransactionRecords::newValue),
+                new ShardSettings<>(
+                        new TransactionLoadReporter<>(brokerId, TransactionShard::size),
+                        Compression.of(CompressionType.NONE),
+                        ACKS_ALL,
+                        config.get(ServerConfigs.REQUEST_TIMEOUT_MS),
+                        config.get(TransactionConfigs.TRANSACTION_STATE_LOG_LOAD_BUFFER_SIZE),
+                        ShardMeters.register(metrics, "transaction-coordinator-metrics", Map.of(), records -> {})),
+                threads);
+    }
+
+    private TransactionMarkers markersOf(int partition) {
+        return sender.open((marker, written) -> shards.runAlways(
+                partition,
+                shard -> shard.onMarkersWritten(nowMs(), marker, written),
+                error -> LOG.debug("{}Markers of {} come after the term: {}", prefix, marker, error)));
+    }
+
+    /** Follows the replica manager's partitions, and starts to abort transactions that exceed their timeout. */
+    public void start(ReplicaManager replicaManager) {
+        replicaManager.addPartitionListener(InternalTopics.TRANSACTION_STATE, shards);
+        every(TransactionConfigs.TRANSACTION_ABORT_TIMED_OUT_TRANSACTION_CLEANUP_INTERVAL_MS, this::abortTimedOut);
+        every(TransactionConfigs.TRANSACTION_REMOVE_EXPIRED_TRANSACTION_CLEANUP_INTERVAL_MS, this::expire);
+        LOG.info("{}Startup complete.", prefix);
+    }
+
+    private void every(ConfigKey<Integer> intervalKey, Runnable job) {
+        long intervalMs = config.get(intervalKey);
+        threads.loader().scheduleWithFixedDelay(job, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+    }
+
+    private void abortTimedOut() {
+        forEachShard((partition, shard) -> {
+            for (String transactionalId : shard.timedOut(nowMs())) {
+                run(partition, each -> each.abortTimedOut(nowMs(), transactionalId), this::onNotAsked);
+            }
+            return CoordinatorResult.nothing();
+        });
+    }
+
+    private void expire() {
+        forEachShard((partition, shard) -> shard.expire(nowMs()));
+    }
+
+    private interface Job {
+        CoordinatorResult run(int partition, TransactionShard shard);
+    }
+
+    private void forEachShard(Job job) {
+        for (int partition : partitions()) {
+            run(partition, shard -> job.run(partition, shard), this::onNotAsked);
+        }
+    }
+
+    private void onNotAsked(Errors error) {
+        LOG.debug("{}A partition is not asked: {}", prefix, error);
+    }
+
+    /** In order. */
+    private List<Integer> partitions() {
+        TreeSet<Integer> partitions = new TreeSet<>();
+        shards.partitions().forEach(partitions::add);
+        return new ArrayList<>(partitions);
+    }
+
+    /** Which partition of {@code __transaction_state} keeps the transactional id. */
+    public int partitionFor(String transactionalId) {
+        TopicImage topic = metadataCache.image().topic(InternalTopics.TRANSACTION_STATE);
+        int partitions = topic == null
+                ? config.get(TransactionConfigs.TRANSACTION_STATE_LOG_NUM_PARTITIONS)
+                : topic.indexLimit();
+        return GroupPartitioner.partitionFor(transactionalId, partitions);
+    }
+
+    /** Ms since the epoch. */
+    public long nowMs() {
+        return threads.time().milliseconds();
+    }
+
+    /**
+     * Runs an event of the transactional id's shard.
+     *
+     * @param refused called instead: NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, or COORDINATOR_NOT_AVAILABLE when this
+     *     broker stops
+     */
+    public void run(
+            String transactionalId, Function<TransactionShard, CoordinatorResult> event, Consumer<Errors> refused) {
+        run(partitionFor(transactionalId), event, refused);
+    }
+
+    private void run(int partition, Function<TransactionShard, CoordinatorResult> event, Consumer<Errors> refused) {
+        if (active) {
+            shards.run(partition, event, refused);
+        } else {
+            refused.accept(Errors.COORDINATOR_NOT_AVAILABLE);
+        }
+    }
+
+    /** InitProducerId with a transactional id, which must not be empty; a new producer id is fetched if one is needed. */
+    public void initProducerId(InitProducerIdRequest request, Consumer<InitProducerIdResult> reply) {
+        run(
+                request.transactionalId(),
+                shard -> shard.initProducerId(request, result -> {
+                    if (result.needsProducerId()) {
+                        fetchProducerId(request, reply);
+                    } else {
+                        reply.accept(result);
+                    }
+                }),
+                error -> reply.accept(InitProducerIdResult.failed(error)));
+    }
+
+    private void fetchProducerId(InitProducerIdRequest request, Consumer<InitProducerIdResult> reply) {
+        producerIds.nextProducerId().whenComplete((id, failure) -> {
+            if (failure == null) {
+                initProducerId(request.withFreshProducerId(nowMs(), id), reply);
+            } else {
+                LOG.warn("{}Could not allocate a producer id for {}", prefix, request.transactionalId(), failure);
+                // ZooKeeper does not answer: the client tries again.
+                reply.accept(InitProducerIdResult.failed(Errors.COORDINATOR_LOAD_IN_PROGRESS));
+            }
+        });
+    }
+
+    /**
+     * ListTransactions: those of all shards of this broker.
+     *
+     * @param done receives them, and NONE, or why there are none: COORDINATOR_LOAD_IN_PROGRESS or COORDINATOR_NOT_AVAILABLE
+     */
+    public void list(
+            TransactionFilter filter, BiConsumer<Errors, List<ListTransactionsResponseData.TransactionState>> done) {
+        if (!active || shards.isLoading()) {
+            done.accept(active ? Errors.COORDINATOR_LOAD_IN_PROGRESS : Errors.COORDINATOR_NOT_AVAILABLE, List.of());
+            return;
+        }
+        List<Integer> partitions = partitions();
+        ShardResponses<List<ListTransactionsResponseData.TransactionState>> responses =
+                new ShardResponses<>(partitions.size(), answers -> {
+                    List<ListTransactionsResponseData.TransactionState> all = new ArrayList<>();
+                    answers.forEach(all::addAll);
+                    done.accept(Errors.NONE, all);
+                });
+        for (int i = 0; i < partitions.size(); i++) {
+            int index = i;
+            run(
+                    partitions.get(i),
+                    shard -> shard.list(filter, listed -> responses.set(index, listed)),
+                    error -> responses.set(index, List.of()));
+        }
+    }
+
+    /** Fails all waiting requests and accepts no new ones. Call before the logs are closed. */
+    public void shutdown() {
+        active = false;
+        LOG.info("{}Shutting down.", prefix);
+        shards.close();
+        sender.close();
+        LOG.info("{}Shutdown complete.", prefix);
+    }
+}

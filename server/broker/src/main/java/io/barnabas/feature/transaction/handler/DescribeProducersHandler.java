@@ -1,0 +1,117 @@
+package io.barnabas.feature.transaction.handler;
+
+import static io.barnabas.server.handler.ErrorResponses.forEach;
+
+import io.barnabas.common.ClientText;
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.message.DescribeProducersRequestData;
+import io.barnabas.common.message.DescribeProducersRequestData.TopicRequest;
+import io.barnabas.common.message.DescribeProducersResponseData;
+import io.barnabas.common.message.DescribeProducersResponseData.PartitionResponse;
+import io.barnabas.common.message.DescribeProducersResponseData.ProducerState;
+import io.barnabas.common.message.DescribeProducersResponseData.TopicResponse;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.TopicNames;
+import io.barnabas.server.handler.NamedPartitions;
+import io.barnabas.server.handler.RequestContext;
+import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.server.replica.ReplicaManager;
+import io.barnabas.storage.producer.ProducerStateEntry;
+import java.util.List;
+
+/** DescribeProducers 0 (KIP-664): the producers of partitions that this broker leads or follows. */
+public final class DescribeProducersHandler implements RequestHandler<DescribeProducersRequestData> {
+    private static final long NO_TRANSACTION = -1;
+
+    private final ReplicaManager replicaManager;
+    private final MetadataCache metadataCache;
+
+    public DescribeProducersHandler(ReplicaManager replicaManager, MetadataCache metadataCache) {
+        this.replicaManager = replicaManager;
+        this.metadataCache = metadataCache;
+    }
+
+    @Override
+    public ApiKeys apiKey() {
+        return ApiKeys.DESCRIBE_PRODUCERS;
+    }
+
+    @Override
+    public short maxVersion() {
+        return 0;
+    }
+
+    @Override
+    public void handle(RequestContext context, DescribeProducersRequestData request) {
+        DescribeProducersResponseData response = new DescribeProducersResponseData();
+        NamedPartitions named = new NamedPartitions();
+        for (TopicRequest topic : request.topics()) {
+            TopicResponse answer = new TopicResponse().setName(topic.name());
+            response.topics().add(answer);
+            if (!context.authorize(AclOperation.READ, ResourceType.TOPIC, topic.name())) {
+                answer.setPartitions(
+                        forEach(topic.partitionIndexes(), index -> failed(index, Errors.TOPIC_AUTHORIZATION_FAILED)));
+                continue;
+            }
+            // The text is repeated for each partition.
+            String invalid = TopicNames.whyInvalid(ClientText.shorten(topic.name()));
+            answer.setPartitions(forEach(
+                    named.withoutRepeated(topic.name(), topic.partitionIndexes()),
+                    index -> describe(topic.name(), index, invalid)));
+        }
+        context.respond(response);
+    }
+
+    @Override
+    public ApiMessage errorResponse(DescribeProducersRequestData request, short version, Errors error, String message) {
+        return new DescribeProducersResponseData()
+                .setTopics(forEach(request.topics(), topic -> new DescribeProducersResponseData.TopicResponse()
+                        .setName(topic.name())
+                        .setPartitions(forEach(
+                                topic.partitionIndexes(), index -> new DescribeProducersResponseData.PartitionResponse()
+                                        .setPartitionIndex(index)
+                                        .setErrorCode(error.code())
+                                        .setErrorMessage(message)))));
+    }
+
+    private static PartitionResponse failed(int index, Errors error) {
+        return new PartitionResponse()
+                .setPartitionIndex(index)
+                .setErrorCode(error.code())
+                .setErrorMessage(error.message());
+    }
+
+    /** @param invalid what is wrong with the name, or null */
+    private PartitionResponse describe(String topic, int index, String invalid) {
+        PartitionResponse answer = new PartitionResponse().setPartitionIndex(index);
+        if (invalid != null) {
+            return answer.setErrorCode(Errors.INVALID_TOPIC_EXCEPTION.code()).setErrorMessage(invalid);
+        }
+        if (metadataCache.image().topic(topic) == null) {
+            return failed(index, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+        }
+        try {
+            List<ProducerStateEntry> producers =
+                    replicaManager.partition(topic, index).activeProducers();
+            producers.forEach(producer -> answer.activeProducers().add(stateOf(producer)));
+            return answer;
+        } catch (ApiException e) {
+            return answer.setErrorCode(e.error().code());
+        }
+    }
+
+    private static ProducerState stateOf(ProducerStateEntry producer) {
+        return new ProducerState()
+                .setProducerId(producer.producerId())
+                .setProducerEpoch(producer.producerEpoch())
+                .setLastSequence(producer.lastSeq())
+                .setLastTimestamp(producer.lastTimestamp())
+                .setCoordinatorEpoch(producer.coordinatorEpoch())
+                .setCurrentTxnStartOffset(producer.currentTxnFirstOffset().orElse(NO_TRANSACTION));
+    }
+}

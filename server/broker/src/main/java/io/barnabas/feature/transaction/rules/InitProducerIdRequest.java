@@ -1,0 +1,27 @@
+package io.barnabas.feature.transaction.rules;
+
+/**
+ * A producer requests its id and epoch.
+ *
+ * @param nowMs ms since the epoch
+ * @param transactionalId not empty
+ * @param timeoutMs maximum duration of its transactions in milliseconds
+ * @param expected the producer's current id and epoch (KIP-360), {@link ProducerIdAndEpoch#NONE} if it has none
+ * @param freshProducerId an unused producer id, in case one is needed; {@link ProducerIdAndEpoch#NO_PRODUCER_ID} when
+ *     none was allocated yet
+ */
+public record InitProducerIdRequest(
+        long nowMs, String transactionalId, int timeoutMs, ProducerIdAndEpoch expected, long freshProducerId) {
+    boolean hasExpected() {
+        return !expected.equals(ProducerIdAndEpoch.NONE);
+    }
+
+    boolean hasFreshProducerId() {
+        return freshProducerId != ProducerIdAndEpoch.NO_PRODUCER_ID;
+    }
+
+    /** The same request with an unused producer id. */
+    public InitProducerIdRequest withFreshProducerId(long nowMs, long producerId) {
+        return new InitProducerIdRequest(nowMs, transactionalId, timeoutMs, expected, producerId);
+    }
+}

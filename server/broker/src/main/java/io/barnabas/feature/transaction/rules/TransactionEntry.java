@@ -1,0 +1,71 @@
+package io.barnabas.feature.transaction.rules;
+
+import io.barnabas.common.TopicPartition;
+import java.util.Collection;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** A transactional id: its committed state, and the state that its current coordinator keeps in memory. */
+final class TransactionEntry {
+    private TransactionMetadata metadata;
+    /** Whether the latest record is not committed yet. Until then no other change is possible. */
+    private boolean uncommitted;
+    /** The producer's id and epoch before it requested the current ones (KIP-360). */
+    private ProducerIdAndEpoch former = ProducerIdAndEpoch.NONE;
+    /** Partitions that still lack their marker. */
+    private final Set<TopicPartition> unmarked = new TreeSet<>();
+
+    TransactionEntry(TransactionMetadata metadata) {
+        onRecord(metadata);
+    }
+
+    void onRecord(TransactionMetadata written) {
+        metadata = written;
+        uncommitted = true;
+        unmarked.clear();
+        if (written.state().isPrepare()) {
+            unmarked.addAll(written.partitions());
+        }
+    }
+
+    TransactionMetadata metadata() {
+        return metadata;
+    }
+
+    TransactionState state() {
+        return metadata.state();
+    }
+
+    boolean isUncommitted() {
+        return uncommitted;
+    }
+
+    void onCommitted() {
+        uncommitted = false;
+    }
+
+    ProducerIdAndEpoch former() {
+        return former;
+    }
+
+    void setFormer(ProducerIdAndEpoch producer) {
+        former = producer;
+    }
+
+    /** In order. */
+    Set<TopicPartition> unmarked() {
+        return unmarked;
+    }
+
+    /** Whether the transaction waits for this marker to be written. */
+    boolean awaits(TransactionMarker marker) {
+        return state().isPrepare()
+                && !uncommitted
+                && marker.producer().equals(metadata.producer())
+                && marker.commit() == (state() == TransactionState.PREPARE_COMMIT);
+    }
+
+    void onMarked(Collection<TopicPartition> partitions) {
+        partitions.forEach(unmarked::remove);
+    }
+}

@@ -1,0 +1,18 @@
+package io.barnabas.feature.transaction.rules;
+
+import io.barnabas.common.TopicPartition;
+import java.util.List;
+
+/** Sends the markers of one term of a shard. It is called in an event of the partition's owner and never blocks. */
+public interface TransactionMarkers {
+    /**
+     * Writes the marker to these partitions. It retries until the marker is written or no longer necessary. It reports
+     * progress to {@link TransactionShard#onMarkersWritten}, possibly in several steps and never during this call.
+     *
+     * @param partitions at least one
+     */
+    void send(TransactionMarker marker, List<TopicPartition> partitions);
+
+    /** The term is over: no marker of it is sent any more. */
+    void close();
+}

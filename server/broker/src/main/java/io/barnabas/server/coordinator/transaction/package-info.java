@@ -1,5 +1,0 @@
-/**
- * The transaction coordinator of this broker, the sender of its markers, and the verification of transactions at other
- * coordinators (KIP-890 part 1). The rules are in {@code io.barnabas.coordinator.transaction}.
- */
-package io.barnabas.server.coordinator.transaction;

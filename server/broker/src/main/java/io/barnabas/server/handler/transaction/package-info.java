@@ -1,2 +1,0 @@
-/** The handlers of transactions and producer ids. */
-package io.barnabas.server.handler.transaction;
