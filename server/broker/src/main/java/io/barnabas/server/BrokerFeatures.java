@@ -2,7 +2,6 @@ package io.barnabas.server;
 
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.coordination.ProducerIdAllocator;
-import io.barnabas.coordinator.share.ShareStateStore;
 import io.barnabas.feature.balancer.Balancer;
 import io.barnabas.feature.balancer.BalancerHandlers;
 import io.barnabas.feature.encryption.Encryption;
@@ -11,6 +10,25 @@ import io.barnabas.feature.encryption.ExposedReplicas;
 import io.barnabas.feature.erasure.ErasureHandlers;
 import io.barnabas.feature.erasure.ErasureRequests;
 import io.barnabas.feature.erasure.Erasures;
+import io.barnabas.feature.group.coordinator.GroupCoordinator;
+import io.barnabas.feature.group.coordinator.ModernServices;
+import io.barnabas.feature.group.handler.GroupHandlers;
+import io.barnabas.feature.share.coordinator.HighWatermarks;
+import io.barnabas.feature.share.coordinator.ShareCoordinator;
+import io.barnabas.feature.share.coordinator.ShareProgress;
+import io.barnabas.feature.share.coordinator.ShareStateClient;
+import io.barnabas.feature.share.deadletter.DeadLetterTopics;
+import io.barnabas.feature.share.deadletter.DeadLetterWriter;
+import io.barnabas.feature.share.delivery.DeliveryMetrics;
+import io.barnabas.feature.share.delivery.DeliveryServices;
+import io.barnabas.feature.share.delivery.SharePartitions;
+import io.barnabas.feature.share.delivery.ShareSessions;
+import io.barnabas.feature.share.handler.DeliveryRequests;
+import io.barnabas.feature.share.handler.ShareAcknowledgeHandler;
+import io.barnabas.feature.share.handler.ShareFetchHandler;
+import io.barnabas.feature.share.handler.ShareGroupHandlers;
+import io.barnabas.feature.share.handler.ShareStateHandler;
+import io.barnabas.feature.share.rules.state.ShareStateStore;
 import io.barnabas.feature.token.DelegationTokenHandlers;
 import io.barnabas.feature.token.DelegationTokens;
 import io.barnabas.feature.transaction.coordinator.TransactionCoordinator;
@@ -23,13 +41,7 @@ import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.config.keys.ServerConfigs;
 import io.barnabas.server.config.keys.ShareCoordinatorConfigs;
 import io.barnabas.server.config.keys.ShareGroupConfigs;
-import io.barnabas.server.coordinator.group.GroupCoordinator;
-import io.barnabas.server.coordinator.group.ModernServices;
-import io.barnabas.server.coordinator.group.ShareProgress;
 import io.barnabas.server.coordinator.runtime.ShardThreads;
-import io.barnabas.server.coordinator.share.HighWatermarks;
-import io.barnabas.server.coordinator.share.ShareCoordinator;
-import io.barnabas.server.coordinator.share.ShareStateClient;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.admin.DescribeProblemsHandler;
@@ -37,11 +49,6 @@ import io.barnabas.server.handler.admin.UpdateFeaturesHandler;
 import io.barnabas.server.handler.config.ListConfigResourcesHandler;
 import io.barnabas.server.handler.discovery.CoordinatorTopic;
 import io.barnabas.server.handler.discovery.FindCoordinatorHandler;
-import io.barnabas.server.handler.group.GroupHandlers;
-import io.barnabas.server.handler.group.ShareStateHandler;
-import io.barnabas.server.handler.share.DeliveryRequests;
-import io.barnabas.server.handler.share.ShareAcknowledgeHandler;
-import io.barnabas.server.handler.share.ShareFetchHandler;
 import io.barnabas.server.levels.ClusterFeatures;
 import io.barnabas.server.levels.FeatureLevels;
 import io.barnabas.server.link.BrokerClient;
@@ -53,12 +60,6 @@ import io.barnabas.server.replica.BrokerProblems;
 import io.barnabas.server.replica.OtherReplicas;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.StrayLogs;
-import io.barnabas.server.share.DeliveryMetrics;
-import io.barnabas.server.share.DeliveryServices;
-import io.barnabas.server.share.SharePartitions;
-import io.barnabas.server.share.ShareSessions;
-import io.barnabas.server.share.deadletter.DeadLetterTopics;
-import io.barnabas.server.share.deadletter.DeadLetterWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -276,7 +277,7 @@ public final class BrokerFeatures {
         shareProgress = new ShareProgress(groups, shareStates, highWatermarks, metadataCache);
         return new Feature(
                 "the share groups",
-                services -> GroupHandlers.ofShareGroups(services, groups, clusterFeatures, shareProgress),
+                services -> ShareGroupHandlers.of(services, groups, clusterFeatures, shareProgress),
                 () -> {});
     }
 

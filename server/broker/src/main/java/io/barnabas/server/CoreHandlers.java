@@ -2,6 +2,7 @@ package io.barnabas.server;
 
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.TopicAdmin;
+import io.barnabas.feature.share.deadletter.DeadLetterTopics;
 import io.barnabas.feature.transaction.handler.DescribeProducersHandler;
 import io.barnabas.feature.transaction.handler.WriteTxnMarkersHandler;
 import io.barnabas.server.config.BrokerSecrets;
@@ -44,7 +45,6 @@ import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.UnpackingQueue;
-import io.barnabas.server.share.deadletter.DeadLetterTopics;
 import io.barnabas.storage.validation.SchemaIds;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.barnabas.common.message.ConsumerGroupHeartbeatRequestData;
 import io.barnabas.common.message.OffsetCommitRequestData;
 import io.barnabas.common.message.ShareAcknowledgeRequestData;
 import io.barnabas.common.protocol.ApiKeys;
-import io.barnabas.partition.share.AcknowledgeType;
+import io.barnabas.feature.share.rules.delivery.AcknowledgeType;
 import io.barnabas.simulation.broker.Hooks;
 import java.util.HashMap;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.barnabas.clients.admin.ConsumerGroupDescription;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.server.coordinator.group.TopicPattern;
+import io.barnabas.feature.group.coordinator.TopicPattern;
 import io.barnabas.tools.Columns;
 import java.io.PrintStream;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.coordinator.common.CoordinatorRecord;
-import io.barnabas.coordinator.group.common.GroupRecords;
-import io.barnabas.coordinator.group.consumer.RandomHistory;
+import io.barnabas.feature.group.rules.common.GroupRecords;
+import io.barnabas.feature.group.rules.consumer.RandomHistory;
 import io.barnabas.server.coordinator.runtime.RecordSerde;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;

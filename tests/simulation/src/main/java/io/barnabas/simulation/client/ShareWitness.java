@@ -2,7 +2,7 @@ package io.barnabas.simulation.client;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.record.RecordBatch;
-import io.barnabas.partition.share.AcknowledgeType;
+import io.barnabas.feature.share.rules.delivery.AcknowledgeType;
 import java.util.Map;
 import java.util.function.Consumer;
 

@@ -10,7 +10,7 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.coordinator.common.PartitionId;
-import io.barnabas.partition.share.AcknowledgeType;
+import io.barnabas.feature.share.rules.delivery.AcknowledgeType;
 import io.barnabas.simulation.client.ShareWitness.Item;
 import java.util.LinkedHashMap;
 import java.util.List;

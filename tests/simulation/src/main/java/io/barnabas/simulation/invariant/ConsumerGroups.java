@@ -11,7 +11,7 @@ import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.PartitionId;
-import io.barnabas.coordinator.group.common.GroupRecords;
+import io.barnabas.feature.group.rules.common.GroupRecords;
 import io.barnabas.server.coordinator.runtime.RecordSerde;
 import io.barnabas.simulation.broker.Codec;
 import io.barnabas.simulation.client.Witness;

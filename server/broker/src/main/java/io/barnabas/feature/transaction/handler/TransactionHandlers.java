@@ -1,8 +1,8 @@
 package io.barnabas.feature.transaction.handler;
 
 import io.barnabas.coordination.ProducerIdAllocator;
+import io.barnabas.feature.group.coordinator.GroupCoordinator;
 import io.barnabas.feature.transaction.coordinator.TransactionCoordinator;
-import io.barnabas.server.coordinator.group.GroupCoordinator;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
 import java.util.List;

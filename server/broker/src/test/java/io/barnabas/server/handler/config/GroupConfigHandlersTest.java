@@ -23,6 +23,7 @@ import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicS
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.feature.share.deadletter.DeadLetterTopics;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.BrokerSecrets;
@@ -33,7 +34,6 @@ import io.barnabas.server.handler.ConfigPolicy;
 import io.barnabas.server.handler.FakeCluster;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.metadata.MetadataCache;
-import io.barnabas.server.share.deadletter.DeadLetterTopics;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,5 +1,0 @@
-/** The assignors that run in the broker. They are pure functions, and may take long, so they do not run in a shard's event. */
-@NullMarked
-package io.barnabas.coordinator.group.assignor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The classes that all group protocols share: the persisted groups and offsets, records, timers, and the result of an
- * event.
- */
-@NullMarked
-package io.barnabas.coordinator.group.common;
-
-import org.jspecify.annotations.NullMarked;

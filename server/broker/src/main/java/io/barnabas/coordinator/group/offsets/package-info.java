@@ -1,5 +1,0 @@
-/** Committed offsets and their retention. Only replay changes them. The code does not know members or requests. */
-@NullMarked
-package io.barnabas.coordinator.group.offsets;
-
-import org.jspecify.annotations.NullMarked;

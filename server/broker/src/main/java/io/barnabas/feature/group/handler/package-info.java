@@ -1,0 +1,2 @@
+/** The handlers of consumer groups and their offsets. */
+package io.barnabas.feature.group.handler;

@@ -1,0 +1,85 @@
+package io.barnabas.feature.group.rules.classic;
+
+import static java.util.Objects.requireNonNull;
+
+import io.barnabas.feature.group.rules.common.GroupDecision;
+import io.barnabas.feature.group.rules.common.GroupTimers;
+import org.jspecify.annotations.Nullable;
+
+/** Sessions of members: how long each may stay silent. */
+final class Sessions {
+    /**
+     * A new member does not know its id, so it cannot send heartbeats while it waits for its first rebalance. If its
+     * connection breaks, it returns with a new id. This time limit removes the old entry.
+     */
+    static final long NEW_MEMBER_JOIN_TIMEOUT_MS = 5 * 60 * 1000L;
+
+    /** Called when the session of a member has expired. */
+    interface Expiry {
+        /** A member's session has run out. */
+        void onMemberExpired(GroupDecision decision, ClassicGroup group, ClassicGroupMember member);
+
+        /** No client has joined with this id before the timeout. */
+        void onPendingMemberExpired(GroupDecision decision, ClassicGroup group, String memberId);
+    }
+
+    private final GroupTimers timers;
+    private @Nullable Expiry expiry;
+
+    Sessions(GroupTimers timers) {
+        this.timers = timers;
+    }
+
+    /** Sets the listener for expired sessions. Call once, before the first session. */
+    void onExpiry(Expiry listener) {
+        expiry = listener;
+    }
+
+    /** The member has sent a request: its session restarts. */
+    void restart(ClassicGroup group, ClassicGroupMember member) {
+        start(group, member, member.sessionTimeoutMs());
+    }
+
+    /** The member joined for the first time. */
+    void startNew(ClassicGroup group, ClassicGroupMember member) {
+        start(group, member, NEW_MEMBER_JOIN_TIMEOUT_MS);
+    }
+
+    /** A static member has returned, perhaps before its first generation. */
+    void startAgain(ClassicGroup group, ClassicGroupMember member) {
+        if (member.isNew()) {
+            startNew(group, member);
+        } else {
+            restart(group, member);
+        }
+    }
+
+    private void start(ClassicGroup group, ClassicGroupMember member, long timeoutMs) {
+        String memberId = member.id();
+        timers.scheduleSession(group, memberId, timeoutMs, decision -> onDue(decision, group, memberId));
+    }
+
+    private void onDue(GroupDecision decision, ClassicGroup group, String memberId) {
+        if (!group.has(memberId) || group.is(ClassicGroupState.DEAD)) {
+            return;
+        }
+        ClassicGroupMember member = group.member(memberId);
+        // A member that waits for a response sends no heartbeats. Its session restarts with the response.
+        if (member.isNew() || !member.isAwaitingJoin() && !member.isAwaitingSync()) {
+            requireNonNull(expiry).onMemberExpired(decision, group, member);
+        }
+    }
+
+    /** A client was given an id and must join with it before the timeout. */
+    void startPending(ClassicGroup group, String memberId, long timeoutMs) {
+        timers.scheduleSession(group, memberId, timeoutMs, decision -> {
+            if (group.pendingMembers().contains(memberId)) {
+                requireNonNull(expiry).onPendingMemberExpired(decision, group, memberId);
+            }
+        });
+    }
+
+    void cancel(ClassicGroup group, String memberId) {
+        timers.cancelSession(group, memberId);
+    }
+}

@@ -1,0 +1,76 @@
+package io.barnabas.feature.group.rules.common;
+
+import io.barnabas.coordinator.common.CoordinatorTimer;
+import java.util.function.Consumer;
+
+/** The timers of groups and members by name. Each timer runs as a separate event. */
+public final class GroupTimers {
+    private final CoordinatorTimer timer;
+
+    public GroupTimers(CoordinatorTimer timer) {
+        this.timer = timer;
+    }
+
+    private void schedule(String key, long delayMs, Consumer<GroupDecision> event) {
+        timer.schedule(key, delayMs, nowMs -> {
+            GroupDecision decision = new GroupDecision(nowMs);
+            event.accept(decision);
+            return decision.result();
+        });
+    }
+
+    /**
+     * Sets a timer of one of Kafka 4's groups.
+     *
+     * @param kind one word
+     * @param memberId empty for a timer of the whole group
+     */
+    public void schedule(String kind, String groupId, String memberId, long delayMs, Consumer<GroupDecision> event) {
+        schedule(key(kind, groupId, memberId), delayMs, event);
+    }
+
+    public void cancel(String kind, String groupId, String memberId) {
+        timer.cancel(key(kind, groupId, memberId));
+    }
+
+    /** Until when the group waits for its members to join. */
+    public void scheduleJoin(Group group, long delayMs, Consumer<GroupDecision> event) {
+        schedule("join " + group.id(), delayMs, event);
+    }
+
+    public void cancelJoin(Group group) {
+        timer.cancel("join " + group.id());
+    }
+
+    /** Until when the group waits for its members to ask for their assignment. */
+    public void scheduleSync(Group group, long delayMs, Consumer<GroupDecision> event) {
+        schedule("sync " + group.id(), delayMs, event);
+    }
+
+    public void cancelSync(Group group) {
+        timer.cancel("sync " + group.id());
+    }
+
+    /** The end of the member's session. */
+    public void scheduleSession(Group group, String memberId, long delayMs, Consumer<GroupDecision> event) {
+        schedule(key("session", group.id(), memberId), delayMs, event);
+    }
+
+    public void cancelSession(Group group, String memberId) {
+        timer.cancel(key("session", group.id(), memberId));
+    }
+
+    /** Group ids can contain any character, so their length marks their end. */
+    private static String key(String kind, String groupId, String memberId) {
+        return kind + " " + groupId.length() + " " + groupId + " " + memberId;
+    }
+
+    /** Continues a long job after other events have run. */
+    public void scheduleNext(String job, Consumer<GroupDecision> event) {
+        schedule("next " + job, 0, event);
+    }
+
+    public void cancelNext(String job) {
+        timer.cancel("next " + job);
+    }
+}

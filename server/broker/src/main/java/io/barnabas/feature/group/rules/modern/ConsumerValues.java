@@ -1,0 +1,146 @@
+package io.barnabas.feature.group.rules.modern;
+
+import io.barnabas.common.message.ConsumerGroupCurrentMemberAssignmentValue;
+import io.barnabas.common.message.ConsumerGroupCurrentMemberAssignmentValue.TopicPartitions;
+import io.barnabas.common.message.ConsumerGroupMemberMetadataValue;
+import io.barnabas.common.message.ConsumerGroupMemberMetadataValue.ClassicMemberMetadata;
+import io.barnabas.common.message.ConsumerGroupMemberMetadataValue.ClassicProtocol;
+import io.barnabas.common.message.ConsumerGroupMetadataValue;
+import io.barnabas.common.message.ConsumerGroupRegularExpressionValue;
+import io.barnabas.common.message.ConsumerGroupTargetAssignmentMemberValue;
+import io.barnabas.common.message.ConsumerGroupTargetAssignmentMemberValue.TopicPartition;
+import io.barnabas.common.message.ConsumerGroupTargetAssignmentMetadataValue;
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.coordinator.common.PartitionId;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The values of a consumer group's records. */
+final class ConsumerValues implements Values {
+    @Override
+    public ApiMessage epoch(int epoch, long metadataHash) {
+        return new ConsumerGroupMetadataValue().setEpoch(epoch).setMetadataHash(metadataHash);
+    }
+
+    @Override
+    public ApiMessage targetEpoch(int epoch, long nowMs) {
+        return new ConsumerGroupTargetAssignmentMetadataValue()
+                .setAssignmentEpoch(epoch)
+                .setAssignmentTimestamp(nowMs);
+    }
+
+    @Override
+    public ApiMessage target(Collection<PartitionId> partitions) {
+        return new ConsumerGroupTargetAssignmentMemberValue()
+                .setTopicPartitions(PartitionId.toTopics(
+                        partitions,
+                        (id, indexes) -> new TopicPartition().setTopicId(id).setPartitions(indexes)));
+    }
+
+    @Override
+    public ApiMessage subscription(Subscription member) {
+        ConsumerGroupMemberMetadataValue value = new ConsumerGroupMemberMetadataValue()
+                .setInstanceId(member.instanceId())
+                .setRackId(member.client().rack())
+                .setClientId(member.client().id())
+                .setClientHost(member.client().host())
+                .setSubscribedTopicNames(member.topics())
+                .setSubscribedTopicRegex(member.regex())
+                .setRebalanceTimeoutMs(member.rebalanceTimeoutMs())
+                .setServerAssignor(member.assignor())
+                .setClassicMemberMetadata(null);
+        Subscription.Classic classic = member.classic();
+        if (classic != null) {
+            value.setClassicMemberMetadata(new ClassicMemberMetadata()
+                    .setSessionTimeoutMs(classic.sessionTimeoutMs())
+                    .setSupportedProtocols(classic.protocols().stream()
+                            .map(each ->
+                                    new ClassicProtocol().setName(each.name()).setMetadata(each.bytes()))
+                            .toList()));
+        }
+        return value;
+    }
+
+    @Override
+    public ApiMessage progress(Progress progress) {
+        return new ConsumerGroupCurrentMemberAssignmentValue()
+                .setMemberEpoch(progress.epoch())
+                .setPreviousMemberEpoch(progress.previousEpoch())
+                .setState((byte) progress.state().ordinal())
+                .setAssignedPartitions(withEpochs(progress.assigned()))
+                .setPartitionsPendingRevocation(withEpochs(progress.revoking()));
+    }
+
+    private static List<TopicPartitions> withEpochs(SortedMap<PartitionId, Integer> epochs) {
+        return PartitionId.toTopics(epochs.keySet(), (id, indexes) -> new TopicPartitions()
+                .setTopicId(id)
+                .setPartitions(indexes)
+                .setAssignmentEpochs(indexes.stream()
+                        .map(index -> epochs.get(new PartitionId(id, index)))
+                        .toList()));
+    }
+
+    @Override
+    public void replay(ModernGroup group, String name, ApiMessage message) {
+        if (message instanceof ConsumerGroupCurrentMemberAssignmentValue value) {
+            group.setProgress(group.getOrAdd(name), read(value));
+        } else if (message instanceof ConsumerGroupTargetAssignmentMemberValue value) {
+            group.getOrAdd(name).target = PartitionId.fromTopics(
+                    value.topicPartitions(), TopicPartition::topicId, TopicPartition::partitions);
+        } else if (message instanceof ConsumerGroupMemberMetadataValue value) {
+            group.setSubscription(group.getOrAdd(name), read(value));
+        } else if (message instanceof ConsumerGroupMetadataValue value) {
+            group.epoch = value.epoch();
+            group.metadataHash = value.metadataHash();
+        } else if (message instanceof ConsumerGroupTargetAssignmentMetadataValue value) {
+            group.targetEpoch = value.assignmentEpoch();
+            group.targetTimestampMs = value.assignmentTimestamp();
+        } else if (message instanceof ConsumerGroupRegularExpressionValue value) {
+            group.regexTopics.put(name, new HashSet<>(value.topics()));
+        }
+    }
+
+    private static Subscription read(ConsumerGroupMemberMetadataValue value) {
+        ClassicMemberMetadata classic = value.classicMemberMetadata();
+        return new Subscription(
+                value.instanceId(),
+                new Subscription.Client(value.clientId(), value.clientHost(), value.rackId()),
+                Subscription.sorted(value.subscribedTopicNames()),
+                Objects.requireNonNullElse(value.subscribedTopicRegex(), ""),
+                value.rebalanceTimeoutMs(),
+                value.serverAssignor(),
+                classic == null || classic.supportedProtocols().isEmpty()
+                        ? null
+                        : new Subscription.Classic(
+                                classic.sessionTimeoutMs(),
+                                classic.supportedProtocols().stream()
+                                        .map(each -> Subscription.Protocol.of(each.name(), each.metadata()))
+                                        .toList()));
+    }
+
+    private static Progress read(ConsumerGroupCurrentMemberAssignmentValue value) {
+        return new Progress(
+                value.memberEpoch(),
+                value.previousMemberEpoch(),
+                Progress.State.values()[value.state()],
+                read(value.assignedPartitions(), value.memberEpoch()),
+                read(value.partitionsPendingRevocation(), value.memberEpoch()));
+    }
+
+    /** The epochs of single partitions are an optional field. */
+    private static SortedMap<PartitionId, Integer> read(List<TopicPartitions> topics, int memberEpoch) {
+        SortedMap<PartitionId, Integer> epochs = new TreeMap<>();
+        for (TopicPartitions topic : topics) {
+            List<Integer> given = topic.assignmentEpochs();
+            for (int i = 0; i < topic.partitions().size(); i++) {
+                int epoch = given == null || i >= given.size() ? memberEpoch : given.get(i);
+                epochs.put(new PartitionId(topic.topicId(), topic.partitions().get(i)), epoch);
+            }
+        }
+        return epochs;
+    }
+}

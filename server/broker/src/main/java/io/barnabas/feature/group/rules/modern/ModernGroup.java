@@ -1,0 +1,288 @@
+package io.barnabas.feature.group.rules.modern;
+
+import io.barnabas.coordinator.common.PartitionId;
+import io.barnabas.feature.group.rules.common.Group;
+import io.barnabas.feature.group.rules.offsets.OffsetRetention.Basis;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A consumer group of KIP-848 or a share group, as its records describe it. Only {@link ModernRecords#replay} changes it. */
+public final class ModernGroup implements Group {
+    /** As in Apache Kafka 4.4. Epoch 0 would mean "joining" in a heartbeat. */
+    public static final int FIRST_EPOCH = 1;
+
+    // Estimates of the heap, with the indexes. That of a share partition includes its entry at a share coordinator.
+    private static final long MEMBER_BYTES = 1_000;
+    private static final long NAME_BYTES = 120;
+    private static final long PARTITION_BYTES = 150;
+    private static final long SHARE_PARTITION_BYTES = 500;
+
+    private final String id;
+    private final GroupType type;
+    private final Map<String, Member> members = new HashMap<>();
+    private final Map<String, Member> byInstanceId = new HashMap<>();
+    private final Map<PartitionId, Member> owners = new HashMap<>();
+    /** The number of members that name each topic, and each regular expression. */
+    private final Map<String, Integer> topicSubscribers = new HashMap<>();
+
+    private final Map<String, Integer> regexSubscribers = new HashMap<>();
+    private int classicMembers;
+
+    /** The topics that each regular expression has matched. The sets do not change. */
+    final Map<String, Set<String>> regexTopics = new HashMap<>();
+
+    StateTopics stateTopics = StateTopics.NONE;
+    int epoch = FIRST_EPOCH;
+    /** Of the subscribed topics, when the target was computed. */
+    long metadataHash;
+
+    int targetEpoch = FIRST_EPOCH;
+    /** Ms since the epoch; 0 if there has been no target. */
+    long targetTimestampMs;
+
+    /** The estimated heap of the whole group. */
+    long bytes;
+
+    /** Not persisted: the {@code topicsVersion} of the image with which the hash was last compared. */
+    long checkedTopicsVersion = -1;
+    /** Not persisted: the member whose target was too large to be written, and the epoch of that target. */
+    @Nullable
+    Oversized oversized;
+
+    record Oversized(String memberId, int epoch) {}
+
+    /** Not persisted: the last search for the topics of each regular expression that has subscribers. */
+    private final Map<String, RegexSearch> regexSearches = new HashMap<>();
+
+    /** @param topicsVersion of the image that was searched; -1 until the search has ended */
+    public record RegexSearch(long startedMs, long topicsVersion) {}
+
+    /** An empty group that has no records yet. */
+    public ModernGroup(String id, GroupType type) {
+        this.id = id;
+        this.type = type;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    public GroupType groupType() {
+        return type;
+    }
+
+    public int epoch() {
+        return epoch;
+    }
+
+    public int targetEpoch() {
+        return targetEpoch;
+    }
+
+    /** Of a share group. */
+    public StateTopics stateTopics() {
+        return stateTopics;
+    }
+
+    /** Whether the target assignment is out of date. */
+    public boolean isAssigning() {
+        return epoch > targetEpoch;
+    }
+
+    public Collection<Member> members() {
+        return Collections.unmodifiableCollection(members.values());
+    }
+
+    public @Nullable Member member(String memberId) {
+        return members.get(memberId);
+    }
+
+    public @Nullable Member staticMember(String instanceId) {
+        return byInstanceId.get(instanceId);
+    }
+
+    /** The member of a consumer group that has the partition, or has not given it up yet. */
+    public @Nullable Member owner(PartitionId partition) {
+        return owners.get(partition);
+    }
+
+    /** Whether there are members, and all speak the classic protocol. */
+    public boolean hasOnlyClassicMembers() {
+        return classicMembers > 0 && classicMembers == members.size();
+    }
+
+    /** Null until the regular expression has been resolved. */
+    public @Nullable Set<String> topicsOf(String regex) {
+        return regexTopics.get(regex);
+    }
+
+    public boolean hasSubscribers(String regex) {
+        return regexSubscribers.containsKey(regex);
+    }
+
+    public Map<String, RegexSearch> regexSearches() {
+        return regexSearches;
+    }
+
+    /** The names that members subscribe to, directly or by a regular expression. The topics need not exist. */
+    public Set<String> subscribedTopics() {
+        Set<String> topics = new HashSet<>(topicSubscribers.keySet());
+        regexSubscribers.keySet().forEach(regex -> topics.addAll(regexTopics.getOrDefault(regex, Set.of())));
+        return topics;
+    }
+
+    /** The estimated heap of everything that a record with this {@link RecordKey#name} can change. */
+    long bytesOf(String name) {
+        long sum = SHARE_PARTITION_BYTES
+                * (stateTopics.initializing().size() + stateTopics.initialized().size());
+        Set<String> matched = regexTopics.get(name);
+        sum += matched == null ? 0 : name.length() + bytesOf(matched);
+        Member member = members.get(name);
+        if (member != null) {
+            Progress progress = member.progress;
+            // The ids are also in the names of the member's timers.
+            sum += MEMBER_BYTES + 3L * (id.length() + name.length()) + member.subscription.textBytes();
+            sum += bytesOf(member.subscription.topics());
+            sum += PARTITION_BYTES
+                    * (member.target.size()
+                            + progress.assigned().size()
+                            + progress.revoking().size());
+        }
+        return sum;
+    }
+
+    private static long bytesOf(Collection<String> names) {
+        return names.stream().mapToLong(name -> NAME_BYTES + name.length()).sum();
+    }
+
+    /** The estimated heap of a group without members and partitions. */
+    long emptyBytes() {
+        return MEMBER_BYTES + id.length();
+    }
+
+    /** After compaction, any of a member's records can be its first. */
+    Member getOrAdd(String memberId) {
+        return members.computeIfAbsent(memberId, Member::new);
+    }
+
+    void setSubscription(Member member, Subscription next) {
+        // First the new one, so that an expression which both have does not lose its last subscriber in between.
+        count(next, 1);
+        count(member.subscription, -1);
+        if (member.subscription.instanceId() != null) {
+            byInstanceId.remove(member.subscription.instanceId(), member);
+        }
+        if (next.instanceId() != null) {
+            byInstanceId.put(next.instanceId(), member);
+        }
+        member.subscription = next;
+    }
+
+    private void count(Subscription subscription, int change) {
+        subscription.topics().forEach(topic -> add(topicSubscribers, topic, change));
+        if (!subscription.regex().isEmpty() && !add(regexSubscribers, subscription.regex(), change)) {
+            regexSearches.remove(subscription.regex());
+        }
+        classicMembers += subscription.classic() == null ? 0 : change;
+    }
+
+    /** Returns whether the name is still counted. */
+    private static boolean add(Map<String, Integer> counts, String name, int change) {
+        return counts.merge(name, change, (count, more) -> count + more == 0 ? null : count + more) != null;
+    }
+
+    void setProgress(Member member, Progress next) {
+        if (type == GroupType.CONSUMER) {
+            // In a compacted log, the next owner's record can come before this one.
+            member.progress.held().forEach(partition -> owners.remove(partition, member));
+            next.held().forEach(partition -> owners.put(partition, member));
+        }
+        member.progress = next;
+    }
+
+    void remove(Member member) {
+        setProgress(member, Progress.NONE);
+        setSubscription(member, Subscription.NONE);
+        members.remove(member.id());
+    }
+
+    @Override
+    public String type() {
+        return type.toString();
+    }
+
+    @Override
+    public String protocolType() {
+        return type.toString();
+    }
+
+    @Override
+    public String stateName() {
+        if (members.isEmpty()) {
+            return "Empty";
+        }
+        if (type == GroupType.SHARE) {
+            return "Stable";
+        }
+        if (isAssigning()) {
+            return "Assigning";
+        }
+        boolean settled = members.values().stream()
+                .allMatch(member -> member.epoch() == targetEpoch && member.progress.state() == Progress.State.STABLE);
+        return settled ? "Stable" : "Reconciling";
+    }
+
+    @Override
+    public int generation() {
+        return epoch;
+    }
+
+    @Override
+    public boolean isDead() {
+        return false;
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return members.isEmpty();
+    }
+
+    @Override
+    public boolean isInUse() {
+        return !members.isEmpty();
+    }
+
+    @Override
+    public boolean isConsumerGroup() {
+        return type == GroupType.CONSUMER;
+    }
+
+    @Override
+    public boolean hasOffsets() {
+        return isConsumerGroup();
+    }
+
+    @Override
+    public boolean mayBeSubscribedTo(String topic) {
+        if (topicSubscribers.containsKey(topic)) {
+            return true;
+        }
+        return regexSubscribers.keySet().stream()
+                .map(regexTopics::get)
+                .anyMatch(matched -> matched == null || matched.contains(topic));
+    }
+
+    /** The last target of an empty group was written when its last member left. */
+    @Override
+    public Basis retentionBasis() {
+        return isEmpty() && targetTimestampMs > 0
+                ? Basis.emptySince(targetTimestampMs)
+                : Basis.sinceCommitExcept(this::mayBeSubscribedTo);
+    }
+}

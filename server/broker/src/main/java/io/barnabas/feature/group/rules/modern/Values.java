@@ -1,0 +1,21 @@
+package io.barnabas.feature.group.rules.modern;
+
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.coordinator.common.PartitionId;
+import java.util.Collection;
+
+/** The values of the records of one type of group, in the format of Apache Kafka 4.4. */
+interface Values {
+    ApiMessage epoch(int epoch, long metadataHash);
+
+    ApiMessage targetEpoch(int epoch, long nowMs);
+
+    ApiMessage subscription(Subscription member);
+
+    ApiMessage target(Collection<PartitionId> partitions);
+
+    ApiMessage progress(Progress progress);
+
+    /** @param name see {@link RecordKey#name} */
+    void replay(ModernGroup group, String name, ApiMessage value);
+}

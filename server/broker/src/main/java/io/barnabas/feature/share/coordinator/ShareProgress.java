@@ -1,0 +1,100 @@
+package io.barnabas.feature.share.coordinator;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordinator.common.CoordinatorResult;
+import io.barnabas.coordinator.common.PartitionId;
+import io.barnabas.feature.group.coordinator.GroupCoordinator;
+import io.barnabas.feature.share.rules.state.ShareKey;
+import io.barnabas.feature.share.rules.state.ShareState;
+import io.barnabas.feature.share.rules.state.ShareStateStore;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.server.metadata.MetadataCache;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Finds out how far share groups have come. Any thread may call it. */
+public final class ShareProgress {
+    private final GroupCoordinator coordinator;
+    private final ShareStateStore states;
+    private final HighWatermarks highWatermarks;
+    private final MetadataCache metadata;
+
+    /**
+     * @param startOffset -1 until the group has fetched from the partition
+     * @param lag the number of offsets that are not done; -1 if it is unknown
+     * @param error why the state could not be read
+     */
+    public record Position(long startOffset, int leaderEpoch, long lag, Errors error) {
+        public static final Position NONE = failed(Errors.NONE);
+
+        public static Position failed(Errors error) {
+            return new Position(ShareState.NOT_STARTED, 0, -1, error);
+        }
+    }
+
+    public ShareProgress(
+            GroupCoordinator coordinator,
+            ShareStateStore states,
+            HighWatermarks highWatermarks,
+            MetadataCache metadata) {
+        this.coordinator = coordinator;
+        this.states = states;
+        this.highWatermarks = highWatermarks;
+        this.metadata = metadata;
+    }
+
+    /**
+     * Reads the positions of a group that this broker coordinates. There are none unless it is a share group.
+     *
+     * @return fails with an {@link ApiException} of the group coordinator
+     */
+    public CompletableFuture<Map<TopicPartition, Position>> of(String groupId) {
+        CompletableFuture<Set<PartitionId>> known = new CompletableFuture<>();
+        coordinator.read(
+                groupId,
+                shard -> {
+                    Set<PartitionId> partitions = shard.shares().offsets().partitions(groupId);
+                    return CoordinatorResult.answer(() -> known.complete(partitions));
+                },
+                error -> known.completeExceptionally(error.exception()));
+        return known.thenCompose(partitions -> read(groupId, partitions));
+    }
+
+    private CompletableFuture<Map<TopicPartition, Position>> read(String groupId, Set<PartitionId> partitions) {
+        MetadataImage image = metadata.image();
+        Map<TopicPartition, CompletableFuture<ShareState>> summaries = new LinkedHashMap<>();
+        for (PartitionId partition : partitions) {
+            String topic = image.topicName(partition.topicId());
+            if (topic != null) {
+                summaries.put(
+                        new TopicPartition(topic, partition.index()), states.summary(new ShareKey(groupId, partition)));
+            }
+        }
+        // The ends come second, so that none is older than its state.
+        return CompletableFuture.allOf(summaries.values().toArray(new CompletableFuture<?>[0]))
+                .exceptionally(ofOne -> null)
+                .thenCompose(nothing -> highWatermarks.highWatermarks(summaries.keySet()))
+                .thenApply(ends -> {
+                    Map<TopicPartition, Position> positions = new LinkedHashMap<>();
+                    summaries.forEach((partition, summary) -> positions.put(
+                            partition,
+                            summary.handle((state, thrown) -> position(state, thrown, ends.get(partition)))
+                                    .join()));
+                    return positions;
+                });
+    }
+
+    private static Position position(ShareState state, Throwable thrown, Long end) {
+        if (thrown != null) {
+            Errors error = Errors.forException(thrown);
+            return error == Errors.GROUP_ID_NOT_FOUND ? Position.NONE : Position.failed(error);
+        }
+        boolean isKnown = end != null && state.startOffset() != ShareState.NOT_STARTED;
+        long lag = isKnown ? Math.max(0, end - state.startOffset() - state.deliveryCompleteCount()) : -1;
+        return new Position(state.startOffset(), Math.max(0, state.leaderEpoch()), lag, Errors.NONE);
+    }
+}

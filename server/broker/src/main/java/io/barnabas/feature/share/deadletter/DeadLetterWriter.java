@@ -1,0 +1,167 @@
+package io.barnabas.feature.share.deadletter;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.message.ProduceRequestData;
+import io.barnabas.common.message.ProduceRequestData.PartitionProduceData;
+import io.barnabas.common.message.ProduceRequestData.TopicProduceData;
+import io.barnabas.common.message.ProduceResponseData;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.feature.share.rules.delivery.GivenUp;
+import io.barnabas.metadata.PartitionImage;
+import io.barnabas.metadata.TopicImage;
+import io.barnabas.partition.Partition;
+import io.barnabas.server.config.GroupConfigKey;
+import io.barnabas.server.config.StoredGroupConfigs;
+import io.barnabas.server.levels.FeatureLevels;
+import io.barnabas.server.link.BrokerLink;
+import io.barnabas.server.link.LinkException;
+import io.barnabas.server.link.LinksByBroker;
+import io.barnabas.server.link.ResponseHandler;
+import io.barnabas.server.metadata.MetadataCache;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/** Produces dead letters with acks=all, to this broker or another one. A repeated write can make duplicates. Thread-safe. */
+public final class DeadLetterWriter implements AutoCloseable {
+    /** For this client id, our Produce also accepts ClusterAction, which may be the only permission of a broker. */
+    public static final String CLIENT_ID = "share-group-dead-letters";
+
+    private static final short PRODUCE_VERSION = 9;
+    private static final int TIMEOUT_MS = 10_000;
+
+    /** The number of batches in memory at a time. The name of a topic selects its lane, so a slow one holds up few others. */
+    private static final int LANES = 8;
+
+    private final DeadLetterTopics topics;
+    private final StoredGroupConfigs groupConfigs;
+    private final Supplier<FeatureLevels> levels;
+    private final MetadataCache metadata;
+    private final LinksByBroker<BrokerLink> leaders;
+    private final Executor background;
+    private final Time time;
+
+    /** The last write of each lane. A share partition has at most one write in all lanes. */
+    private final Map<Integer, CompletableFuture<?>> lanes = new HashMap<>();
+
+    /**
+     * @param leaders with {@link #CLIENT_ID}
+     * @param background reads and decompresses records
+     */
+    public DeadLetterWriter(
+            DeadLetterTopics topics,
+            StoredGroupConfigs groupConfigs,
+            Supplier<FeatureLevels> levels,
+            MetadataCache metadata,
+            LinksByBroker<BrokerLink> leaders,
+            Executor background,
+            Time time) {
+        this.topics = topics;
+        this.groupConfigs = groupConfigs;
+        this.levels = levels;
+        this.metadata = metadata;
+        this.leaders = leaders;
+        this.background = background;
+        this.time = time;
+    }
+
+    /**
+     * Makes one attempt to write the dead letters of the first records of a list. It does not block.
+     *
+     * @param records in ascending order
+     * @return the number of records that may be archived. That is all of them if the group has no dead-letter topic any more
+     */
+    public synchronized CompletableFuture<Integer> write(String groupId, Partition source, List<GivenUp> records) {
+        String topic = groupConfigs.get(groupId, GroupConfigKey.DEAD_LETTER_TOPIC_NAME);
+        if (topic.isEmpty()) {
+            return CompletableFuture.completedFuture(records.size());
+        }
+        int lane = Math.floorMod(topic.hashCode(), LANES);
+        CompletableFuture<Integer> written = lanes.getOrDefault(lane, CompletableFuture.completedFuture(null))
+                .handle((result, failure) -> topic)
+                .thenComposeAsync(name -> write(groupId, source, records, name), background);
+        lanes.put(lane, written);
+        return written;
+    }
+
+    private CompletableFuture<Integer> write(String groupId, Partition source, List<GivenUp> records, String topic) {
+        return topics.resolve(topic, groupConfigs.get(groupId, GroupConfigKey.DEAD_LETTER_COPY_RECORD), levels.get())
+                .thenCompose(
+                        target -> topics.checkSource(source.topicPartition().topic(), target)
+                                .thenApply(mayLoop -> new DeadLetterBatch(
+                                        groupId, source, mayLoop, target, records, time.milliseconds())))
+                .thenComposeAsync(
+                        batch -> send(batch, topic, source.topicPartition().partition()), background);
+    }
+
+    private CompletableFuture<Integer> send(DeadLetterBatch batch, String topic, int sourceIndex) {
+        MemoryRecords letters;
+        try {
+            letters = batch.build();
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        int done = batch.done();
+        return letters == null
+                ? CompletableFuture.completedFuture(done)
+                : produce(letters, topic, sourceIndex).thenApply(nothing -> done);
+    }
+
+    /** The letters of one source partition go to one partition, as long as that has a leader. */
+    private CompletableFuture<Void> produce(MemoryRecords letters, String topic, int sourceIndex) {
+        TopicImage image = metadata.image().topic(topic);
+        List<PartitionImage> partitions = image == null ? List.of() : image.partitions();
+        for (int i = 0; i < partitions.size(); i++) {
+            PartitionImage partition = partitions.get((sourceIndex + i) % partitions.size());
+            BrokerLink link = leaders.get(partition.leader());
+            if (link != null) {
+                PartitionProduceData data = new PartitionProduceData()
+                        .setIndex(partition.partitionIndex())
+                        .setRecords(letters);
+                ProduceRequestData request =
+                        new ProduceRequestData().setAcks(Partition.ACKS_ALL).setTimeoutMs(TIMEOUT_MS);
+                request.topicData().add(new TopicProduceData().setName(topic).setPartitionData(List.of(data)));
+                Answer answer = new Answer(topic + "-" + partition.partitionIndex(), new CompletableFuture<>());
+                link.send(request, PRODUCE_VERSION, 2 * TIMEOUT_MS, answer);
+                return answer.outcome();
+            }
+        }
+        throw new ApiException(Errors.LEADER_NOT_AVAILABLE, "No partition of " + topic + " has a leader.");
+    }
+
+    private record Answer(String partition, CompletableFuture<Void> outcome) implements ResponseHandler {
+        @Override
+        public void onResponse(ApiMessage response, Runnable release) {
+            release.run();
+            Errors error = ((ProduceResponseData) response)
+                    .responses().stream()
+                            .flatMap(topic -> topic.partitionResponses().stream())
+                            .map(result -> Errors.forCode(result.errorCode()))
+                            .findFirst()
+                            .orElse(Errors.UNKNOWN_SERVER_ERROR);
+            if (error == Errors.NONE) {
+                outcome.complete(null);
+            } else {
+                outcome.completeExceptionally(
+                        new ApiException(error, "The leader of " + partition + " answers " + error + "."));
+            }
+        }
+
+        @Override
+        public void onFailure(LinkException failure) {
+            outcome.completeExceptionally(failure);
+        }
+    }
+
+    @Override
+    public void close() {
+        leaders.close();
+    }
+}

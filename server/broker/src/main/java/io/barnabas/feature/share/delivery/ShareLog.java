@@ -1,0 +1,182 @@
+package io.barnabas.feature.share.delivery;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.FileBatchCursor;
+import io.barnabas.common.record.FileRecords;
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.Records;
+import io.barnabas.feature.share.rules.delivery.Acquisition;
+import io.barnabas.partition.Leader;
+import io.barnabas.partition.Partition;
+import io.barnabas.partition.ReadPosition;
+import io.barnabas.server.config.GroupConfigKey;
+import io.barnabas.server.config.OffsetReset;
+import io.barnabas.server.config.StoredGroupConfigs;
+import io.barnabas.server.replica.PartitionWatch;
+import io.barnabas.storage.log.FetchDataInfo;
+import io.barnabas.storage.log.FetchIsolation;
+import java.io.IOException;
+
+/** The log of a partition as one share group sees it, during one leadership. Thread-safe. */
+final class ShareLog {
+    /**
+     * A response has one contiguous part of the log for each partition. It includes batches without acquired records only to reach
+     * further ones, and only up to this size.
+     */
+    private static final int MAX_UNUSED_BYTES = 16 * 1024;
+
+    private static final int ANY_EPOCH = -1;
+
+    private final PartitionWatch watch;
+    private final Partition partition;
+    private final String groupId;
+    private final StoredGroupConfigs configs;
+    private final int sinceEpoch;
+
+    private record Position(long fetchOffset, FetchIsolation isolation) implements ReadPosition {
+        @Override
+        public int currentLeaderEpoch() {
+            return ANY_EPOCH;
+        }
+
+        @Override
+        public int lastFetchedEpoch() {
+            return ANY_EPOCH;
+        }
+
+        @Override
+        public boolean leaderOnly() {
+            return true;
+        }
+    }
+
+    /** @throws ApiException NOT_LEADER_OR_FOLLOWER */
+    ShareLog(PartitionWatch watch, String groupId, StoredGroupConfigs configs) {
+        this.watch = watch;
+        this.partition = watch.partition();
+        this.groupId = groupId;
+        this.configs = configs;
+        if (partition.isFenced() || !(partition.state() instanceof Leader leader)) {
+            throw new ApiException(Errors.NOT_LEADER_OR_FOLLOWER);
+        }
+        this.sinceEpoch = leader.leadingSinceEpoch();
+    }
+
+    PartitionWatch watch() {
+        return watch;
+    }
+
+    TopicPartition topicPartition() {
+        return partition.topicPartition();
+    }
+
+    /** Whether no other broker can have led the partition since this object was created. */
+    boolean isLed() {
+        return partition.hasLedSince(sinceEpoch);
+    }
+
+    /** @throws ApiException NOT_LEADER_OR_FOLLOWER unless {@link #isLed} */
+    int leaderEpoch() {
+        int epoch = partition.state().leaderEpoch();
+        if (!isLed()) {
+            throw new ApiException(Errors.NOT_LEADER_OR_FOLLOWER);
+        }
+        return epoch;
+    }
+
+    long startOffset() {
+        return partition.log().logStartOffset();
+    }
+
+    long endOffset() {
+        return partition.log().logEndOffset();
+    }
+
+    /** The offset up to which this log has the records of an earlier leader. Negative for this leader, and for no leader. */
+    long endOfEarlierEpoch(int leaderEpoch) {
+        return leaderEpoch < 0 || leaderEpoch >= sinceEpoch
+                ? -1
+                : partition.log().endOffsetForEpoch(leaderEpoch).endOffset();
+    }
+
+    /** The offset of {@code share.auto.offset.reset}. */
+    long initialOffset(long nowMs) {
+        OffsetReset reset = OffsetReset.parse(configs.get(groupId, GroupConfigKey.SHARE_AUTO_OFFSET_RESET));
+        if (reset.strategy() == OffsetReset.Strategy.EARLIEST) {
+            return startOffset();
+        }
+        // Before the search, so that a record that arrives during it is not passed.
+        long latest = partition.latestOffset(isolation(), ANY_EPOCH, true).offset();
+        if (reset.strategy() == OffsetReset.Strategy.LATEST) {
+            return latest;
+        }
+        long timestamp = Math.max(0, nowMs - reset.age().toMillis());
+        long found = partition
+                .offsetForTimestamp(timestamp, isolation(), ANY_EPOCH, true)
+                .offset();
+        return found < 0 ? latest : found;
+    }
+
+    private FetchIsolation isolation() {
+        return configs.get(groupId, GroupConfigKey.SHARE_ISOLATION_LEVEL).equals("read_committed")
+                ? FetchIsolation.TXN_COMMITTED
+                : FetchIsolation.HIGH_WATERMARK;
+    }
+
+    /** Whether the group may see this offset now. It does not use the disk. */
+    boolean reaches(long offset) {
+        return partition.hasRecordsFor(new Position(offset, isolation()));
+    }
+
+    /** Returns the visible batches from an offset on, or null if there are none. */
+    FetchDataInfo read(long offset, int maxBytes, boolean minOneBatch) {
+        Position position = new Position(offset, isolation());
+        try {
+            return partition.hasRecordsFor(position)
+                    ? partition.read(position, maxBytes, minOneBatch).data()
+                    : null;
+        } catch (ApiException e) {
+            if (e.error() == Errors.OFFSET_OUT_OF_RANGE) {
+                // The log start has just moved. The watch reports that.
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    /** Offers the batches of a read to an acquisition, and returns those that it needs. It reads only their headers. */
+    static Records offer(FetchDataInfo read, Acquisition acquisition) throws IOException {
+        if (!(read.records() instanceof FileRecords file)) {
+            return MemoryRecords.EMPTY;
+        }
+        AbortedBatches aborted = new AbortedBatches(read.abortedTransactions());
+        FileBatchCursor cursor = file.batches(0);
+        int start = 0;
+        int end = 0;
+        int unusedBytes = 0;
+        while (acquisition.wantsMore() && unusedBytes <= MAX_UNUSED_BYTES && cursor.next()) {
+            RecordBatch batch = cursor.header();
+            if (isEmpty(batch) || aborted.contains(batch)) {
+                acquisition.skipTo(batch.nextOffset());
+            } else if (acquisition.offer(firstOffset(batch), batch.nextOffset())) {
+                start = end == 0 ? cursor.position() : start;
+                end = cursor.nextPosition();
+                continue;
+            }
+            unusedBytes += end == 0 ? 0 : batch.sizeInBytes();
+        }
+        return new FileRecords(file.channel(), file.position() + start, end - start);
+    }
+
+    private static boolean isEmpty(RecordBatch batch) {
+        return batch.magic() >= RecordBatch.MAGIC_VALUE_V2 && (batch.isControlBatch() || batch.count() == 0);
+    }
+
+    /** The header of a compressed batch in an old format has only the last offset. The member then reports a gap before it. */
+    private static long firstOffset(RecordBatch batch) {
+        return batch.magic() < RecordBatch.MAGIC_VALUE_V2 && batch.isCompressed() ? 0 : batch.headerOffset();
+    }
+}

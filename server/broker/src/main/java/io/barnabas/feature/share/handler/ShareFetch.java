@@ -1,0 +1,196 @@
+package io.barnabas.feature.share.handler;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.message.ShareFetchRequestData;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.feature.share.delivery.Delivery;
+import io.barnabas.feature.share.delivery.ShareSession;
+import io.barnabas.feature.share.delivery.WaitingFetches;
+import io.barnabas.feature.share.handler.PartitionResult.Outcome;
+import io.barnabas.feature.share.rules.delivery.Demand;
+import io.barnabas.server.handler.RequestContext;
+import io.barnabas.server.replica.RequestTimer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Acquires the records for one ShareFetch, and waits if there are none. It runs on the executor of the request. It responds in the
+ * same task in which it acquires, so a waiting fetch holds no records.
+ */
+final class ShareFetch implements WaitingFetches.Fetch {
+    static final byte BATCH_OPTIMIZED = 0;
+    static final byte RECORD_LIMIT = 1;
+
+    private final RequestContext context;
+    private final ShareFetchRequestData request;
+    private final ShareSession session;
+    private final List<PartitionResult> results;
+    private final Time time;
+    private final RequestTimer timer;
+    private final int maxBytes;
+    private final int minBytes;
+    private final long deadlineNs;
+    private final AtomicBoolean woken = new AtomicBoolean();
+    private Runnable respond;
+
+    /** Null until the wait begins. */
+    private Future<?> timeout;
+
+    private boolean ended;
+
+    /** @param results in the order of their turns */
+    ShareFetch(
+            RequestContext context,
+            ShareFetchRequestData request,
+            ShareSession session,
+            List<PartitionResult> results,
+            int fetchMaxBytes,
+            Time time,
+            RequestTimer timer) {
+        this.context = context;
+        this.request = request;
+        this.session = session;
+        this.results = results;
+        this.time = time;
+        this.timer = timer;
+        this.maxBytes = Math.min(context.quota().maxFetchBytes(), Math.min(request.maxBytes(), fetchMaxBytes));
+        this.minBytes = Math.min(request.minBytes(), maxBytes);
+        this.deadlineNs = time.nanoseconds() + TimeUnit.MILLISECONDS.toNanos(request.maxWaitMs());
+    }
+
+    /**
+     * @param steps must be complete before records are acquired
+     * @param responder sends the results
+     */
+    void begin(List<CompletableFuture<?>> steps, Runnable responder) {
+        respond = responder;
+        session.beginFetch(this);
+        DeliveryRequests.after(steps, context, this::attemptFirst);
+    }
+
+    private void attemptFirst() {
+        long waitMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - time.nanoseconds());
+        // After an unknown error the client asks again at once, so the wait is its only pause.
+        boolean mayWait = results.stream()
+                .anyMatch(each -> isReadable(each) || each.fetchError.error() == Errors.UNKNOWN_SERVER_ERROR);
+        attempt(waitMs <= 0 || !mayWait);
+        if (!ended) {
+            timeout = timer.schedule(context.executor(), () -> attemptAgain(true), waitMs);
+            results.stream().filter(ShareFetch::isReadable).forEach(result -> result.partition.await(this));
+        }
+    }
+
+    private static boolean isReadable(PartitionResult result) {
+        return result.partition != null && !result.hasFetchError();
+    }
+
+    @Override
+    public void wake() {
+        if (woken.compareAndSet(false, true)) {
+            try {
+                context.executor().execute(() -> attemptAgain(false));
+            } catch (RejectedExecutionException e) {
+                // The socket server is shut down, and the connection with it.
+            }
+        }
+    }
+
+    @Override
+    public boolean mayDecline() {
+        return minBytes > 1;
+    }
+
+    private void attemptAgain(boolean isLast) {
+        woken.set(false);
+        if (timeout != null && !ended) {
+            long startNs = time.nanoseconds();
+            DeliveryRequests.after(List.of(), context, () -> attempt(isLast));
+            context.quota().addTimeNs(time.nanoseconds() - startNs);
+        }
+    }
+
+    private void attempt(boolean isLast) {
+        boolean isComplete = true;
+        try {
+            if (request.maxRecords() > 0
+                    && request.maxBytes() > 0
+                    && context.isConnected()
+                    && session.mayAcquire(this)) {
+                if (isLast || hasMinBytes()) {
+                    acquire();
+                }
+                // Other errors do not end the wait, because the client would only ask again at once.
+                isComplete = isLast || results.stream().anyMatch(each -> each.hasRecords() || each.isLedElsewhere());
+            }
+        } finally {
+            if (isComplete) {
+                end();
+            }
+        }
+        if (isComplete) {
+            respond.run();
+        }
+    }
+
+    private boolean hasMinBytes() {
+        long bytes = 0;
+        for (int i = 0; mayDecline() && i < results.size(); i++) {
+            PartitionResult result = results.get(i);
+            try {
+                bytes += isReadable(result) ? result.partition.availableBytes(minBytes) : 0;
+            } catch (ApiException e) {
+                fail(result, e);
+            }
+        }
+        return !mayDecline() || bytes >= minBytes;
+    }
+
+    private void acquire() {
+        long recordsLeft = request.maxRecords();
+        int bytes = 0;
+        for (PartitionResult result : results) {
+            if (isReadable(result) && recordsLeft > 0 && (bytes == 0 || bytes < maxBytes)) {
+                boolean isExact = request.shareAcquireMode() == RECORD_LIMIT;
+                Demand demand = new Demand(session, (int) recordsLeft, isExact, request.batchSize());
+                try {
+                    result.delivery = result.partition.acquire(demand, maxBytes - bytes, bytes == 0);
+                } catch (ApiException e) {
+                    fail(result, e);
+                }
+                recordsLeft -= result.delivery.count();
+                bytes += result.delivery.batches().sizeInBytes();
+            }
+        }
+    }
+
+    private void fail(PartitionResult result, ApiException error) {
+        result.fetchError = Outcome.of(error);
+        result.partition.stopWaiting(this);
+    }
+
+    private void end() {
+        ended = true;
+        long bytes = results.stream()
+                .mapToLong(each -> each.delivery.batches().sizeInBytes())
+                .sum();
+        boolean maySend = session.endFetch(this) && context.quota().admitFetch(bytes);
+        for (PartitionResult result : results) {
+            if (result.hasRecords() && maySend) {
+                result.partition.onSent(result.delivery);
+                session.moveToEnd(result.id);
+            } else if (result.hasRecords()) {
+                result.partition.onNotSent(session, result.delivery);
+                result.delivery = Delivery.NOTHING;
+            }
+        }
+        if (timeout != null) {
+            timeout.cancel(false);
+            results.stream().filter(ShareFetch::isReadable).forEach(result -> result.partition.stopWaiting(this));
+        }
+    }
+}

@@ -1,8 +1,0 @@
-package io.barnabas.partition.share;
-
-/**
- * A record that waits for its dead letter (KIP-1191).
- *
- * @param isRejected whether a member has rejected it; otherwise its last delivery has failed
- */
-public record GivenUp(long offset, int deliveryCount, boolean isRejected) {}

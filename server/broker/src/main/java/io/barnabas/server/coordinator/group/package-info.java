@@ -1,2 +1,0 @@
-/** The group coordinator of this broker. Its rules are in {@code io.barnabas.coordinator.group}. */
-package io.barnabas.server.coordinator.group;

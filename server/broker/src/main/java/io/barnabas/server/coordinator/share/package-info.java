@@ -1,2 +1,0 @@
-/** Runs the share coordinator in a broker, and reaches the share coordinators of other brokers. */
-package io.barnabas.server.coordinator.share;

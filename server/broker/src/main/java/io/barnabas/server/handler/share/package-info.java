@@ -1,2 +1,0 @@
-/** The handlers of the APIs with which share consumers get and acknowledge records (KIP-932). */
-package io.barnabas.server.handler.share;
