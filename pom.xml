@@ -127,6 +127,11 @@
       </dependency>
       <dependency>
         <groupId>io.barnabas</groupId>
+        <artifactId>barnabas-storage</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.barnabas</groupId>
         <artifactId>barnabas-broker</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -15,6 +15,7 @@
   <name>Barnabas :: Server</name>
 
   <modules>
+    <module>storage</module>
     <module>broker</module>
     <module>plugins</module>
     <module>http</module>

@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-storage</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.barnabas</groupId>
       <artifactId>barnabas-coordination</artifactId>
     </dependency>
     <dependency>
@@ -65,7 +69,6 @@
       <classifier>linux-aarch_64</classifier>
       <scope>runtime</scope>
     </dependency>
-    <!-- The distribution has it. Only changes of log levels at run time need it here. -->
     <dependency>
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-protocol</artifactId>
@@ -73,6 +76,14 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-storage</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <!-- The distribution has it. Only changes of log levels at run time need it here. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-reload4j</artifactId>
