@@ -55,6 +55,11 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- The distribution has it. Only servers need it here, to keep clients from forging log lines. -->
     <dependency>
       <groupId>ch.qos.reload4j</groupId>

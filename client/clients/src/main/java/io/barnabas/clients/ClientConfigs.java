@@ -1,6 +1,7 @@
 package io.barnabas.clients;
 
 import io.barnabas.common.Durations;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.config.ConfigProviders;

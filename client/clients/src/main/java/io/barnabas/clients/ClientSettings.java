@@ -1,5 +1,6 @@
 package io.barnabas.clients;
 
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.security.ClientSecurity;
 
 /**

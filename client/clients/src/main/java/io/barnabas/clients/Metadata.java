@@ -1,6 +1,7 @@
 package io.barnabas.clients;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.message.MetadataRequestData;
 import io.barnabas.common.message.MetadataResponseData;
 import io.barnabas.common.protocol.ApiException;

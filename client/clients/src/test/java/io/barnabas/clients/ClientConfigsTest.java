@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.barnabas.clients.BootstrapException.Cause;
 import io.barnabas.common.Node;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.security.ClientSecurity;

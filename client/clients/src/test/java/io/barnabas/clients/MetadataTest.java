@@ -2,6 +2,7 @@ package io.barnabas.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.message.MetadataRequestData;
 import io.barnabas.common.message.MetadataRequestData.MetadataRequestTopic;
 import java.util.HashSet;

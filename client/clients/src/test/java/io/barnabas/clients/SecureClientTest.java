@@ -16,6 +16,7 @@ import io.barnabas.clients.serialization.Serializers;
 import io.barnabas.common.Node;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.message.MetadataRequestData;
 import io.barnabas.common.message.MetadataResponseData;

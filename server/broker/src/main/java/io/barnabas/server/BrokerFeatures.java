@@ -1,5 +1,6 @@
 package io.barnabas.server;
 
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.coordination.ProducerIdAllocator;
 import io.barnabas.feature.balancer.Balancer;
@@ -54,7 +55,6 @@ import io.barnabas.server.levels.FeatureLevels;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinksByBroker;
-import io.barnabas.server.loop.Loop;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.BrokerProblems;
 import io.barnabas.server.replica.OtherReplicas;

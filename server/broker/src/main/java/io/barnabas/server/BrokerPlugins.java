@@ -1,5 +1,6 @@
 package io.barnabas.server;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.config.PluginAdapters;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -7,7 +8,6 @@ import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.PluginSetting;
 import io.barnabas.server.config.PluginSetting.Kind;
 import io.barnabas.server.handler.ConfigPolicy;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.TopicPolicy;
 import io.barnabas.server.plugin.PluginHost;
 import io.barnabas.server.quota.QuotaCallback;

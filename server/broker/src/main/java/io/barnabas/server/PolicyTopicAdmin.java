@@ -1,8 +1,8 @@
 package io.barnabas.server;
 
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.TopicAdmin;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.TopicPolicy;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.barnabas.clients.admin;
 
-import io.barnabas.clients.Backoff;
 import io.barnabas.clients.BootstrapServers;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.ClientLogger;
@@ -13,6 +12,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.acl.AclBinding;
 import io.barnabas.common.acl.AclBindingFilter;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import java.util.Collection;

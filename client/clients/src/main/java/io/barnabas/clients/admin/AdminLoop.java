@@ -1,12 +1,12 @@
 package io.barnabas.clients.admin;
 
-import io.barnabas.clients.Backoff;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.ClientRequest;
 import io.barnabas.clients.ClientResponse;
 import io.barnabas.clients.Metadata;
 import io.barnabas.clients.NetworkClient;
 import io.barnabas.common.Node;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import java.util.ArrayDeque;

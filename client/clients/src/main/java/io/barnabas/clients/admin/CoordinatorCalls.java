@@ -1,9 +1,9 @@
 package io.barnabas.clients.admin;
 
-import io.barnabas.clients.Backoff;
 import io.barnabas.clients.VersionRange;
 import io.barnabas.clients.admin.AdminCall.Question;
 import io.barnabas.common.Node;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.message.FindCoordinatorRequestData;
 import io.barnabas.common.message.FindCoordinatorResponseData;
 import io.barnabas.common.message.FindCoordinatorResponseData.Coordinator;

@@ -1,9 +1,9 @@
 package io.barnabas.clients.admin;
 
-import io.barnabas.clients.Backoff;
 import io.barnabas.clients.admin.AdminCall.Question;
 import io.barnabas.common.Node;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.message.AlterBalancerRequestData;
 import io.barnabas.common.message.AlterBalancerResponseData;
 import io.barnabas.common.message.DescribeBalancerRequestData;

@@ -1,7 +1,7 @@
 package io.barnabas.clients.consumer;
 
-import io.barnabas.clients.Backoff;
 import io.barnabas.clients.ClientLogger;
+import io.barnabas.common.concurrent.Backoff;
 
 /** Commits what has been read, every {@code auto.commit.interval.ms}. */
 final class AutoCommit {

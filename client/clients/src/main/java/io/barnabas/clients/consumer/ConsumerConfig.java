@@ -1,6 +1,5 @@
 package io.barnabas.clients.consumer;
 
-import io.barnabas.clients.Backoff;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.consumer.assignor.Assignors;
@@ -8,6 +7,7 @@ import io.barnabas.clients.consumer.assignor.ConsumerPartitionAssignor;
 import io.barnabas.clients.consumer.group.GroupSettings;
 import io.barnabas.clients.serialization.Deserializer;
 import io.barnabas.clients.serialization.Deserializers;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;

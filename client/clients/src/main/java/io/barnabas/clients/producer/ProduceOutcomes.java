@@ -1,12 +1,12 @@
 package io.barnabas.clients.producer;
 
-import io.barnabas.clients.Backoff;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.ClientResponse;
 import io.barnabas.clients.Metadata;
 import io.barnabas.clients.errors.ClientExceptions;
 import io.barnabas.clients.producer.transaction.TransactionManager;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.message.ProduceResponseData;
 import io.barnabas.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
 import io.barnabas.common.message.ProduceResponseData.PartitionProduceResponse;

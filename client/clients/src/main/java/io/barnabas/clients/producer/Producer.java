@@ -1,6 +1,5 @@
 package io.barnabas.clients.producer;
 
-import io.barnabas.clients.Backoff;
 import io.barnabas.clients.BootstrapServers;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.ClientLogger;
@@ -18,6 +17,7 @@ import io.barnabas.clients.serialization.Serializers;
 import io.barnabas.common.Murmur2;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;

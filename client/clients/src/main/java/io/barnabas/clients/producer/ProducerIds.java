@@ -1,11 +1,11 @@
 package io.barnabas.clients.producer;
 
-import io.barnabas.clients.Backoff;
 import io.barnabas.clients.ClientRequest;
 import io.barnabas.clients.ClientResponse;
 import io.barnabas.clients.NetworkClient;
 import io.barnabas.clients.producer.transaction.ProducerIdentity;
 import io.barnabas.common.Node;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.message.InitProducerIdRequestData;
 import io.barnabas.common.message.InitProducerIdResponseData;
 import io.barnabas.common.protocol.ApiException;

@@ -2,6 +2,7 @@ package io.barnabas.feature.balancer;
 
 import io.barnabas.balancer.BalancerState;
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.AlterBalancerRequestData;
 import io.barnabas.common.message.DescribeBalancerRequestData;
 import io.barnabas.common.message.DescribeBalancerResponseData;
@@ -15,7 +16,6 @@ import io.barnabas.coordination.store.Futures;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.link.BrokerClient;
-import io.barnabas.server.loop.Loop;
 import io.barnabas.server.metadata.MetadataCache;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,9 @@
 package io.barnabas.feature.balancer;
 
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.server.config.KafkaConfig;
-import io.barnabas.server.loop.Loop;
 
 /**
  * What a broker gives the balancer, whether it is elected or not.

@@ -3,6 +3,7 @@ package io.barnabas.feature.balancer;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.AlterPartitionReassignmentsRequestData;
 import io.barnabas.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import io.barnabas.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
@@ -25,7 +26,6 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PartitionOffsets;
-import io.barnabas.server.loop.Loop;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.barnabas.feature.balancer;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.feature.balancer.WriteRate.Sample;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.server.link.PartitionOffsets;
-import io.barnabas.server.loop.Loop;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,11 +1,11 @@
 package io.barnabas.feature.erasure;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.coordination.ErasureStore.EndOffset;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.server.link.PartitionOffsets;
-import io.barnabas.server.loop.Loop;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.barnabas.feature.token;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.CreateDelegationTokenRequestData;
 import io.barnabas.common.message.CreateDelegationTokenResponseData;
 import io.barnabas.common.protocol.ApiException;
@@ -9,7 +10,6 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.DelegationToken;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.security.KafkaPrincipal;

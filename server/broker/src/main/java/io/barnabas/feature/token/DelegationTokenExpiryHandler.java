@@ -1,5 +1,6 @@
 package io.barnabas.feature.token;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.ExpireDelegationTokenRequestData;
 import io.barnabas.common.message.ExpireDelegationTokenResponseData;
 import io.barnabas.common.message.RenewDelegationTokenRequestData;
@@ -7,7 +8,6 @@ import io.barnabas.common.message.RenewDelegationTokenResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.security.KafkaPrincipal;

@@ -1,5 +1,6 @@
 package io.barnabas.server.handler;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.coordination.TopicAdmin.CreatedTopic;

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.balancer.BalancerState;
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.broker.StoreConfigStore;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.metadata.ConfigEntity;
-import io.barnabas.server.loop.Loop;
 import io.barnabas.server.replica.ManualLoop;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.barnabas.plugins.requests;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.security.AuthorizableRequest;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.network.ClientInformation;

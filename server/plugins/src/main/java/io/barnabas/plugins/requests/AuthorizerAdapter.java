@@ -2,9 +2,9 @@ package io.barnabas.plugins.requests;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.plugins.LoadedPlugin;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.plugin.PluginException;
 import io.barnabas.server.plugin.PluginHost;
 import io.barnabas.server.security.AclAdmin;

@@ -1,6 +1,5 @@
 package io.barnabas.registry.election;
 
-import io.barnabas.clients.Backoff;
 import io.barnabas.clients.BootstrapServers;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.ClientLogger;
@@ -11,6 +10,7 @@ import io.barnabas.clients.consumer.group.GroupSettings;
 import io.barnabas.clients.consumer.group.Membership;
 import io.barnabas.common.LogLimit;
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.config.ConfigDef;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.barnabas.clients.consumer.group;
 
-import io.barnabas.clients.Backoff;
+import io.barnabas.common.concurrent.Backoff;
 
 /**
  * The settings of a group member.

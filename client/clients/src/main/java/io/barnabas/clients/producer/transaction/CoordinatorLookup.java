@@ -1,12 +1,12 @@
 package io.barnabas.clients.producer.transaction;
 
-import io.barnabas.clients.Backoff;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.ClientRequest;
 import io.barnabas.clients.ClientResponse;
 import io.barnabas.clients.NetworkClient;
 import io.barnabas.clients.errors.GroupAuthorizationException;
 import io.barnabas.common.Node;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.message.FindCoordinatorRequestData;
 import io.barnabas.common.message.FindCoordinatorResponseData;
 import io.barnabas.common.message.FindCoordinatorResponseData.Coordinator;

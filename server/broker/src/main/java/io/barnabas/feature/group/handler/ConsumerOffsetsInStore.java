@@ -1,5 +1,6 @@
 package io.barnabas.feature.group.handler;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.OffsetCommitRequestData;
 import io.barnabas.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import io.barnabas.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -13,7 +14,6 @@ import io.barnabas.common.message.OffsetFetchResponseData.OffsetFetchResponsePar
 import io.barnabas.common.message.OffsetFetchResponseData.OffsetFetchResponseTopic;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ConsumerOffsets;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.metadata.MetadataCache;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.barnabas.feature.share.delivery;
 
 import io.barnabas.common.LogText;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.protocol.ApiException;
@@ -16,7 +17,6 @@ import io.barnabas.feature.share.rules.delivery.InFlightRecords;
 import io.barnabas.feature.share.rules.state.ShareKey;
 import io.barnabas.feature.share.rules.state.ShareState;
 import io.barnabas.feature.share.rules.state.StateBatch;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.storage.log.FetchDataInfo;
 import java.io.IOException;
 import java.util.List;

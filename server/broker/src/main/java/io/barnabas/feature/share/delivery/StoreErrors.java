@@ -1,10 +1,10 @@
 package io.barnabas.feature.share.delivery;
 
 import io.barnabas.common.LogText;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.feature.share.rules.state.ShareKey;
-import io.barnabas.server.handler.Futures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,12 +1,12 @@
 package io.barnabas.feature.share.handler;
 
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.PartitionId;
 import io.barnabas.feature.share.delivery.Delivery;
 import io.barnabas.feature.share.delivery.SharePartition;
-import io.barnabas.server.handler.Futures;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -2,6 +2,7 @@ package io.barnabas.feature.transaction.handler;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.InitProducerIdRequestData;
 import io.barnabas.common.message.InitProducerIdResponseData;
 import io.barnabas.common.protocol.ApiException;
@@ -13,7 +14,6 @@ import io.barnabas.feature.transaction.coordinator.TransactionCoordinator;
 import io.barnabas.feature.transaction.rules.InitProducerIdRequest;
 import io.barnabas.feature.transaction.rules.InitProducerIdResult;
 import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;

@@ -3,6 +3,7 @@ package io.barnabas.server.handler.admin;
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
 import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.AllocateProducerIdsRequestData;
 import io.barnabas.common.message.AllocateProducerIdsResponseData;
 import io.barnabas.common.message.AlterPartitionReassignmentsRequestData;
@@ -18,7 +19,6 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.Controller;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;

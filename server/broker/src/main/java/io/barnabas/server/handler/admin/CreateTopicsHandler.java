@@ -4,6 +4,7 @@ import static io.barnabas.server.handler.ErrorResponses.forEach;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.CreateTopicsRequestData;
 import io.barnabas.common.message.CreateTopicsRequestData.CreatableTopic;
 import io.barnabas.common.message.CreateTopicsResponseData;
@@ -20,7 +21,6 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.DescribedConfig;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;

@@ -4,6 +4,7 @@ import static io.barnabas.server.handler.ErrorResponses.forEach;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.ElectLeadersRequestData;
 import io.barnabas.common.message.ElectLeadersResponseData;
 import io.barnabas.common.message.ElectLeadersResponseData.PartitionResult;
@@ -15,7 +16,6 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.Controller;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;

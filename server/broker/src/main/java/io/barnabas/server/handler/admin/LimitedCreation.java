@@ -1,8 +1,8 @@
 package io.barnabas.server.handler.admin;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.RequestQuota;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,6 +3,7 @@ package io.barnabas.server.handler.admin;
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
 import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.UpdateFeaturesRequestData;
 import io.barnabas.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
 import io.barnabas.common.message.UpdateFeaturesResponseData;
@@ -11,7 +12,6 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;

@@ -4,6 +4,7 @@ import static io.barnabas.server.handler.ErrorResponses.forEach;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.AlterClientQuotasRequestData;
 import io.barnabas.common.message.AlterClientQuotasRequestData.OpData;
 import io.barnabas.common.message.AlterClientQuotasResponseData;
@@ -14,7 +15,6 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ConfigStore;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.quota.QuotaEntity;

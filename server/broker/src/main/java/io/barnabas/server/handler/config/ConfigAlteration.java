@@ -1,6 +1,7 @@
 package io.barnabas.server.handler.config;
 
 import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ConfigStore;
@@ -10,7 +11,6 @@ import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.config.BrokerSecrets;
 import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.handler.ConfigPolicy;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.metadata.MetadataCache;
 import java.util.ArrayList;

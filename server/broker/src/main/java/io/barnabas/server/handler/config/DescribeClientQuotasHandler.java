@@ -2,6 +2,7 @@ package io.barnabas.server.handler.config;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.DescribeClientQuotasRequestData;
 import io.barnabas.common.message.DescribeClientQuotasRequestData.ComponentData;
 import io.barnabas.common.message.DescribeClientQuotasResponseData;
@@ -14,7 +15,6 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.metadata.ConfigEntity;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.quota.QuotaEntity;

@@ -3,6 +3,7 @@ package io.barnabas.server.handler.config;
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
 import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.DescribeConfigsRequestData;
 import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import io.barnabas.common.message.DescribeConfigsResponseData;
@@ -19,7 +20,6 @@ import io.barnabas.metadata.TopicNames;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.ConfigSource;
 import io.barnabas.server.config.DescribedConfig;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.metadata.MetadataCache;

@@ -2,6 +2,7 @@ package io.barnabas.server.handler.security;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.AlterUserScramCredentialsRequestData;
 import io.barnabas.common.message.AlterUserScramCredentialsRequestData.ScramCredentialDeletion;
 import io.barnabas.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
@@ -13,7 +14,6 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.handler.ErrorResponses;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.barnabas.clients;
+package io.barnabas.common.concurrent;
 
 /**
  * The pause before the next attempt. It doubles from {@code initialMs} to {@code maxMs}. Up to a fifth is added or

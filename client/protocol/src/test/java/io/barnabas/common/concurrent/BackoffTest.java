@@ -1,4 +1,4 @@
-package io.barnabas.clients;
+package io.barnabas.common.concurrent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package io.barnabas.server.handler;
+package io.barnabas.common.concurrent;
 
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;

@@ -1,4 +1,4 @@
-package io.barnabas.server.loop;
+package io.barnabas.common.concurrent;
 
 import io.barnabas.common.Time;
 import java.util.concurrent.CompletableFuture;
