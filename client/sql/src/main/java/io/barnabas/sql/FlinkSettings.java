@@ -24,7 +24,9 @@ import org.apache.flink.configuration.RestOptions;
 import org.apache.flink.configuration.TaskManagerOptions;
 import org.apache.flink.connector.base.source.reader.SourceReaderBase;
 import org.apache.flink.connector.kafka.source.KafkaSource;
+import org.apache.flink.table.api.config.AggregatePhaseStrategy;
 import org.apache.flink.table.api.config.ExecutionConfigOptions;
+import org.apache.flink.table.api.config.OptimizerConfigOptions;
 import org.apache.flink.table.api.config.TableConfigOptions;
 import org.apache.flink.table.api.config.TableConfigOptions.ColumnExpansionStrategy;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -57,6 +59,11 @@ final class FlinkSettings {
                 List.of(ColumnExpansionStrategy.EXCLUDE_DEFAULT_VIRTUAL_METADATA_COLUMNS));
         if (options.flink == null) {
             embedded(settings);
+            if (!options.untilNow) {
+                // With two phases, Flink counts late groups instead of late events. One thread gains nothing from them.
+                settings.set(
+                        OptimizerConfigOptions.TABLE_OPTIMIZER_AGG_PHASE_STRATEGY, AggregatePhaseStrategy.ONE_PHASE);
+            }
         } else {
             remote(settings, options.flink);
         }
@@ -66,6 +73,7 @@ final class FlinkSettings {
     private static void embedded(Configuration settings) {
         settings.set(DeploymentOptions.TARGET, "local");
         settings.set(CoreOptions.DEFAULT_PARALLELISM, 1);
+        settings.setString("metrics.reporter.late.factory.class", LateEvents.class.getName());
         // Flink opens ports, which only this process needs.
         settings.set(JobManagerOptions.BIND_HOST, LOOPBACK);
         settings.set(TaskManagerOptions.BIND_HOST, LOOPBACK);

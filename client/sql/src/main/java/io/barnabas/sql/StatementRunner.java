@@ -154,6 +154,7 @@ final class StatementRunner {
         if (last != null) {
             last.finish();
         }
+        LateEvents.print();
         SkippedRecords.takeAll()
                 .forEach((topic, skipped) -> err.println("Skipped records of " + topic + ": " + skipped.records()
                         + ". The first has " + skipped.first() + "."));

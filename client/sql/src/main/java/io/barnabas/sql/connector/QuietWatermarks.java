@@ -2,33 +2,31 @@ package io.barnabas.sql.connector;
 
 import java.time.Duration;
 import java.time.InstantSource;
-import org.apache.flink.api.common.eventtime.TimestampAssigner;
-import org.apache.flink.api.common.eventtime.TimestampAssignerSupplier;
 import org.apache.flink.api.common.eventtime.Watermark;
 import org.apache.flink.api.common.eventtime.WatermarkGenerator;
-import org.apache.flink.api.common.eventtime.WatermarkGeneratorSupplier;
 import org.apache.flink.api.common.eventtime.WatermarkOutput;
-import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.table.data.RowData;
 
 /**
- * The progress of time in one partition. When no records arrive, time goes on from the last record at the speed of a clock, so
- * that windows end without further records. A partition that has been empty for a while does not hold back the others.
+ * The progress of time in one partition. While the broker confirms that all records are read, time goes on from the last record
+ * at the speed of a clock, so that windows end without further records. A partition that has been empty for a while does not hold
+ * back the others.
  */
-final class QuietWatermarks implements WatermarkGenerator<RowData>, WatermarkOutput {
-    /**
-     * Flink asks five times a second. After a longer pause, such as a wait for the registry, the partition was not quiet: its
-     * records were not read. They would be late if the pause counted.
-     */
+final class QuietWatermarks implements WatermarkOutput {
+    /** A longer time between two reports is an outage: of the broker, of the registry or of this process. */
     private static final long MAX_STEP_MS = 1000;
+    /** Twice the time after which a Java producer gives up a connection without responses. */
+    private static final long MAX_GRACE_MS = 60_000;
 
     private final WatermarkGenerator<RowData> records;
     private final InstantSource clock;
     private final long emptyForMs;
-    /** When the quiet time was last counted or reset. */
-    private long countedMs;
-    /** The time since the last record. Until then, since this object was made. */
+    private long reportedMs;
+    private long quietSinceMs;
+    /** The confirmed time without records. */
     private long quietMs;
+    /** The time that producers still get to send what they have buffered in an outage. */
+    private long graceMs;
     /** The time of the last record, less the allowed delay. */
     private long recordTime = Long.MIN_VALUE;
 
@@ -37,46 +35,36 @@ final class QuietWatermarks implements WatermarkGenerator<RowData>, WatermarkOut
         this.records = records;
         this.emptyForMs = emptyFor.toMillis();
         this.clock = clock;
-        this.countedMs = clock.millis();
+        this.reportedMs = clock.millis();
+        this.quietSinceMs = reportedMs;
     }
 
-    private record Strategy(WatermarkStrategy<RowData> records, Duration emptyFor)
-            implements WatermarkStrategy<RowData> {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        public WatermarkGenerator<RowData> createWatermarkGenerator(WatermarkGeneratorSupplier.Context context) {
-            return new QuietWatermarks(records.createWatermarkGenerator(context), emptyFor, InstantSource.system());
-        }
-
-        @Override
-        public TimestampAssigner<RowData> createTimestampAssigner(TimestampAssignerSupplier.Context context) {
-            return records.createTimestampAssigner(context);
-        }
-    }
-
-    /** Adds these rules to the watermarks that a table declares. */
-    static WatermarkStrategy<RowData> extend(WatermarkStrategy<RowData> strategy, Duration emptyFor) {
-        return new Strategy(strategy, emptyFor);
-    }
-
-    @Override
-    public void onEvent(RowData event, long eventTimestamp, WatermarkOutput output) {
-        records.onEvent(event, eventTimestamp, this);
-        countedMs = clock.millis();
+    void onEvent(RowData event, long timestamp) {
+        records.onEvent(event, timestamp, this);
+        quietSinceMs = clock.millis();
         quietMs = 0;
     }
 
-    @Override
-    public void onPeriodicEmit(WatermarkOutput output) {
+    /** Emits the watermark after the broker has reported the partition's end. */
+    void onProgress(boolean isAtEnd, WatermarkOutput output) {
         records.onPeriodicEmit(this);
         long nowMs = clock.millis();
-        quietMs += Math.min(nowMs - countedMs, MAX_STEP_MS);
-        countedMs = nowMs;
+        long stepMs = Math.max(0, nowMs - reportedMs);
+        reportedMs = nowMs;
+        if (stepMs > MAX_STEP_MS) {
+            graceMs = Math.min(graceMs + stepMs, MAX_GRACE_MS);
+        } else if (graceMs > 0) {
+            graceMs -= stepMs;
+        } else if (isAtEnd) {
+            // Double speed makes up for an outage. Otherwise this partition would delay the others until its next record.
+            quietMs = Math.min(quietMs + 2 * stepMs, nowMs - quietSinceMs);
+        }
         if (recordTime != Long.MIN_VALUE) {
             output.emitWatermark(new Watermark(recordTime + quietMs));
-        } else if (quietMs >= emptyForMs) {
+        } else if (isAtEnd && graceMs <= 0 && quietMs >= emptyForMs) {
             output.markIdle();
+        } else {
+            output.markActive();
         }
     }
 

@@ -11,6 +11,7 @@ import org.apache.flink.api.common.serialization.DeserializationSchema;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.connector.kafka.source.reader.deserializer.KafkaRecordDeserializationSchema;
 import org.apache.flink.metrics.Counter;
+import org.apache.flink.metrics.MetricGroup;
 import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.data.TimestampData;
@@ -46,6 +47,10 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
 
     @Override
     public void open(DeserializationSchema.InitializationContext context) {
+        open(context.getMetricGroup());
+    }
+
+    void open(MetricGroup metrics) {
         values = format.newReader(registry::byId);
         keys = new KeyText(registry::byId, subject -> registry.latest(subject) != null);
         RowType row = format.row();
@@ -53,7 +58,7 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
         for (int i = 0; i < fields.length; i++) {
             fields[i] = RowData.createFieldGetter(row.getTypeAt(i), i);
         }
-        skipped = context.getMetricGroup().counter("skippedRecords");
+        skipped = metrics.counter("skippedRecords");
     }
 
     @Override

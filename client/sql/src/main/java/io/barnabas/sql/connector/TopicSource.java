@@ -1,6 +1,7 @@
 package io.barnabas.sql.connector;
 
 import io.barnabas.sql.format.TopicFormat;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,7 @@ final class TopicSource implements ScanTableSource, SupportsReadingMetadata, Sup
 
     @Override
     public void applyWatermark(WatermarkStrategy<RowData> watermarkStrategy) {
-        watermarks = QuietWatermarks.extend(watermarkStrategy, settings.emptyFor());
+        watermarks = watermarkStrategy;
     }
 
     @Override
@@ -72,7 +73,15 @@ final class TopicSource implements ScanTableSource, SupportsReadingMetadata, Sup
             @Override
             public DataStream<RowData> produceDataStream(
                     ProviderContext provider, StreamExecutionEnvironment environment) {
-                return environment.fromSource(source(reader), watermarks, topic);
+                if (settings.bounded()) {
+                    return environment.fromSource(source(reader), watermarks, topic);
+                }
+                // The reader emits the watermarks.
+                return environment.fromSource(
+                        new LiveSource(source(reader), consumerSettings(), reader, watermarks, settings.emptyFor()),
+                        WatermarkStrategy.<RowData>noWatermarks().withTimestampAssigner(watermarks),
+                        topic,
+                        reader.getProducedType());
             }
 
             @Override
@@ -82,12 +91,20 @@ final class TopicSource implements ScanTableSource, SupportsReadingMetadata, Sup
         };
     }
 
+    private Map<String, String> consumerSettings() {
+        Map<String, String> client = new HashMap<>(settings.client());
+        client.putIfAbsent("client.id", "kafka-sql");
+        // Queries have no group, so there is nothing to commit.
+        client.put("commit.offsets.on.checkpoint", "false");
+        client.put("enable.auto.commit", "false");
+        client.put("allow.auto.create.topics", "false");
+        client.put("auto.offset.reset", "earliest");
+        return client;
+    }
+
     private KafkaSource<RowData> source(RecordReader reader) {
         Properties client = new Properties();
-        client.putAll(settings.client());
-        // Queries have no group, so there is nothing to commit.
-        client.setProperty("commit.offsets.on.checkpoint", "false");
-        client.setProperty("enable.auto.commit", "false");
+        client.putAll(consumerSettings());
         KafkaSourceBuilder<RowData> builder = KafkaSource.<RowData>builder()
                 .setTopics(topic)
                 .setDeserializer(reader)

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.apache.flink.api.common.eventtime.Watermark;
 import org.apache.flink.api.common.eventtime.WatermarkGenerator;
@@ -51,42 +52,61 @@ class QuietWatermarksTest {
             EMPTY_FOR,
             () -> Instant.ofEpochMilli(nowMs));
 
-    @Test
-    void shouldGoOnWithoutRecords() {
-        // Given
-        watermarks.onEvent(null, 500, output);
-        watermarks.onPeriodicEmit(output);
-
-        // When
-        nowMs += 300;
-        watermarks.onPeriodicEmit(output);
-
-        // Then
-        assertEquals(List.of("500", "800"), emitted);
+    /** The broker reports the partition's end once a second. */
+    private void report(int seconds, boolean isAtEnd) {
+        for (int i = 0; i < seconds; i++) {
+            nowMs += 1000;
+            watermarks.onProgress(isAtEnd, output);
+        }
     }
 
     @Test
-    void shouldNotGoOnWhileTheSourceWaitsForTheRegistry() {
-        // Given
-        watermarks.onEvent(null, 500, output);
+    void shouldGoOnWithoutRecords() {
+        watermarks.onEvent(null, 500);
 
-        // When
-        nowMs += 60_000;
-        watermarks.onPeriodicEmit(output);
+        report(2, true);
+
+        assertEquals(List.of("1500", "2500"), emitted);
+    }
+
+    @Test
+    void shouldNotGoOnBeforeTheEndOfThePartition() {
+        watermarks.onEvent(null, 500);
+
+        report(2, false);
+
+        assertEquals(List.of("500", "500"), emitted);
+    }
+
+    @Test
+    void shouldWaitForProducersAfterAnOutageOfTheBrokerOrTheRegistry() {
+        // Given
+        watermarks.onEvent(null, 500);
+
+        // When: the first report ends an outage of 40 seconds
+        nowMs += 39_000;
+        report(200, true);
 
         // Then
-        assertEquals(List.of("1500"), emitted);
+        assertEquals(Collections.nCopies(41, "500"), emitted.subList(0, 41));
+        assertEquals("2500", emitted.get(41));
+        assertEquals("239500", emitted.get(199));
     }
 
     @Test
     void shouldNotHoldBackOthersWhenEmpty() {
-        // When
-        for (int second = 0; second <= EMPTY_FOR.toSeconds(); second++) {
-            watermarks.onPeriodicEmit(output);
-            nowMs += 1000;
-        }
+        report(5, true);
 
-        // Then
-        assertEquals(List.of("idle"), emitted);
+        assertEquals(List.of("active", "active", "active", "active", "idle"), emitted);
+    }
+
+    @Test
+    void shouldHoldBackOthersWhileRecordsAreUnread() {
+        report(5, true);
+        emitted.clear();
+
+        report(10, false);
+
+        assertEquals(Collections.nCopies(10, "active"), emitted);
     }
 }
