@@ -5,6 +5,7 @@ import io.barnabas.sql.catalog.TopicCatalog;
 import io.barnabas.sql.connector.ConnectorSettings;
 import io.barnabas.sql.format.Registry;
 import io.barnabas.sql.planner.InterimWindows;
+import io.barnabas.sql.planner.SinkKeys;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -84,7 +85,7 @@ final class SqlSession implements AutoCloseable {
         environment.registerCatalog(TopicCatalog.NAME, catalog);
         environment.useCatalog(TopicCatalog.NAME);
         windows = new WindowStatements(!options.untilNow);
-        finalResults = environment.getConfig().getPlannerConfig();
+        finalResults = SinkKeys.plannerConfig(environment.getConfig());
         interimResults = options.untilNow ? finalResults : InterimWindows.plannerConfig(environment.getConfig());
     }
 

@@ -56,7 +56,8 @@ final class QuietWatermarks implements WatermarkOutput {
         } else if (graceMs > 0) {
             graceMs -= stepMs;
         } else if (isAtEnd) {
-            // Double speed makes up for an outage. Otherwise this partition would delay the others until its next record.
+            // Double speed makes up for an outage. Otherwise this partition would delay the others until its next
+            // record.
             quietMs = Math.min(quietMs + 2 * stepMs, nowMs - quietSinceMs);
         }
         if (recordTime != Long.MIN_VALUE) {

@@ -16,21 +16,27 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 
-/** Converts rows to records. A changed row becomes a new record. A row that is removed later stays in the topic. */
+/** Converts rows to records. A changed row becomes a new record with the same key, and a withdrawn row a tombstone. */
 final class RecordWriter implements KafkaRecordSerializationSchema<RowData> {
     private static final long serialVersionUID = 1;
 
     private final String topic;
     private final TopicFormat format;
+    private final int[] keyColumns;
     private final DataStructureConverter converter;
     private final Registry registry;
 
     private transient RowWriter values;
 
-    /** @param converter converts Flink's internal data with the type {@link TopicFormat#row} */
-    RecordWriter(String topic, TopicFormat format, DataStructureConverter converter, Registry registry) {
+    /**
+     * @param keyColumns null if rows have no key. Then they never change.
+     * @param converter converts Flink's internal data with the type {@link TopicFormat#row}
+     */
+    RecordWriter(
+            String topic, TopicFormat format, int[] keyColumns, DataStructureConverter converter, Registry registry) {
         this.topic = topic;
         this.format = format;
+        this.keyColumns = keyColumns;
         this.converter = converter;
         this.registry = registry;
     }
@@ -43,8 +49,10 @@ final class RecordWriter implements KafkaRecordSerializationSchema<RowData> {
 
     @Override
     public ProducerRecord<byte[], byte[]> serialize(RowData row, KafkaSinkContext context, Long timestamp) {
-        if (row.getRowKind() == RowKind.DELETE) {
-            return null;
+        byte[] key = keyColumns == null ? null : values.key(row, keyColumns);
+        // After a filter such as HAVING, no new row may follow the old one of an update.
+        if (row.getRowKind() == RowKind.DELETE || row.getRowKind() == RowKind.UPDATE_BEFORE) {
+            return new ProducerRecord<>(topic, key, null);
         }
         if (format.hasFineTime() && !row.isNullAt(format.timeIndex())) {
             // Flink passes only a time that can drive windows.
@@ -54,6 +62,6 @@ final class RecordWriter implements KafkaRecordSerializationSchema<RowData> {
         Long eventTime = timestamp == null || timestamp < 0 ? null : timestamp;
         byte[] schema = values.schemaHeader();
         List<Header> headers = schema == null ? null : List.of(new RecordHeader(SchemaPrefix.VALUE_HEADER, schema));
-        return new ProducerRecord<>(topic, null, eventTime, null, values.write(row), headers);
+        return new ProducerRecord<>(topic, null, eventTime, key, values.write(row), headers);
     }
 }

@@ -13,10 +13,11 @@ import org.apache.flink.table.types.utils.TypeConversions;
 import org.apache.flink.types.RowKind;
 
 /** Writes to a topic. */
-final class TopicSink implements DynamicTableSink {
+public final class TopicSink implements DynamicTableSink {
     private final String topic;
     private final TopicFormat format;
     private final ConnectorSettings settings;
+    private int[] key;
 
     TopicSink(String topic, TopicFormat format, ConnectorSettings settings) {
         if (!RowWriter.canWrite(format)) {
@@ -27,6 +28,11 @@ final class TopicSink implements DynamicTableSink {
         this.topic = topic;
         this.format = format;
         this.settings = settings;
+    }
+
+    /** Sets the positions of the columns that identify a row. Without them, records have no key. */
+    public void setKey(int[] columns) {
+        key = columns.clone();
     }
 
     @Override
@@ -43,6 +49,7 @@ final class TopicSink implements DynamicTableSink {
         RecordWriter writer = new RecordWriter(
                 topic,
                 format,
+                key,
                 context.createDataStructureConverter(TypeConversions.fromLogicalToDataType(format.row())),
                 settings.registry());
         Properties client = new Properties();
@@ -57,7 +64,9 @@ final class TopicSink implements DynamicTableSink {
 
     @Override
     public DynamicTableSink copy() {
-        return new TopicSink(topic, format, settings);
+        TopicSink copy = new TopicSink(topic, format, settings);
+        copy.key = key;
+        return copy;
     }
 
     @Override

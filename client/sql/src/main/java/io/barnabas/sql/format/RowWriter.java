@@ -1,5 +1,7 @@
 package io.barnabas.sql.format;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.avro.AvroSchema;
@@ -17,6 +19,7 @@ import org.apache.flink.types.Row;
 public final class RowWriter {
     private final TopicFormat format;
     private final RowData.FieldGetter[] columns;
+    private final Function<RowData, Row> toRow;
     private final Function<RowData, byte[]> encoder;
 
     /**
@@ -26,6 +29,7 @@ public final class RowWriter {
      */
     public RowWriter(TopicFormat format, Function<RowData, Row> toRow, Function<SchemaId, SchemaText> registry) {
         this.format = format;
+        this.toRow = toRow;
         RowType types = format.columns();
         columns = new RowData.FieldGetter[types.getFieldCount()];
         for (int i = 0; i < columns.length; i++) {
@@ -63,6 +67,20 @@ public final class RowWriter {
 
     /** @throws IllegalArgumentException if the schema does not allow a value */
     public byte[] write(RowData row) {
+        return encoder.apply(fields(row));
+    }
+
+    /** Some columns of a row as a JSON object. It is the same for each format and each version of a schema. */
+    public byte[] key(RowData row, int[] keyColumns) {
+        Row fields = toRow.apply(fields(row));
+        ObjectNode key = JsonNodeFactory.instance.objectNode();
+        for (int column : keyColumns) {
+            key.set(format.row().getFields().get(column).getName(), RowToJson.value(fields.getField(column)));
+        }
+        return RowToJson.text(key).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private RowData fields(RowData row) {
         GenericRowData fields = new GenericRowData(columns.length);
         for (int i = 0; i < columns.length; i++) {
             fields.setField(i, columns[i].getFieldOrNull(row));
@@ -71,6 +89,6 @@ public final class RowWriter {
         if (time >= 0 && !row.isNullAt(time)) {
             fields.setField(time, format.time().write(row.getTimestamp(time, format.timeDigits())));
         }
-        return encoder.apply(fields);
+        return fields;
     }
 }
