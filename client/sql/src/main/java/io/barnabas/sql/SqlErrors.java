@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 import org.apache.calcite.runtime.CalciteContextException;
 import org.apache.calcite.sql.parser.SqlParseException;
 import org.apache.flink.sql.parser.error.SqlValidateException;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.errors.InvalidProducerEpochException;
+import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +55,11 @@ final class SqlErrors {
                 return cut(cause.getMessage());
             } else if (cause instanceof TimeoutException) {
                 return "The brokers do not answer: " + cause.getMessage();
+            } else if (cause instanceof OffsetOutOfRangeException gone) {
+                return cut("The job's next records are no longer in the topic: " + gone.offsetOutOfRangePartitions()
+                        + ". Retention may have deleted them. To go on with the oldest records, add --skip-deleted");
+            } else if (cause instanceof InvalidProducerEpochException || cause instanceof ProducerFencedException) {
+                return "The job's transaction has timed out, or another command runs the job. Run it again to resume";
             } else if (cause instanceof NoSuchFileException file) {
                 return "The file " + file.getFile() + " does not exist";
             }

@@ -3,9 +3,11 @@ package io.barnabas.sql;
 import io.barnabas.cli.BaseCommand;
 import io.barnabas.cli.Spelling;
 import io.barnabas.cli.Syntax;
+import io.barnabas.sql.job.NamedJob;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -52,8 +54,9 @@ public final class SqlMain extends BaseCommand {
         if (texts.isEmpty() && System.getProperty("kafka.sql.interactive") == null) {
             texts.add(new String(System.in.readAllBytes(), StandardCharsets.UTF_8));
         }
-        try (SqlSession session = new SqlSession(options)) {
-            StatementRunner runner = new StatementRunner(session, options, screen(), out, err);
+        NamedJob job = job();
+        try (SqlSession session = new SqlSession(options, job)) {
+            StatementRunner runner = new StatementRunner(session, job, options, screen(), out, err);
             // Ctrl-C and the time limit end the process. The results so far stay.
             Runtime.getRuntime().addShutdownHook(new Thread(runner::stop, "stop"));
             if (texts.isEmpty()) {
@@ -71,6 +74,13 @@ public final class SqlMain extends BaseCommand {
             runner.awaitInserts();
             return SUCCESS;
         }
+    }
+
+    private NamedJob job() throws IOException {
+        return options.job == null
+                ? null
+                : new NamedJob(
+                        options.job, options.jobDir, options.clientSettings(), options.skipDeleted, err::println);
     }
 
     @Override

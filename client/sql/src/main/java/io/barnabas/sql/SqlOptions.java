@@ -58,6 +58,24 @@ final class SqlOptions {
     @Option(names = "--time-limit", paramLabel = "SECONDS", description = "End the command after this time.")
     long timeLimitSeconds = Long.MAX_VALUE;
 
+    @Heading("Jobs")
+    @Option(
+            names = "--job",
+            paramLabel = "NAME",
+            description = "Resume the INSERT statements where this job stopped, and write each result exactly once.")
+    String job;
+
+    @Option(
+            names = "--job-dir",
+            paramLabel = "FOLDER",
+            description = "The folder for the checkpoints of jobs. Default: ~/.kafka_sql_jobs.")
+    Path jobDir = Path.of(System.getProperty("user.home"), ".kafka_sql_jobs");
+
+    @Option(
+            names = "--skip-deleted",
+            description = "Let a job go on although records were deleted before it read them.")
+    boolean skipDeleted;
+
     @Heading("Output")
     @Option(names = "--json", description = "Print JSON also on a terminal.")
     boolean json;
@@ -100,12 +118,22 @@ final class SqlOptions {
         sources.add(text);
     }
 
-    /** @throws UsageException if a number is out of range */
+    /** @throws UsageException if a number is out of range, or options do not fit each other */
     void check() {
         checkPositive("--max-rows", maxRows);
         checkPositive("--time-limit", timeLimitSeconds);
         checkPositive("--registry-wait", registryWaitSeconds);
         checkPositive("--max-delay", maxDelaySeconds);
+        if (job != null && !job.matches("[\\w-]{1,200}")) {
+            throw new UsageException(
+                    "The name of a job has up to 200 letters, digits, '-' and '_', not '" + job + "'.");
+        }
+        if (job != null && (untilNow || flink != null)) {
+            throw new UsageException("The option --job does not work with --until-now or --flink.");
+        }
+        if (job == null && skipDeleted) {
+            throw new UsageException("The option --skip-deleted needs --job.");
+        }
     }
 
     private static void checkPositive(String option, long number) {

@@ -4,6 +4,7 @@ import io.barnabas.sql.catalog.KafkaTopics;
 import io.barnabas.sql.catalog.TopicCatalog;
 import io.barnabas.sql.connector.ConnectorSettings;
 import io.barnabas.sql.format.Registry;
+import io.barnabas.sql.job.NamedJob;
 import io.barnabas.sql.planner.InterimWindows;
 import io.barnabas.sql.planner.SinkKeys;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.flink.configuration.Configuration;
+import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.table.api.EnvironmentSettings;
 import org.apache.flink.table.api.PlannerConfig;
 import org.apache.flink.table.api.TableConfig;
@@ -23,6 +25,7 @@ import org.apache.flink.table.api.TableEnvironment;
 import org.apache.flink.table.api.TableException;
 import org.apache.flink.table.api.TableResult;
 import org.apache.flink.table.api.ValidationException;
+import org.apache.flink.table.api.bridge.java.StreamTableEnvironment;
 import org.apache.flink.table.api.config.TableConfigOptions;
 import org.apache.flink.table.api.config.TableConfigOptions.ColumnExpansionStrategy;
 import org.apache.flink.table.types.logical.RowType;
@@ -37,6 +40,7 @@ final class SqlSession implements AutoCloseable {
             Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     private static final Pattern TARGET =
             Pattern.compile("\\bINSERT\\s+INTO\\s+(`[^`]+`|\\w+)", Pattern.CASE_INSENSITIVE);
+    private static final Pattern SINK = Pattern.compile("^LogicalSink\\(", Pattern.MULTILINE);
     private static final Pattern FIRST_WORD =
             Pattern.compile("(?:\\s|--[^\n]*\n|/\\*.*?\\*/|\\()*(\\w*)", Pattern.DOTALL);
 
@@ -46,10 +50,13 @@ final class SqlSession implements AutoCloseable {
     private static final Duration EMPTY_FOR_FINAL = Duration.ofSeconds(5);
 
     private final TopicCatalog catalog;
+    private final StreamExecutionEnvironment streams;
     private final TableEnvironment environment;
     private final PlannerConfig finalResults;
     private final PlannerConfig interimResults;
     private final WindowStatements windows;
+    /** Null without {@code --job}. */
+    private final NamedJob job;
 
     /** What a statement does. */
     enum Kind {
@@ -69,7 +76,8 @@ final class SqlSession implements AutoCloseable {
 
     // The newer method makes the catalog from a text, which must not hold passwords.
     @SuppressWarnings("deprecation")
-    SqlSession(SqlOptions options) throws IOException {
+    SqlSession(SqlOptions options, NamedJob job) throws IOException {
+        this.job = job;
         Map<String, String> client = options.clientSettings();
         ConnectorSettings settings = new ConnectorSettings(
                 client,
@@ -79,9 +87,12 @@ final class SqlSession implements AutoCloseable {
                 EMPTY_FOR_FINAL);
         catalog = new TopicCatalog(new KafkaTopics(client), settings, Duration.ofSeconds(options.maxDelaySeconds));
         Configuration configuration = FlinkSettings.of(options);
-        environment = TableEnvironment.create(EnvironmentSettings.newInstance()
-                .withConfiguration(configuration)
-                .build());
+        streams = StreamExecutionEnvironment.getExecutionEnvironment(configuration);
+        environment = StreamTableEnvironment.create(
+                streams,
+                EnvironmentSettings.newInstance()
+                        .withConfiguration(configuration)
+                        .build());
         environment.registerCatalog(TopicCatalog.NAME, catalog);
         environment.useCatalog(TopicCatalog.NAME);
         windows = new WindowStatements(!options.untilNow);
@@ -92,6 +103,11 @@ final class SqlSession implements AutoCloseable {
     /** Starts a statement. Its result may have endless rows. */
     TableResult execute(String statement) {
         catalog.refresh();
+        boolean isOfJob = job != null && Kind.of(statement) == Kind.INSERT;
+        catalog.setJob(isOfJob ? job.next() : null);
+        if (isOfJob) {
+            catalog.restoreFormats(job.formats());
+        }
         catalog.setTargets(TARGET.matcher(statement)
                 .results()
                 .map(target -> target.group(1).replace("`", ""))
@@ -157,7 +173,27 @@ final class SqlSession implements AutoCloseable {
     private TableResult executeForFinalResults(String statement) {
         catalog.setEmptyFor(EMPTY_FOR_FINAL);
         environment.getConfig().setPlannerConfig(finalResults);
-        return environment.executeSql(statement);
+        return job != null && Kind.of(statement) == Kind.INSERT
+                ? executeInJob(statement)
+                : environment.executeSql(statement);
+    }
+
+    private TableResult executeInJob(String insert) {
+        String plan = environment.explainSql(insert);
+        if (SINK.matcher(plan).results().count() != 1) {
+            // The transactions of several targets would not commit together.
+            throw new IllegalArgumentException("A job cannot run a statement set. Write separate INSERT statements");
+        }
+        Configuration ofJob = job.start(plan, catalog.formats());
+        // Settings of the table environment would stay in this one, and later statements would restore the same
+        // checkpoint.
+        Configuration flink = (Configuration) streams.getConfiguration();
+        flink.addAll(ofJob);
+        try {
+            return environment.executeSql(insert);
+        } finally {
+            ofJob.keySet().forEach(flink::removeKey);
+        }
     }
 
     /** The catalog cannot tell CREATE TABLE AS from a declaration, which it accepts for a topic with records. */

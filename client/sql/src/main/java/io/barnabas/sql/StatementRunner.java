@@ -1,6 +1,7 @@
 package io.barnabas.sql;
 
 import io.barnabas.sql.connector.SkippedRecords;
+import io.barnabas.sql.job.NamedJob;
 import io.barnabas.sql.output.JsonLines;
 import io.barnabas.sql.output.LiveTable;
 import io.barnabas.sql.output.ResultPrinter;
@@ -9,6 +10,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -27,6 +29,7 @@ final class StatementRunner {
     private static final long CANCEL_LIMIT_SECONDS = 5;
 
     private final SqlSession session;
+    private final NamedJob namedJob;
     private final SqlOptions options;
     private final Screen screen;
     private final PrintStream out;
@@ -40,6 +43,8 @@ final class StatementRunner {
     /** INSERT statements that this process runs. */
     private final List<CompletableFuture<?>> inserts = new ArrayList<>();
 
+    private final List<JobClient> jobInserts = new CopyOnWriteArrayList<>();
+
     /** The thread that starts a statement, or null. It may wait for the registry. */
     private Thread starter;
 
@@ -47,10 +52,21 @@ final class StatementRunner {
     private volatile JobClient query;
     private volatile boolean cancelled;
     private volatile boolean hasRun;
+    private volatile boolean stopping;
 
-    /** @param screen null if the output is not a terminal */
-    StatementRunner(SqlSession session, SqlOptions options, Screen screen, PrintStream out, PrintStream err) {
+    /**
+     * @param namedJob null without {@code --job}
+     * @param screen null if the output is not a terminal
+     */
+    StatementRunner(
+            SqlSession session,
+            NamedJob namedJob,
+            SqlOptions options,
+            Screen screen,
+            PrintStream out,
+            PrintStream err) {
         this.session = session;
+        this.namedJob = namedJob;
         this.options = options;
         this.screen = screen;
         this.out = out;
@@ -90,8 +106,17 @@ final class StatementRunner {
     }
 
     private void insert(JobClient job) {
+        if (namedJob != null) {
+            jobInserts.add(job);
+        } else if (!options.untilNow) {
+            err.println("Without --job, this INSERT does not resume. The next run starts again with the "
+                    + (options.latest ? "new records." : "oldest records, and writes their results again."));
+        }
         if (options.flink == null) {
-            inserts.add(job.getJobExecutionResult());
+            inserts.add(job.getJobExecutionResult()
+                    .exceptionallyCompose(failure -> stopping
+                            ? CompletableFuture.completedFuture(null)
+                            : CompletableFuture.failedFuture(failure)));
         } else {
             err.println("The job " + job.getJobID() + " runs on the Flink cluster until it is cancelled there.");
         }
@@ -138,6 +163,9 @@ final class StatementRunner {
     void stop() {
         finish();
         ClassList.finish(hasRun);
+        if (!jobInserts.isEmpty()) {
+            stopJob();
+        }
         JobClient running = query;
         if (running != null && options.flink != null) {
             try {
@@ -145,6 +173,30 @@ final class StatementRunner {
             } catch (InterruptedException | ExecutionException | TimeoutException e) {
                 err.println("The query may still run on the Flink cluster as job " + running.getJobID() + ".");
             }
+        }
+    }
+
+    private void stopJob() {
+        stopping = true;
+        try {
+            CompletableFuture.allOf(
+                            jobInserts.stream().map(StatementRunner::end).toArray(CompletableFuture<?>[]::new))
+                    .thenRunAsync(namedJob::abortTransactions)
+                    .get(CANCEL_LIMIT_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException | ExecutionException | TimeoutException e) {
+            err.println(
+                    "A transaction may hold back the readers of the job's targets until it times out or the job resumes.");
+        }
+    }
+
+    private static CompletableFuture<?> end(JobClient insert) {
+        try {
+            return insert.cancel()
+                    .thenCompose(done -> insert.getJobExecutionResult())
+                    .exceptionally(cancelled -> null);
+        } catch (IllegalStateException e) {
+            // It has failed, and its embedded cluster is closed.
+            return CompletableFuture.completedFuture(null);
         }
     }
 

@@ -2,8 +2,10 @@ package io.barnabas.sql;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.cli.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +22,14 @@ class SqlOptionsTest {
         SqlMain command = new SqlMain(System.out, System.err);
         assertEquals(List.of(), command.commandLine().parseArgs(args).unmatched());
         return command.options;
+    }
+
+    @Test
+    void shouldRefuseAJobThatCouldNotResume() {
+        parsed("--job", "daily_report-2").check();
+        assertThrows(UsageException.class, parsed("--job", "../report")::check);
+        assertThrows(UsageException.class, parsed("--job", "report", "--until-now")::check);
+        assertThrows(UsageException.class, parsed("--job", "report", "--flink", "host:8081")::check);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.barnabas.sql.catalog;
 
 import io.barnabas.schema.SchemaId;
 import io.barnabas.sql.connector.ConnectorSettings;
+import io.barnabas.sql.connector.JobSettings;
 import io.barnabas.sql.connector.RecordColumn;
 import io.barnabas.sql.connector.TopicTableFactory;
 import io.barnabas.sql.format.FormatDetector;
@@ -49,6 +50,9 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
     private final Map<String, TopicFormat> declared = new HashMap<>();
 
     private Set<String> names;
+    /** The formats of a job's first run. Later statements need them for targets that are still empty. */
+    private final Map<String, TopicFormat> restored = new HashMap<>();
+
     private Set<String> targets = Set.of();
     private boolean forWindows;
     private final Set<String> cutTimes = new TreeSet<>();
@@ -71,6 +75,28 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
     /** Sets how long, in the next statements, a partition without records holds back the time of the others. */
     public void setEmptyFor(Duration time) {
         settings = settings.withEmptyFor(time);
+    }
+
+    /** Sets the job to which the next statement belongs, or null. */
+    public void setJob(JobSettings job) {
+        settings = settings.withJob(job);
+    }
+
+    /** The formats of the topics that were needed since {@link #refresh}, with null for a topic without columns. */
+    public Map<String, TopicFormat> formats() {
+        return new HashMap<>(formats);
+    }
+
+    /** Uses these formats until {@link #refresh}, instead of samples, unless a declaration has other columns. */
+    public void restoreFormats(Map<String, TopicFormat> earlier) {
+        restored.putAll(earlier);
+        earlier.forEach((topic, format) -> {
+            if (!declared.containsKey(topic)
+                    || (format != null
+                            && format.row().equals(declared.get(topic).row()))) {
+                formats.put(topic, format);
+            }
+        });
     }
 
     /** Sets the topics to which the next statement writes. */
@@ -138,7 +164,7 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
             return declared.get(topic);
         }
         SchemaId latest = settings.registry().latest(subject);
-        return latest == null ? null : detector.ofSchema(latest);
+        return latest == null ? restored.get(topic) : detector.ofSchema(latest);
     }
 
     private List<byte[]> sample(String topic) {

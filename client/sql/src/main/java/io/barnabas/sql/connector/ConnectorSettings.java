@@ -11,9 +11,15 @@ import java.util.Map;
  * @param start where queries begin to read
  * @param bounded whether queries end at the records that are the last when they start
  * @param emptyFor how long a partition without records holds back the time of the others. Interim results need only a short time.
+ * @param job null unless the statement is an INSERT of a named job
  */
 public record ConnectorSettings(
-        Map<String, String> client, Registry registry, Start start, boolean bounded, Duration emptyFor) {
+        Map<String, String> client,
+        Registry registry,
+        Start start,
+        boolean bounded,
+        Duration emptyFor,
+        JobSettings job) {
     public enum Start {
         BEGINNING,
         LATEST
@@ -23,8 +29,17 @@ public record ConnectorSettings(
         client = Map.copyOf(client);
     }
 
+    public ConnectorSettings(
+            Map<String, String> client, Registry registry, Start start, boolean bounded, Duration emptyFor) {
+        this(client, registry, start, bounded, emptyFor, null);
+    }
+
+    public ConnectorSettings withJob(JobSettings insert) {
+        return new ConnectorSettings(client, registry, start, bounded, emptyFor, insert);
+    }
+
     public ConnectorSettings withEmptyFor(Duration time) {
-        return new ConnectorSettings(client, registry, start, bounded, time);
+        return new ConnectorSettings(client, registry, start, bounded, time, job);
     }
 
     /** Settings may contain passwords. */

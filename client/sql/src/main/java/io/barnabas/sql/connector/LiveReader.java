@@ -104,12 +104,15 @@ final class LiveReader
         return new Partition(
                 new KafkaPartitionSplitState(split),
                 new QuietWatermarks(
-                        watermarks.createWatermarkGenerator(generatorContext), emptyFor, InstantSource.system()));
+                        watermarks.createWatermarkGenerator(generatorContext),
+                        emptyFor,
+                        TimedSplit.watermark(split),
+                        InstantSource.system()));
     }
 
     @Override
     protected KafkaPartitionSplit toSplitType(String splitId, Partition partition) {
-        return partition.offset.toKafkaPartitionSplit();
+        return new TimedSplit(partition.offset.toKafkaPartitionSplit(), partition.time.watermark());
     }
 
     @Override

@@ -49,7 +49,7 @@ record LiveSource(
 
     @Override
     public SimpleVersionedSerializer<KafkaPartitionSplit> getSplitSerializer() {
-        return kafka.getSplitSerializer();
+        return new TimedSplit.Serializer(kafka.getSplitSerializer());
     }
 
     @Override

@@ -21,6 +21,7 @@ final class QuietWatermarks implements WatermarkOutput {
     private final WatermarkGenerator<RowData> records;
     private final InstantSource clock;
     private final long emptyForMs;
+    private final long restoredTime;
     private long reportedMs;
     private long quietSinceMs;
     /** The confirmed time without records. */
@@ -30,10 +31,14 @@ final class QuietWatermarks implements WatermarkOutput {
     /** The time of the last record, less the allowed delay. */
     private long recordTime = Long.MIN_VALUE;
 
-    /** @param emptyFor how long a partition holds back the others until its first record */
-    QuietWatermarks(WatermarkGenerator<RowData> records, Duration emptyFor, InstantSource clock) {
+    /**
+     * @param emptyFor how long a partition holds back the others until its first record
+     * @param restoredTime the {@link #watermark} of an earlier run, or {@link Long#MIN_VALUE}
+     */
+    QuietWatermarks(WatermarkGenerator<RowData> records, Duration emptyFor, long restoredTime, InstantSource clock) {
         this.records = records;
         this.emptyForMs = emptyFor.toMillis();
+        this.restoredTime = restoredTime;
         this.clock = clock;
         this.reportedMs = clock.millis();
         this.quietSinceMs = reportedMs;
@@ -60,13 +65,21 @@ final class QuietWatermarks implements WatermarkOutput {
             // record.
             quietMs = Math.min(quietMs + 2 * stepMs, nowMs - quietSinceMs);
         }
-        if (recordTime != Long.MIN_VALUE) {
-            output.emitWatermark(new Watermark(recordTime + quietMs));
-        } else if (isAtEnd && graceMs <= 0 && quietMs >= emptyForMs) {
+        if (watermark() != Long.MIN_VALUE) {
+            output.emitWatermark(new Watermark(watermark()));
+        }
+        // A restored time is behind by the time without a run, so it must not hold back the others either.
+        if (recordTime == Long.MIN_VALUE && isAtEnd && graceMs <= 0 && quietMs >= emptyForMs) {
             output.markIdle();
-        } else {
+        } else if (watermark() == Long.MIN_VALUE) {
             output.markActive();
         }
+    }
+
+    /** {@link Long#MIN_VALUE} if the partition has never had a record. */
+    long watermark() {
+        long start = recordTime == Long.MIN_VALUE ? restoredTime : recordTime;
+        return start == Long.MIN_VALUE ? start : start + quietMs;
     }
 
     @Override

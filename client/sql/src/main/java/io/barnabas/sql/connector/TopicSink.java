@@ -6,6 +6,7 @@ import java.util.Properties;
 import org.apache.flink.connector.base.DeliveryGuarantee;
 import org.apache.flink.connector.kafka.sink.KafkaSink;
 import org.apache.flink.table.connector.ChangelogMode;
+import org.apache.flink.table.connector.sink.DataStreamSinkProvider;
 import org.apache.flink.table.connector.sink.DynamicTableSink;
 import org.apache.flink.table.connector.sink.SinkV2Provider;
 import org.apache.flink.table.data.RowData;
@@ -52,6 +53,9 @@ public final class TopicSink implements DynamicTableSink {
                 key,
                 context.createDataStructureConverter(TypeConversions.fromLogicalToDataType(format.row())),
                 settings.registry());
+        if (settings.job() != null) {
+            return (DataStreamSinkProvider) (provider, rows) -> TransactionalSink.write(rows, topic, writer, settings);
+        }
         Properties client = new Properties();
         client.putAll(settings.client());
         return SinkV2Provider.of(KafkaSink.<RowData>builder()

@@ -98,7 +98,7 @@ final class TopicSource implements ScanTableSource, SupportsReadingMetadata, Sup
         client.put("commit.offsets.on.checkpoint", "false");
         client.put("enable.auto.commit", "false");
         client.put("allow.auto.create.topics", "false");
-        client.put("auto.offset.reset", "earliest");
+        client.put("auto.offset.reset", settings.job() == null || settings.job().skipsDeleted() ? "earliest" : "none");
         return client;
     }
 

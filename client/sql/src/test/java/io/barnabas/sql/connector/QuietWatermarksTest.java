@@ -34,23 +34,28 @@ class QuietWatermarksTest {
             emitted.add("active");
         }
     };
+    private QuietWatermarks watermarks = restored(Long.MIN_VALUE);
+
     /** The watermark is the time of the newest record. */
-    private final QuietWatermarks watermarks = new QuietWatermarks(
-            new WatermarkGenerator<>() {
-                private long newest = Long.MIN_VALUE;
+    private QuietWatermarks restored(long time) {
+        return new QuietWatermarks(
+                new WatermarkGenerator<>() {
+                    private long newest = Long.MIN_VALUE;
 
-                @Override
-                public void onEvent(RowData event, long timestamp, WatermarkOutput target) {
-                    newest = Math.max(newest, timestamp);
-                }
+                    @Override
+                    public void onEvent(RowData event, long timestamp, WatermarkOutput target) {
+                        newest = Math.max(newest, timestamp);
+                    }
 
-                @Override
-                public void onPeriodicEmit(WatermarkOutput target) {
-                    target.emitWatermark(new Watermark(newest));
-                }
-            },
-            EMPTY_FOR,
-            () -> Instant.ofEpochMilli(nowMs));
+                    @Override
+                    public void onPeriodicEmit(WatermarkOutput target) {
+                        target.emitWatermark(new Watermark(newest));
+                    }
+                },
+                EMPTY_FOR,
+                time,
+                () -> Instant.ofEpochMilli(nowMs));
+    }
 
     /** The broker reports the partition's end once a second. */
     private void report(int seconds, boolean isAtEnd) {
@@ -58,6 +63,15 @@ class QuietWatermarksTest {
             nowMs += 1000;
             watermarks.onProgress(isAtEnd, output);
         }
+    }
+
+    @Test
+    void shouldGoOnAfterARestartWithoutHoldingBackOthers() {
+        watermarks = restored(500);
+
+        report(5, true);
+
+        assertEquals(List.of("1500", "2500", "3500", "4500", "5500", "idle"), emitted);
     }
 
     @Test
