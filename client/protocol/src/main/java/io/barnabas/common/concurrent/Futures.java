@@ -1,6 +1,7 @@
 package io.barnabas.common.concurrent;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -19,9 +20,20 @@ public final class Futures {
         return cause;
     }
 
+    /** Completes when all futures have completed. Fails if one of them has failed. */
+    public static CompletableFuture<Void> all(Collection<? extends CompletableFuture<?>> futures) {
+        return CompletableFuture.allOf(futures.toArray(new CompletableFuture<?>[0]));
+    }
+
     /** Completes when all futures have completed, successfully or not. Never fails. */
     public static CompletableFuture<Void> allSettled(Collection<? extends CompletableFuture<?>> futures) {
-        return CompletableFuture.allOf(futures.toArray(new CompletableFuture<?>[0]))
-                .handle((nothing, failure) -> null);
+        return all(futures).handle((nothing, failure) -> null);
+    }
+
+    /** Returns the values of all futures, in their order. */
+    public static <T> CompletableFuture<List<T>> values(List<CompletableFuture<T>> futures) {
+        return all(futures)
+                .thenApply(
+                        nothing -> futures.stream().map(CompletableFuture::join).toList());
     }
 }

@@ -3,25 +3,57 @@ package io.barnabas.common.concurrent;
 import io.barnabas.common.Time;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The thread and clock of a service. Its futures complete on that thread, so that their continuations need no locks. */
+/**
+ * An event loop: the thread and the clock of a service. Its futures complete on that thread, so that their continuations
+ * need no locks. When the server stops, tasks are dropped and no method throws.
+ *
+ * <p>A service that starts over calls {@link #nextGeneration}, which drops the timers and callbacks of its past.
+ *
+ * <p>{@link #tryExecute} and {@link #trySchedule} do the same for an executor that others own, and wrap nothing.
+ */
 public final class Loop implements Executor {
     /** The store repeats reads for as long as it has no connection. */
     private static final long TIMEOUT_MS = 15_000;
 
     private final ScheduledExecutorService executor;
     private final Time time;
+    private final AtomicInteger generation = new AtomicInteger();
     private volatile boolean closed;
 
+    /** @param executor runs one task at a time, and reports their failures. Its owner shuts it down */
     public Loop(ScheduledExecutorService executor, Time time) {
         this.executor = executor;
         this.time = time;
+    }
+
+    /** Queues a task. Returns false if the executor rejects it, because it is shut down or its queue is full. */
+    public static boolean tryExecute(Executor executor, Runnable task) {
+        try {
+            executor.execute(task);
+            return true;
+        } catch (RejectedExecutionException e) {
+            return false;
+        }
+    }
+
+    /** Queues a task after a delay. Returns a cancelled future if the executor is shut down. */
+    public static Future<?> trySchedule(ScheduledExecutorService executor, Runnable task, long delayMs) {
+        try {
+            return executor.schedule(task, delayMs, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            Future<?> rejected = new CompletableFuture<>();
+            rejected.cancel(false);
+            return rejected;
+        }
     }
 
     /** Monotonic, from any origin. */
@@ -31,28 +63,63 @@ public final class Loop implements Executor {
 
     @Override
     public void execute(Runnable task) {
-        try {
-            executor.execute(unlessClosed(task));
-        } catch (RejectedExecutionException e) {
-            // The broker stops.
-        }
-    }
-
-    /** Returns null after {@link #close}. */
-    public @Nullable ScheduledFuture<?> schedule(Runnable task, long delayMs) {
-        try {
-            return executor.schedule(unlessClosed(task), delayMs, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            return null;
-        }
-    }
-
-    private Runnable unlessClosed(Runnable task) {
-        return () -> {
+        tryExecute(executor, () -> {
             if (!closed) {
                 task.run();
             }
-        };
+        });
+    }
+
+    /** Runs a task after a delay, unless the generation has ended by then. */
+    public Future<?> schedule(Runnable task, long delayMs) {
+        int begun = generation.get();
+        return trySchedule(executor, () -> runIn(begun, task), delayMs);
+    }
+
+    /** Ends the current generation. Call it on the loop. */
+    public void nextGeneration() {
+        generation.incrementAndGet();
+    }
+
+    /** Returns a callback for any thread. It runs the task on the loop, unless the generation has ended by then. */
+    public Runnable callback(Runnable task) {
+        int begun = generation.get();
+        return () -> tryExecute(executor, () -> runIn(begun, task));
+    }
+
+    /** Like {@link #callback(Runnable)}, for the result of a future. */
+    public <T> BiConsumer<T, Throwable> callback(BiConsumer<T, Throwable> action) {
+        int begun = generation.get();
+        return (value, thrown) -> tryExecute(executor, () -> runIn(begun, () -> action.accept(value, thrown)));
+    }
+
+    private void runIn(int begun, Runnable task) {
+        if (!closed && generation.get() == begun) {
+            task.run();
+        }
+    }
+
+    /** Returns a timer for the task, which is not set yet. */
+    public Timer timer(Runnable task) {
+        return new Timer(task);
+    }
+
+    /** A delayed task that is pending at most once. One thread at a time may use it. */
+    public final class Timer {
+        private final Runnable task;
+        private @Nullable Future<?> pending;
+
+        private Timer(Runnable task) {
+            this.task = task;
+        }
+
+        /** Runs the task after this delay, instead of the one that was set before. */
+        public void set(long delayMs) {
+            if (pending != null) {
+                pending.cancel(false);
+            }
+            pending = schedule(task, delayMs);
+        }
     }
 
     public CompletableFuture<Void> pause(long ms) {
@@ -69,13 +136,11 @@ public final class Loop implements Executor {
     /** @param source who does not answer if the time passes */
     public <T> CompletableFuture<T> adopt(CompletableFuture<T> future, long timeoutMs, String source) {
         CompletableFuture<T> adopted = new CompletableFuture<>();
-        ScheduledFuture<?> limit = schedule(
+        Future<?> limit = schedule(
                 () -> adopted.completeExceptionally(new TimeoutException(source + " does not answer")), timeoutMs);
         future.whenCompleteAsync(
                 (value, thrown) -> {
-                    if (limit != null) {
-                        limit.cancel(false);
-                    }
+                    limit.cancel(false);
                     if (thrown == null) {
                         adopted.complete(value);
                     } else {

@@ -28,7 +28,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -67,7 +66,7 @@ final class ActiveBalancer {
     private CompletableFuture<?> lastJob = CompletableFuture.completedFuture(null);
     private int jobs;
     private int dryRuns;
-    private @Nullable ScheduledFuture<?> timer;
+    private final Loop.Timer timer;
     private boolean inRound;
     private boolean planning;
     private long nextPlanMs;
@@ -95,6 +94,7 @@ final class ActiveBalancer {
         this.operatorRates = new OperatorRates.Reader(parts.configs(), stored::get, loop);
         this.deletionMs = 2 * parts.config().get(LogRetentionConfigs.LOG_SEGMENT_DELETE_DELAY_MS) + RETRY_MS;
         this.nextPlanMs = loop.nowMs();
+        this.timer = loop.timer(this::round);
         this.begun = stored.orders().task() == Task.BALANCE;
         this.published = status(OperatorRates.NONE);
     }
@@ -111,15 +111,8 @@ final class ActiveBalancer {
     /** Starts a round soon, unless one is running. */
     void wake() {
         if (!inRound) {
-            schedule(0);
+            timer.set(0);
         }
-    }
-
-    private void schedule(long delayMs) {
-        if (timer != null) {
-            timer.cancel(false);
-        }
-        timer = loop.schedule(this::round, delayMs);
     }
 
     private void round() {
@@ -137,9 +130,9 @@ final class ActiveBalancer {
             boolean watching =
                     runner.isMoving() || !stored.get().throttledReplicas().isEmpty();
             if (watching || isWorking()) {
-                schedule(thrown == null && changed ? QUICK_ROUND_MS : ROUND_MS);
+                timer.set(thrown == null && changed ? QUICK_ROUND_MS : ROUND_MS);
             } else if (wantsPlans() && !planning) {
-                schedule(Math.max(QUICK_ROUND_MS, nextPlanMs - loop.nowMs()));
+                timer.set(Math.max(QUICK_ROUND_MS, nextPlanMs - loop.nowMs()));
             }
         });
     }

@@ -39,7 +39,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +75,7 @@ public final class Erasures implements AutoCloseable {
     private boolean woken;
     private boolean stale = true;
     private long readMs;
-    private @Nullable ScheduledFuture<?> timer;
+    private final Loop.Timer timer;
 
     private record Cluster(MetadataCache metadata, BrokerClient brokers) {}
 
@@ -106,6 +105,7 @@ public final class Erasures implements AutoCloseable {
         this.rewrites = rewrites;
         this.ages = new LogAges(rewrites.logs());
         this.loop = new Loop(executor, rewrites.time());
+        this.timer = loop.timer(this::round);
         metrics.gauge(MetricName.of("kafka.server", "Erasure", "OpenErasures"), open::size);
         metrics.gauge(MetricName.of("kafka.server", "Erasure", "OldestOpenErasureMs"), () -> open.values().stream()
                 .mapToLong(each -> rewrites.time().milliseconds()
@@ -201,16 +201,9 @@ public final class Erasures implements AutoCloseable {
         if (!woken) {
             woken = true;
             if (!inRound) {
-                schedule(MIN_ROUND_MS);
+                timer.set(MIN_ROUND_MS);
             }
         }
-    }
-
-    private void schedule(long delayMs) {
-        if (timer != null) {
-            timer.cancel(false);
-        }
-        timer = loop.schedule(this::round, delayMs);
     }
 
     private void round() {
@@ -233,7 +226,7 @@ public final class Erasures implements AutoCloseable {
                         stale = true;
                     }
                     if (woken || stale || !open.isEmpty()) {
-                        schedule(woken && thrown == null ? MIN_ROUND_MS : ROUND_MS);
+                        timer.set(woken && thrown == null ? MIN_ROUND_MS : ROUND_MS);
                     }
                 });
     }
