@@ -6,10 +6,11 @@ import io.barnabas.common.acl.AclPermissionType;
 import io.barnabas.common.acl.PatternType;
 import io.barnabas.common.acl.ResourcePattern;
 import io.barnabas.common.acl.ResourceType;
-import io.barnabas.coordination.store.Futures;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.AclZNode;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -74,7 +75,7 @@ final class AclReader {
     }
 
     static CompletableFuture<@Nullable Node> node(MetadataStore store, ResourcePattern pattern) {
-        return Futures.orElse(store.get(AclZNode.path(pattern)), Code.NO_NODE, null);
+        return StoreFutures.orElse(store.get(AclZNode.path(pattern)), Code.NO_NODE, null);
     }
 
     static Set<AccessControlEntry> entries(ResourcePattern pattern, @Nullable Node node) {

@@ -2,12 +2,12 @@ package io.barnabas.coordination.acl;
 
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.ResourcePattern;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.AclChangeZNode;
 import io.barnabas.coordination.znode.AclZNode;
 import java.util.List;
@@ -81,7 +81,7 @@ final class AclWriter {
     private CompletableFuture<Void> retry(Throwable thrown) {
         Code code = MetadataStoreException.codeOf(thrown);
         if (code == Code.NO_NODE) {
-            return Futures.createMissing(store, AclZNode.folders());
+            return StoreFutures.createMissing(store, AclZNode.folders());
         }
         return code == Code.BAD_VERSION || code == Code.NODE_EXISTS || code.isAmbiguous()
                 ? CompletableFuture.completedFuture(null)

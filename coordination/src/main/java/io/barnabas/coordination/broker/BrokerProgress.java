@@ -1,7 +1,7 @@
 package io.barnabas.coordination.broker;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.CoordinationEnvironment;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;

@@ -2,16 +2,17 @@ package io.barnabas.coordination.broker;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.CoordinationException;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStore.WriteResult;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.ControllerZNode;
 import io.barnabas.metadata.BrokerRegistration;
@@ -133,7 +134,7 @@ final class BrokerRegistry {
         long epoch = brokerEpoch;
         BrokerRegistration changed =
                 registration.withTimestampMs(environment.time().milliseconds());
-        return Futures.orElse(store.get(path), Code.NO_NODE, null).thenCompose(node -> {
+        return StoreFutures.orElse(store.get(path), Code.NO_NODE, null).thenCompose(node -> {
             if (node == null || node.stat().czxid() != epoch) {
                 return CompletableFuture.completedFuture(null);
             }
@@ -156,7 +157,7 @@ final class BrokerRegistry {
         String path = BrokerIdZNode.path(registration.id());
         byte[] data = BrokerIdZNode.encode(registration);
         boolean first = lastOwnEpoch == BrokerRegistration.NO_EPOCH;
-        return Futures.createMissing(store, StartZNodes.FOLDERS)
+        return StoreFutures.createMissing(store, StartZNodes.FOLDERS)
                 .thenCompose(nothing -> StartZNodes.writes(store, registration.id(), requireNonNull(start), first))
                 .thenCompose(published -> first
                         ? progress.writesAtStart(registration.id(), published)

@@ -1,9 +1,9 @@
 package io.barnabas.coordination.broker;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.CleanStopZNode;
 import io.barnabas.metadata.CleanStop;
@@ -20,7 +20,7 @@ final class CleanStops {
     static CompletableFuture<?> write(
             MetadataStore store, int brokerId, long epoch, Set<TopicPartition> ahead, Set<TopicPartition> withLeader) {
         String path = CleanStopZNode.path(brokerId);
-        return Futures.optional(store.get(path)).thenCompose(last -> {
+        return StoreFutures.optional(store.get(path)).thenCompose(last -> {
             // A broker that stops again before it has got its roles still has the records of its last stop.
             Set<TopicPartition> partitions = new HashSet<>(
                     last.flatMap(node -> Unreadable.skip(() -> CleanStopZNode.decode(brokerId, epoch, node.data())))

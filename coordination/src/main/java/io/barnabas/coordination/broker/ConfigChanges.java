@@ -1,12 +1,13 @@
 package io.barnabas.coordination.broker;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.ConfigStore.ConfigChangeListener;
 import io.barnabas.coordination.store.ChangeFollower;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.NotificationFolder;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.ConfigChangeZNode;
 import io.barnabas.metadata.ConfigEntity;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ final class ConfigChanges {
 
     /** The follower must not create the folders: that would put its first listing behind the reads of the listeners. */
     private CompletableFuture<Void> reload(MetadataStore store) {
-        return Futures.createMissing(store, ConfigChangeZNode.OUR_FOLDERS)
+        return StoreFutures.createMissing(store, ConfigChangeZNode.OUR_FOLDERS)
                 .thenCompose(nothing -> Futures.all(listeners.stream()
                         .map(ConfigChangeListener::onMissedChanges)
                         .toList()));

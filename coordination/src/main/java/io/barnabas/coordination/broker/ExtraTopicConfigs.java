@@ -4,11 +4,11 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.EncryptionRules;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.ExtraTopicConfigZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.ConfigEntity;
@@ -67,12 +67,12 @@ final class ExtraTopicConfigs {
 
     /** The topics that may have such settings. */
     CompletableFuture<Set<String>> topics() {
-        return Futures.orElse(store.children(ExtraTopicConfigZNode.PARENT), Code.NO_NODE, List.of())
+        return StoreFutures.orElse(store.children(ExtraTopicConfigZNode.PARENT), Code.NO_NODE, List.of())
                 .thenApply(HashSet::new);
     }
 
     CompletableFuture<Stored> read(String topic) {
-        return Futures.orElse(store.get(ExtraTopicConfigZNode.path(topic)), Code.NO_NODE, null)
+        return StoreFutures.orElse(store.get(ExtraTopicConfigZNode.path(topic)), Code.NO_NODE, null)
                 .thenCompose(node -> node == null
                         ? CompletableFuture.completedFuture(Stored.NOTHING)
                         : topicNode(topic).thenApply(present -> new Stored(node, configs(topic, node, present))));
@@ -85,7 +85,7 @@ final class ExtraTopicConfigs {
     }
 
     private CompletableFuture<Node> topicNode(String topic) {
-        return Futures.orElse(store.get(TopicZNode.path(topic)), Code.NO_NODE, null);
+        return StoreFutures.orElse(store.get(TopicZNode.path(topic)), Code.NO_NODE, null);
     }
 
     private static Optional<Uuid> topicId(String topic, @Nullable Node node) {
@@ -120,13 +120,13 @@ final class ExtraTopicConfigs {
         }
         Uuid id = topicId.orElseThrow(() -> withoutTopicId(configs));
         return createFolders()
-                .thenCompose(
-                        nothing -> Futures.orElse(store.get(ExtraTopicConfigZNode.path(topic)), Code.NO_NODE, null))
+                .thenCompose(nothing ->
+                        StoreFutures.orElse(store.get(ExtraTopicConfigZNode.path(topic)), Code.NO_NODE, null))
                 .thenApply(left -> List.of(write(topic, id, left, configs)));
     }
 
     CompletableFuture<Void> createFolders() {
-        return Futures.createMissing(store, ExtraTopicConfigZNode.FOLDERS);
+        return StoreFutures.createMissing(store, ExtraTopicConfigZNode.FOLDERS);
     }
 
     private static Write write(String topic, Uuid topicId, @Nullable Node present, Map<String, String> configs) {

@@ -1,9 +1,9 @@
 package io.barnabas.coordination.broker;
 
 import io.barnabas.coordination.store.ClusterView;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.BrokerProfileZNode;
@@ -83,7 +83,8 @@ final class FeatureObstacles {
     private CompletableFuture<Void> checkAssigned() {
         return store.children(TopicZNode.PARENT).thenCompose(topics -> {
             CompletableFuture<Void> chain = done();
-            for (List<String> chunk : Futures.chunks(topics.stream().sorted().toList(), TOPICS_PER_READ)) {
+            for (List<String> chunk :
+                    StoreFutures.chunks(topics.stream().sorted().toList(), TOPICS_PER_READ)) {
                 chain = chain.thenCompose(
                         nothing -> allHaveOne() ? done() : readAssignments(store, chunk, this::checkAssigned));
             }
@@ -103,7 +104,7 @@ final class FeatureObstacles {
     static CompletableFuture<Void> readAssignments(
             MetadataStore store, List<String> topics, Consumer<TopicAssignment> action) {
         CompletableFuture<Void> chain = done();
-        for (List<String> chunk : Futures.chunks(topics, TOPICS_PER_READ)) {
+        for (List<String> chunk : StoreFutures.chunks(topics, TOPICS_PER_READ)) {
             chain = chain.thenCompose(nothing ->
                             store.getAll(chunk.stream().map(TopicZNode::path).toList()))
                     .thenAccept(nodes -> {

@@ -2,12 +2,13 @@ package io.barnabas.coordination.broker;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.ErasureStore.Progress;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Stat;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.ErasureZNode;
 import io.barnabas.coordination.znode.TopicZNode;
@@ -68,7 +69,7 @@ final class FinishedErasureNodes {
         List<Erasure.Topic> topics = done.erasure().topics().stream()
                 .filter(topic -> done.replicas().containsKey(new TopicPartition(topic.name(), 0)))
                 .toList();
-        return Futures.createMissing(store, List.of(ErasureZNode.TOPICS))
+        return StoreFutures.createMissing(store, List.of(ErasureZNode.TOPICS))
                 .thenCompose(nothing ->
                         nodes(topics.stream().map(Erasure.Topic::name).toList()))
                 .thenApply(nodes -> {

@@ -1,10 +1,11 @@
 package io.barnabas.coordination.broker;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.coordination.store.Futures;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.BrokerProfileZNode;
 import io.barnabas.coordination.znode.CleanStopZNode;
@@ -35,7 +36,7 @@ public final class StartZNodes {
     /** @param first whether this process has not been registered before */
     static CompletableFuture<List<Write>> writes(MetadataStore store, int brokerId, BrokerStart start, boolean first) {
         String path = BrokerProfileZNode.path(brokerId);
-        return Futures.optional(store.get(path)).thenCombine(deletableMarks(store, brokerId), (last, marks) -> {
+        return StoreFutures.optional(store.get(path)).thenCombine(deletableMarks(store, brokerId), (last, marks) -> {
             List<Write> writes = new ArrayList<>(first ? mark(brokerId, start, last, marks) : List.of());
             byte[] data = BrokerProfileZNode.encode(start);
             writes.add(last.map(node -> Write.setData(path, data, node.stat().version()))
@@ -50,7 +51,7 @@ public final class StartZNodes {
                 .thenCompose(names -> Futures.values(names.stream()
                         .filter(name -> UncleanStartZNode.brokerId(name).equals(OptionalInt.of(brokerId)))
                         .map(UncleanStartZNode::path)
-                        .map(path -> Futures.optional(store.children(path))
+                        .map(path -> StoreFutures.optional(store.children(path))
                                 .thenApply(children ->
                                         children.filter(List::isEmpty).map(none -> path)))
                         .toList()))

@@ -2,16 +2,17 @@ package io.barnabas.coordination.broker;
 
 import io.barnabas.balancer.BalancerState;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.controller.Election;
 import io.barnabas.coordination.BalancerStore;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.CoordinationException;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Stat;
 import io.barnabas.coordination.store.MetadataStore.Watch;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.BalancerZNode;
 import io.barnabas.coordination.znode.BrokerIdZNode;
@@ -45,9 +46,9 @@ final class StoreBalancerStore implements BalancerStore {
     @Override
     public CompletableFuture<Election> elect(@Nullable Term current) {
         // The state is read first. So its version fails the claim if anybody is elected after the leader was read.
-        CompletableFuture<Optional<Node>> state = Futures.optional(store.get(BalancerZNode.STATE));
+        CompletableFuture<Optional<Node>> state = StoreFutures.optional(store.get(BalancerZNode.STATE));
         CompletableFuture<Optional<Stat>> watched = store.exists(BalancerZNode.LEADER, watch);
-        CompletableFuture<Optional<Node>> leader = Futures.optional(store.get(BalancerZNode.LEADER));
+        CompletableFuture<Optional<Node>> leader = StoreFutures.optional(store.get(BalancerZNode.LEADER));
         return Futures.all(List.of(state, watched, leader)).thenCompose(nothing -> leader.join()
                 .map(node -> challenge(node, state.join(), current))
                 .orElseGet(() -> claim(List.of(), state.join())));
@@ -86,7 +87,7 @@ final class StoreBalancerStore implements BalancerStore {
                 stored.isEmpty()
                         ? Write.create(BalancerZNode.STATE, data)
                         : Write.setData(BalancerZNode.STATE, data, version));
-        return Futures.createMissing(store, stored.isEmpty() ? BalancerZNode.FOLDERS : List.of())
+        return StoreFutures.createMissing(store, stored.isEmpty() ? BalancerZNode.FOLDERS : List.of())
                 .thenCompose(nothing -> store.multi(writes))
                 .thenApply(results -> new Election(brokerId, new StoreTerm(state, version + 1)));
     }

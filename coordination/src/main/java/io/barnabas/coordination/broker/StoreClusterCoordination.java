@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.AclStore;
 import io.barnabas.coordination.BalancerStore;
 import io.barnabas.coordination.BrokerChannel;
@@ -27,12 +28,12 @@ import io.barnabas.coordination.controller.StoreController;
 import io.barnabas.coordination.failure.FailureDetector;
 import io.barnabas.coordination.failure.FailureMarks;
 import io.barnabas.coordination.store.ClusterRoot;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.SessionStateListener;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.StoreProducerIdAllocator;
 import io.barnabas.coordination.store.StoredElections;
 import io.barnabas.coordination.znode.BrokerSequenceIdZNode;
@@ -103,7 +104,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
         store.addSessionStateListener(new Sessions());
         List<String> folders = new ArrayList<>(PersistentZNodes.paths());
         folders.addAll(ConfigChangeZNode.OUR_FOLDERS);
-        await(Futures.createMissing(store, folders));
+        await(StoreFutures.createMissing(store, folders));
     }
 
     @Override
@@ -115,8 +116,8 @@ public final class StoreClusterCoordination implements ClusterCoordination {
 
     private CompletableFuture<Optional<String>> createClusterId() {
         String clusterId = environment.uuids().get().toString();
-        return Futures.createMissing(store, List.of(ClusterIdZNode.PARENT))
-                .thenCompose(nothing -> Futures.orElse(
+        return StoreFutures.createMissing(store, List.of(ClusterIdZNode.PARENT))
+                .thenCompose(nothing -> StoreFutures.orElse(
                         store.multi(List.of(Write.create(ClusterIdZNode.PATH, ClusterIdZNode.encode(clusterId)))),
                         Code.NODE_EXISTS,
                         List.of()))

@@ -1,15 +1,16 @@
 package io.barnabas.coordination.broker;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.EncryptionRules;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.ConfigChangeZNode;
 import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.metadata.ConfigEntity;
@@ -108,7 +109,7 @@ public final class StoreConfigStore implements ConfigStore {
     @Override
     public CompletableFuture<Map<ConfigEntity, Map<String, String>>> readAll(String type) {
         // In this order, no topic is listed without the extras that were created with it.
-        return Futures.orElse(store.children(ConfigZNode.typePath(type)), Code.NO_NODE, List.of())
+        return StoreFutures.orElse(store.children(ConfigZNode.typePath(type)), Code.NO_NODE, List.of())
                 .thenCompose(names -> type.equals(ConfigEntity.TOPICS)
                         ? extras.topics().thenCompose(withExtras -> readAll(type, names, withExtras))
                         : readAll(type, names, Set.of(ConfigEntity.DEFAULT)));
@@ -241,12 +242,12 @@ public final class StoreConfigStore implements ConfigStore {
             folders.add(path.substring(0, slash));
         }
         folders.add(ConfigChangeZNode.parent(entity));
-        CompletableFuture<Void> created = Futures.createMissing(store, folders);
+        CompletableFuture<Void> created = StoreFutures.createMissing(store, folders);
         return hasExtras(entity) ? created.thenCompose(nothing -> extras.createFolders()) : created;
     }
 
     private CompletableFuture<@Nullable Node> node(ConfigEntity entity) {
-        return Futures.orElse(store.get(ConfigZNode.path(entity)), Code.NO_NODE, null);
+        return StoreFutures.orElse(store.get(ConfigZNode.path(entity)), Code.NO_NODE, null);
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.barnabas.coordination.broker;
 
 import io.barnabas.coordination.ConsumerOffsets;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.ConsumerOffsetZNode;
 import java.util.List;
 import java.util.OptionalLong;
@@ -21,7 +21,7 @@ final class StoreConsumerOffsets implements ConsumerOffsets {
     @Override
     public CompletableFuture<OptionalLong> read(String group, String topic, int partition) {
         String path = ConsumerOffsetZNode.path(group, topic, partition);
-        return Futures.orElse(
+        return StoreFutures.orElse(
                 store.get(path).thenApply(node -> ConsumerOffsetZNode.decode(node.data())),
                 Code.NO_NODE,
                 OptionalLong.empty());
@@ -34,13 +34,14 @@ final class StoreConsumerOffsets implements ConsumerOffsets {
                 ConsumerOffsetZNode.path(group, topic, partition),
                 ConsumerOffsetZNode.encode(offset),
                 MetadataStore.ANY_VERSION);
-        return Futures.orElse(store.multi(List.of(write)), Code.NO_NODE, null).thenCompose(results -> {
-            if (results != null) {
-                return CompletableFuture.<Void>completedFuture(null);
-            }
-            return Futures.createMissing(store, ConsumerOffsetZNode.paths(group, topic, partition))
-                    .thenCompose(nothing -> store.multi(List.of(write)))
-                    .thenApply(done -> null);
-        });
+        return StoreFutures.orElse(store.multi(List.of(write)), Code.NO_NODE, null)
+                .thenCompose(results -> {
+                    if (results != null) {
+                        return CompletableFuture.<Void>completedFuture(null);
+                    }
+                    return StoreFutures.createMissing(store, ConsumerOffsetZNode.paths(group, topic, partition))
+                            .thenCompose(nothing -> store.multi(List.of(write)))
+                            .thenApply(done -> null);
+                });
     }
 }

@@ -3,16 +3,17 @@ package io.barnabas.coordination.broker;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.DelegationTokenStore;
 import io.barnabas.coordination.store.ChangeFollower;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.store.NotificationFolder;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.DelegationTokenChangeZNode;
 import io.barnabas.coordination.znode.DelegationTokenZNode;
@@ -84,7 +85,7 @@ final class StoreDelegationTokenStore implements DelegationTokenStore {
     }
 
     private CompletableFuture<@Nullable Node> node(String tokenId) {
-        return Futures.orElse(store.get(DelegationTokenZNode.path(tokenId)), Code.NO_NODE, null);
+        return StoreFutures.orElse(store.get(DelegationTokenZNode.path(tokenId)), Code.NO_NODE, null);
     }
 
     private static DelegationToken decode(String tokenId, Node node) {

@@ -3,15 +3,16 @@ package io.barnabas.coordination.broker;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.coordination.store.ClusterView;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.BrokerProfileZNode;
 import io.barnabas.coordination.znode.MasterKeyZNode;
@@ -61,7 +62,7 @@ final class StoreEncryptionRules implements EncryptionRules {
 
     @Override
     public CompletableFuture<Optional<ClusterKeys>> masterKey() {
-        return Futures.optional(store.get(MasterKeyZNode.PATH))
+        return StoreFutures.optional(store.get(MasterKeyZNode.PATH))
                 .thenApply(node -> node.flatMap(StoreEncryptionRules::masterKeyIn));
     }
 
@@ -76,8 +77,8 @@ final class StoreEncryptionRules implements EncryptionRules {
 
     @Override
     public CompletableFuture<?> recordMasterKey(KeySample sample, boolean isChange, Collection<String> replaced) {
-        return Futures.createMissing(store, MasterKeyZNode.FOLDERS)
-                .thenCompose(nothing -> Futures.optional(store.get(MasterKeyZNode.PATH)))
+        return StoreFutures.createMissing(store, MasterKeyZNode.FOLDERS)
+                .thenCompose(nothing -> StoreFutures.optional(store.get(MasterKeyZNode.PATH)))
                 .thenCompose(node -> {
                     Set<String> retired = new LinkedHashSet<>();
                     node.flatMap(StoreEncryptionRules::masterKeyIn).ifPresent(keys -> retired.addAll(keys.retired()));

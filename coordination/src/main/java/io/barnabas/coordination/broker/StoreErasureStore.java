@@ -4,17 +4,18 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.KeyHashes;
 import io.barnabas.coordination.ErasureStore;
 import io.barnabas.coordination.store.ClusterView;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Watch;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.ErasureZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
@@ -105,13 +106,13 @@ public final class StoreErasureStore implements ErasureStore {
     }
 
     private CompletableFuture<List<String>> children(String path) {
-        return Futures.orElse(store.children(path), Code.NO_NODE, List.of());
+        return StoreFutures.orElse(store.children(path), Code.NO_NODE, List.of());
     }
 
     /** One by one, because they can be large. */
     private CompletableFuture<Map<String, Node>> nodes(List<String> paths) {
         return Futures.values(paths.stream()
-                        .map(path -> Futures.optional(store.get(path)))
+                        .map(path -> StoreFutures.optional(store.get(path)))
                         .toList())
                 .thenApply(found -> {
                     Map<String, Node> nodes = new HashMap<>();
@@ -125,13 +126,13 @@ public final class StoreErasureStore implements ErasureStore {
 
     @Override
     public CompletableFuture<Optional<KeyHashes>> keys(Uuid id) {
-        return Futures.optional(store.get(ErasureZNode.keysPath(id)))
+        return StoreFutures.optional(store.get(ErasureZNode.keysPath(id)))
                 .thenApply(found -> found.map(node -> ErasureZNode.decodeKeys(id, node.data())));
     }
 
     @Override
     public CompletableFuture<Optional<Progress>> read(Uuid id) {
-        CompletableFuture<Optional<Node>> request = Futures.optional(store.get(ErasureZNode.path(id)));
+        CompletableFuture<Optional<Node>> request = StoreFutures.optional(store.get(ErasureZNode.path(id)));
         CompletableFuture<Map<Integer, Boolean>> live = ClusterView.barnabasBrokers(store);
         return children(ErasureZNode.path(id))
                 .thenCompose(names -> request.thenCompose(found -> {
@@ -181,7 +182,7 @@ public final class StoreErasureStore implements ErasureStore {
 
     @Override
     public CompletableFuture<Optional<Erasure>> summary(Uuid id) {
-        return Futures.optional(store.get(ErasureZNode.path(id)))
+        return StoreFutures.optional(store.get(ErasureZNode.path(id)))
                 .thenApply(found -> found.flatMap(node -> Unreadable.skip(
                         () -> ErasureZNode.decode(id, node.data()).withoutEndOffsets())));
     }
@@ -241,12 +242,12 @@ public final class StoreErasureStore implements ErasureStore {
             return CompletableFuture.failedFuture(
                     new ApiException(Errors.REQUEST_TIMED_OUT, "Another erasure of this user is being stored."));
         }
-        return Futures.createMissing(store, ErasureZNode.FOLDERS)
+        return StoreFutures.createMissing(store, ErasureZNode.FOLDERS)
                 .thenCompose(nothing -> openIds())
                 .thenCompose(this::summaries)
                 .thenCompose(open -> {
                     throwIfTooMany(erasure, open);
-                    return Futures.orElse(
+                    return StoreFutures.orElse(
                             store.multi(List.of(
                                     Write.create(ErasureZNode.path(id), ErasureZNode.encode(erasure)),
                                     Write.create(ErasureZNode.keysPath(id), ErasureZNode.encode(keys)),
@@ -318,7 +319,7 @@ public final class StoreErasureStore implements ErasureStore {
         // Either failure means that another broker has written first.
         CompletableFuture<Boolean> raised =
                 write(seen, List.of(set(seen, seen.erasure()))).thenApply(nothing -> true);
-        return Futures.orElse(Futures.orElse(raised, Code.BAD_VERSION, true), Code.NO_NODE, true)
+        return StoreFutures.orElse(StoreFutures.orElse(raised, Code.BAD_VERSION, true), Code.NO_NODE, true)
                 .thenApply(done -> null);
     }
 

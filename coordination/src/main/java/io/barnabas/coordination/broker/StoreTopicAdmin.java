@@ -3,6 +3,7 @@ package io.barnabas.coordination.broker;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.ReplicaPlacer;
@@ -11,12 +12,12 @@ import io.barnabas.coordination.EncryptionRules.Limits;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.store.ClusterView;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.coordination.znode.DeleteTopicsZNode;
 import io.barnabas.coordination.znode.TopicZNode;
@@ -220,7 +221,7 @@ final class StoreTopicAdmin implements TopicAdmin {
         if (code != Code.NODE_EXISTS && !code.isAmbiguous()) {
             return CompletableFuture.failedFuture(thrown);
         }
-        return Futures.orElse(store.get(TopicZNode.path(topic)), Code.NO_NODE, null)
+        return StoreFutures.orElse(store.get(TopicZNode.path(topic)), Code.NO_NODE, null)
                 .thenCompose(node -> {
                     if (node == null) {
                         // The configuration exists without its topic. A tool or an interrupted creation has left it.
@@ -250,7 +251,7 @@ final class StoreTopicAdmin implements TopicAdmin {
     private CompletableFuture<Optional<Uuid>> deleteTopic(String topic) {
         return existing(topic).thenCompose(node -> {
             Optional<Uuid> topicId = TopicZNode.decode(topic, node.data()).topicId();
-            return Futures.orElse(
+            return StoreFutures.orElse(
                             store.multi(List.of(Write.create(DeleteTopicsZNode.path(topic), null))),
                             Code.NODE_EXISTS,
                             List.of())
@@ -349,7 +350,7 @@ final class StoreTopicAdmin implements TopicAdmin {
         if (!TopicNames.isValid(topic)) {
             return CompletableFuture.failedFuture(unknown(topic));
         }
-        return Futures.orElse(store.get(TopicZNode.path(topic)), Code.NO_NODE, null)
+        return StoreFutures.orElse(store.get(TopicZNode.path(topic)), Code.NO_NODE, null)
                 .thenApply(node -> {
                     if (node == null) {
                         throw unknown(topic);

@@ -1,9 +1,10 @@
 package io.barnabas.coordination.broker;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.coordination.store.Futures;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.PartitionImage;
@@ -30,7 +31,7 @@ final class StoredPartitions {
                 partitions.stream().map(TopicPartition::topic).distinct().toList();
         // One by one, because the node of a topic can be large.
         CompletableFuture<List<Optional<Node>>> topicNodes = Futures.values(topics.stream()
-                .map(topic -> Futures.optional(store.get(TopicZNode.path(topic))))
+                .map(topic -> StoreFutures.optional(store.get(TopicZNode.path(topic))))
                 .toList());
         CompletableFuture<List<Optional<Node>>> states = store.getAll(
                 partitions.stream().map(TopicPartitionZNode::statePath).toList());

@@ -1,11 +1,12 @@
 package io.barnabas.coordination.controller;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.controller.ControllerEvent;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.IsrChangeNotificationZNode;
 import io.barnabas.coordination.znode.LogDirEventNotificationZNode;
@@ -84,7 +85,7 @@ final class AdminNodes {
         CompletableFuture<Optional<Node>> read = store.exists(path, changed -> term.execute(look))
                 .thenCompose(stat -> stat.isEmpty()
                         ? CompletableFuture.completedFuture(Optional.empty())
-                        : Futures.orElse(store.get(path).thenApply(Optional::of), Code.NO_NODE, Optional.empty()));
+                        : StoreFutures.orElse(store.get(path).thenApply(Optional::of), Code.NO_NODE, Optional.empty()));
         term.read(read, then);
     }
 
@@ -125,13 +126,13 @@ final class AdminNodes {
     private void notifications(
             String parent, Runnable look, Predicate<String> isOne, Consumer<Map<String, Node>> then) {
         CompletableFuture<List<String>> names =
-                Futures.orElse(store.children(parent, path -> term.execute(look)), Code.NO_NODE, List.of());
+                StoreFutures.orElse(store.children(parent, path -> term.execute(look)), Code.NO_NODE, List.of());
         CompletableFuture<Map<String, Node>> nodes = names.thenCompose(all -> {
             Map<String, CompletableFuture<Node>> reads = new TreeMap<>();
             all.stream()
                     .filter(isOne)
                     .forEach(name ->
-                            reads.put(name, Futures.orElse(store.get(parent + "/" + name), Code.NO_NODE, null)));
+                            reads.put(name, StoreFutures.orElse(store.get(parent + "/" + name), Code.NO_NODE, null)));
             return Futures.all(reads.values()).thenApply(nothing -> present(reads));
         });
         term.read(nodes, present -> {
@@ -144,7 +145,8 @@ final class AdminNodes {
     private CompletableFuture<Map<TopicPartition, PartitionRegistration>> states(Set<TopicPartition> partitions) {
         Map<TopicPartition, CompletableFuture<Node>> reads = new TreeMap<>();
         partitions.forEach(partition -> reads.put(
-                partition, Futures.orElse(store.get(TopicPartitionZNode.statePath(partition)), Code.NO_NODE, null)));
+                partition,
+                StoreFutures.orElse(store.get(TopicPartitionZNode.statePath(partition)), Code.NO_NODE, null)));
         return Futures.all(reads.values()).thenApply(nothing -> {
             Map<TopicPartition, PartitionRegistration> states = new TreeMap<>();
             present(reads).forEach((partition, node) -> Unreadable.skip(() -> TopicPartitionZNode.decode(

@@ -2,14 +2,15 @@ package io.barnabas.coordination.controller;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.controller.BrokerStarts;
 import io.barnabas.controller.ClusterState;
 import io.barnabas.coordination.store.ClusterView;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Watch;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.DeleteTopicsZNode;
 import io.barnabas.coordination.znode.TopicZNode;
@@ -124,7 +125,8 @@ final class ClusterReader {
     CompletableFuture<List<TopicAssignment>> readTopics(
             Collection<String> names, Function<String, @Nullable Watch> watches) {
         List<CompletableFuture<Optional<TopicAssignment>>> reads = names.stream()
-                .map(name -> Futures.orElse(store.get(TopicZNode.path(name), watches.apply(name)), Code.NO_NODE, null)
+                .map(name -> StoreFutures.orElse(
+                                store.get(TopicZNode.path(name), watches.apply(name)), Code.NO_NODE, null)
                         .thenComposeAsync(node -> topic(name, node), thread))
                 .toList();
         return Futures.values(reads)

@@ -1,12 +1,12 @@
 package io.barnabas.coordination.controller;
 
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.controller.BrokerStarts;
 import io.barnabas.controller.ControllerEvent;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.ControllerConfig;
 import io.barnabas.coordination.store.ClusterView;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Watch;
 import io.barnabas.coordination.znode.BrokerIdZNode;

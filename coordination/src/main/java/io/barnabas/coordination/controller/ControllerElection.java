@@ -1,12 +1,12 @@
 package io.barnabas.coordination.controller;
 
 import io.barnabas.coordination.CoordinationEnvironment;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Watch;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.ControllerEpochZNode;
 import io.barnabas.coordination.znode.ControllerZNode;
 import io.barnabas.coordination.znode.MigrationZNode;
@@ -57,7 +57,7 @@ final class ControllerElection {
     }
 
     private CompletableFuture<Outcome> current() {
-        return Futures.orElse(store.get(ControllerZNode.PATH), Code.NO_NODE, null)
+        return StoreFutures.orElse(store.get(ControllerZNode.PATH), Code.NO_NODE, null)
                 .thenCompose(node -> {
                     if (node == null) {
                         return CompletableFuture.completedFuture(new Outcome.Again());
@@ -84,7 +84,7 @@ final class ControllerElection {
     }
 
     private CompletableFuture<Outcome> migration() {
-        return Futures.orElse(store.get(MigrationZNode.PATH), Code.NO_NODE, null)
+        return StoreFutures.orElse(store.get(MigrationZNode.PATH), Code.NO_NODE, null)
                 .thenCompose(node -> {
                     int kraftController =
                             node == null || node.data() == null ? -1 : MigrationZNode.kraftControllerId(node.data());
@@ -99,13 +99,13 @@ final class ControllerElection {
     }
 
     private CompletableFuture<Outcome> epoch() {
-        return Futures.orElse(store.get(ControllerEpochZNode.PATH), Code.NO_NODE, null)
+        return StoreFutures.orElse(store.get(ControllerEpochZNode.PATH), Code.NO_NODE, null)
                 .thenCompose(node -> {
                     if (node != null) {
                         return claim(node);
                     }
                     byte[] initial = ControllerEpochZNode.encode(ControllerEpochZNode.INITIAL_EPOCH);
-                    return Futures.orElse(
+                    return StoreFutures.orElse(
                                     store.multi(List.of(Write.create(ControllerEpochZNode.PATH, initial))),
                                     Code.NODE_EXISTS,
                                     List.of())

@@ -2,16 +2,17 @@ package io.barnabas.coordination.controller;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.controller.ControllerRecord;
 import io.barnabas.controller.ControllerRecord.Persisted;
 import io.barnabas.coordination.store.AssignmentWriter;
 import io.barnabas.coordination.store.FencedStore;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.coordination.znode.DeleteTopicsZNode;
 import io.barnabas.coordination.znode.EligibleReplicasZNode;
@@ -98,7 +99,7 @@ final class ControllerRecordWriter {
                     .filter(partition -> partition.topic().equals(record.topic()))
                     .map(EligibleReplicasZNode::path)
                     .toList();
-            Futures.chunks(eligible, RECORDS_PER_MULTI).forEach(this::delete);
+            StoreFutures.chunks(eligible, RECORDS_PER_MULTI).forEach(this::delete);
             others.add(() -> removeTopic(record.topic()));
         }
 
@@ -124,7 +125,7 @@ final class ControllerRecordWriter {
 
         @Override
         public void on(ControllerRecord.NotificationsHandled record) {
-            Futures.chunks(paths(record), RECORDS_PER_MULTI).forEach(this::delete);
+            StoreFutures.chunks(paths(record), RECORDS_PER_MULTI).forEach(this::delete);
         }
 
         private void delete(List<String> paths) {
@@ -135,7 +136,7 @@ final class ControllerRecordWriter {
             List<CompletableFuture<?>> writes = new ArrayList<>();
             others.forEach(write -> writes.add(write.get()));
             writes.add(createPartitions(created));
-            Futures.chunks(changes, RECORDS_PER_MULTI)
+            StoreFutures.chunks(changes, RECORDS_PER_MULTI)
                     .forEach(chunk -> writes.add(
                             writeStates(chunk.stream().flatMap(List::stream).toList())));
             return Futures.all(writes);
@@ -218,7 +219,7 @@ final class ControllerRecordWriter {
         created.forEach(r -> topics.add(r.partition().topic()));
         List<CompletableFuture<?>> writes = new ArrayList<>();
         topics.forEach(topic -> writes.add(fenced.createFolder(TopicPartitionZNode.partitionsPath(topic))));
-        for (List<ControllerRecord.PartitionCreated> chunk : Futures.chunks(created, RECORDS_PER_MULTI)) {
+        for (List<ControllerRecord.PartitionCreated> chunk : StoreFutures.chunks(created, RECORDS_PER_MULTI)) {
             List<Write> creates = new ArrayList<>();
             chunk.forEach(r -> creates.addAll(createPartition(r)));
             writes.add(fenced.multi(creates)
@@ -249,11 +250,11 @@ final class ControllerRecordWriter {
     }
 
     private CompletableFuture<Void> removeTopic(String topic) {
-        return Futures.orElse(
+        return StoreFutures.orElse(
                         store.children(TopicPartitionZNode.partitionsPath(topic)), Code.NO_NODE, List.<String>of())
                 .thenCompose(names -> {
                     List<CompletableFuture<?>> deletes = new ArrayList<>();
-                    for (List<String> chunk : Futures.chunks(names, RECORDS_PER_MULTI)) {
+                    for (List<String> chunk : StoreFutures.chunks(names, RECORDS_PER_MULTI)) {
                         List<String> paths = new ArrayList<>();
                         for (String name : chunk) {
                             String partition = TopicPartitionZNode.partitionsPath(topic) + "/" + name;

@@ -1,14 +1,15 @@
 package io.barnabas.coordination.controller;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.controller.BrokerStarts;
 import io.barnabas.controller.MinIsrSettings;
 import io.barnabas.coordination.store.ClusterView;
 import io.barnabas.coordination.store.FencedStore;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.BrokerProfileZNode;
 import io.barnabas.coordination.znode.CleanStopZNode;
@@ -60,9 +61,9 @@ final class DurabilityReader {
     /** Records that this term is one of ours. Returns the epoch of the last such term, or 0. */
     CompletableFuture<Integer> swapOwnEpoch(int controllerEpoch) {
         byte[] data = ControllerEpochZNode.encode(controllerEpoch);
-        return Futures.optional(store.get(OWN_EPOCH_PATH)).thenCompose(found -> {
+        return StoreFutures.optional(store.get(OWN_EPOCH_PATH)).thenCompose(found -> {
             if (found.isEmpty()) {
-                return Futures.createMissing(store, List.of(ROOT))
+                return StoreFutures.createMissing(store, List.of(ROOT))
                         .thenCompose(nothing -> fenced.multi(List.of(Write.create(OWN_EPOCH_PATH, data))))
                         .thenApply(nothing -> 0);
             }
@@ -134,7 +135,7 @@ final class DurabilityReader {
     CompletableFuture<Map<String, Node>> readEligibleNodes() {
         List<String> buckets = EligibleReplicasZNode.BUCKETS;
         return Futures.values(buckets.stream()
-                        .map(bucket -> Futures.optional(store.children(bucket)))
+                        .map(bucket -> StoreFutures.optional(store.children(bucket)))
                         .toList())
                 .thenCompose(names -> {
                     List<String> paths = new ArrayList<>();
@@ -155,7 +156,7 @@ final class DurabilityReader {
     private CompletableFuture<Void> createFolders(List<String> buckets) {
         return buckets.isEmpty()
                 ? CompletableFuture.completedFuture(null)
-                : Futures.createMissing(store, List.of(ROOT, EligibleReplicasZNode.PARENT))
+                : StoreFutures.createMissing(store, List.of(ROOT, EligibleReplicasZNode.PARENT))
                         .thenCompose(nothing -> fenced.multi(buckets.stream()
                                 .map(bucket -> Write.create(bucket, null))
                                 .toList()));
@@ -170,7 +171,7 @@ final class DurabilityReader {
                         .filter(state -> state.zxid() == node.stat().mzxid())
                         .flatMap(state -> Unreadable.skip(() -> EligibleReplicasZNode.decode(partition, node.data())))
                         .ifPresentOrElse(replicas -> valid.put(partition, replicas), () -> outdated.add(path))));
-        return Futures.all(Futures.chunks(outdated, DELETES_PER_MULTI).stream()
+        return Futures.all(StoreFutures.chunks(outdated, DELETES_PER_MULTI).stream()
                         .map(fenced::deleteLeniently)
                         .toList())
                 .thenApply(nothing -> valid);
@@ -215,14 +216,14 @@ final class DurabilityReader {
     }
 
     private CompletableFuture<List<String>> children(String path) {
-        return Futures.optional(store.children(path))
+        return StoreFutures.optional(store.children(path))
                 .thenApply(names -> names.orElse(List.of()).stream().sorted().toList());
     }
 
     /** The nodes that exist, in the order of their keys. */
     private <K> CompletableFuture<Map<K, Node>> read(Collection<K> keys, Function<K, String> path) {
         CompletableFuture<Map<K, Node>> read = CompletableFuture.completedFuture(new LinkedHashMap<>());
-        for (List<K> step : Futures.chunks(List.copyOf(keys), READS_PER_STEP)) {
+        for (List<K> step : StoreFutures.chunks(List.copyOf(keys), READS_PER_STEP)) {
             read = read.thenCompose(
                     found -> store.getAll(step.stream().map(path).toList()).thenApply(nodes -> {
                         for (int i = 0; i < step.size(); i++) {

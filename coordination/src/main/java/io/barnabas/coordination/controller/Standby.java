@@ -1,12 +1,13 @@
 package io.barnabas.coordination.controller;
 
 import io.barnabas.common.Failures;
-import io.barnabas.coordination.store.Futures;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Stat;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.StandbyZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.MetadataImage;
@@ -133,7 +134,7 @@ final class Standby {
         }
         if (wanted && !ownsSlot && free >= 0) {
             Write claim = Write.createEphemeral(StandbyZNode.PATHS.get(free), StandbyZNode.encode(brokerId));
-            write(Futures.createMissing(store, StandbyZNode.FOLDERS)
+            write(StoreFutures.createMissing(store, StandbyZNode.FOLDERS)
                     .thenCompose(nothing -> store.multi(List.of(claim))));
         }
     }

@@ -1,6 +1,7 @@
 package io.barnabas.coordination.controller;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.AllocateProducerIdsRequestData;
 import io.barnabas.common.message.AllocateProducerIdsResponseData;
 import io.barnabas.common.message.AlterPartitionReassignmentsRequestData;
@@ -21,7 +22,6 @@ import io.barnabas.coordination.ControllerConfig;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.controller.ControllerElection.Outcome;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Watch;
 import io.barnabas.coordination.znode.ControllerZNode;

@@ -1,9 +1,10 @@
 package io.barnabas.coordination.controller;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.coordination.store.Futures;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
@@ -129,7 +130,7 @@ final class TopicsMirror {
             Function<List<K>, CompletableFuture<List<Optional<Node>>>> read,
             BiConsumer<K, @Nullable Node> then) {
         CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
-        for (List<K> step : Futures.chunks(keys, perStep)) {
+        for (List<K> step : StoreFutures.chunks(keys, perStep)) {
             done = done.thenCompose(nothing -> read.apply(step))
                     .thenAcceptAsync(
                             nodes -> {
@@ -145,7 +146,7 @@ final class TopicsMirror {
     /** One by one, because a single topic can fill a reply. */
     private CompletableFuture<List<Optional<Node>>> readTopics(List<String> names) {
         return Futures.values(names.stream()
-                .map(name -> Futures.optional(store.get(TopicZNode.path(name))))
+                .map(name -> StoreFutures.optional(store.get(TopicZNode.path(name))))
                 .toList());
     }
 

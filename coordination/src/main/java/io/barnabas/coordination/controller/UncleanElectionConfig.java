@@ -1,7 +1,7 @@
 package io.barnabas.coordination.controller;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.ConfigStore;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.metadata.ConfigEntity;
 import java.util.Collection;
 import java.util.Map;

@@ -1,14 +1,15 @@
 package io.barnabas.coordination.failure;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.failure.FailureRules.Situation;
 import io.barnabas.coordination.failure.FailureRules.Verdict;
 import io.barnabas.coordination.store.ClusterView;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Stat;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.ControllerEpochZNode;
 import io.barnabas.coordination.znode.ControllerZNode;
@@ -45,7 +46,7 @@ final class BrokerRemoval {
     }
 
     private CompletableFuture<Node> readController() {
-        return Futures.orElse(store.get(ControllerZNode.PATH), Code.NO_NODE, null);
+        return StoreFutures.orElse(store.get(ControllerZNode.PATH), Code.NO_NODE, null);
     }
 
     static Map<Integer, Long> epochs(Collection<BrokerRegistration> brokers) {
@@ -99,7 +100,7 @@ final class BrokerRemoval {
 
     /** The controller epoch is read first. A later election changes it, and then the deletion fails. */
     private CompletableFuture<Reading> read(int self) {
-        CompletableFuture<Node> epoch = Futures.orElse(store.get(ControllerEpochZNode.PATH), Code.NO_NODE, null);
+        CompletableFuture<Node> epoch = StoreFutures.orElse(store.get(ControllerEpochZNode.PATH), Code.NO_NODE, null);
         CompletableFuture<Node> controller = readController();
         CompletableFuture<List<String>> names = store.children(FailureDetectionZNode.PARENT);
         CompletableFuture<List<BrokerRegistration>> brokers = ClusterView.liveBrokers(store);

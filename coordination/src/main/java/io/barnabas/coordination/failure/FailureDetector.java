@@ -1,5 +1,6 @@
 package io.barnabas.coordination.failure;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.coordination.ClusterCoordination;
@@ -7,7 +8,6 @@ import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.FailureDetectionConfig;
 import io.barnabas.coordination.failure.FailureRules.Situation;
 import io.barnabas.coordination.failure.FailureRules.Verdict;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;

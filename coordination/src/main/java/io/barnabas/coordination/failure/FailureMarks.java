@@ -1,10 +1,10 @@
 package io.barnabas.coordination.failure;
 
 import io.barnabas.coordination.CoordinationEnvironment;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.FailureDetectionZNode;
 import io.barnabas.coordination.znode.FailureDetectionZNode.Kind;
 import io.barnabas.coordination.znode.FailureDetectionZNode.Mark;
@@ -49,8 +49,8 @@ public final class FailureMarks {
     public static CompletableFuture<?> spare(MetadataStore store, int brokerId, long removedEpoch, long nowMs) {
         Mark mark = Mark.own(Kind.SPARED, brokerId, removedEpoch);
         byte[] data = FailureDetectionZNode.encode(mark, "", nowMs);
-        return Futures.createMissing(store, FailureDetectionZNode.FOLDERS)
-                .thenCompose(nothing -> Futures.orElse(
+        return StoreFutures.createMissing(store, FailureDetectionZNode.FOLDERS)
+                .thenCompose(nothing -> StoreFutures.orElse(
                         store.multi(List.of(Write.createEphemeral(mark.path(), data))), Code.NODE_EXISTS, List.of()));
     }
 
@@ -59,7 +59,7 @@ public final class FailureMarks {
         self = brokerId;
         selfEpoch = epoch;
         selfAddress = address;
-        Futures.createMissing(store, FailureDetectionZNode.FOLDERS)
+        StoreFutures.createMissing(store, FailureDetectionZNode.FOLDERS)
                 .thenCompose(nothing -> create(Mark.own(Kind.DETECTOR, brokerId, epoch), address))
                 .whenComplete(loop.inLife((nothing, thrown) -> {
                     if (thrown != null) {
@@ -159,13 +159,13 @@ public final class FailureMarks {
     private CompletableFuture<?> create(Mark mark, String address) {
         byte[] data =
                 FailureDetectionZNode.encode(mark, address, environment.time().milliseconds());
-        return Futures.orElse(
+        return StoreFutures.orElse(
                 store.multi(List.of(Write.createEphemeral(mark.path(), data))), Code.NODE_EXISTS, List.of());
     }
 
     private CompletableFuture<?> delete(Mark mark) {
         // Any version: a mark is never changed, and it is this broker's own.
-        return Futures.orElse(
+        return StoreFutures.orElse(
                 store.multi(List.of(Write.delete(mark.path(), MetadataStore.ANY_VERSION))), Code.NO_NODE, List.of());
     }
 }

@@ -47,7 +47,7 @@ public final class AssignmentWriter {
                 .exceptionallyCompose(thrown -> MetadataStoreException.codeOf(thrown) == Code.NOT_EMPTY
                         ? fenced.deleteChildren(path).thenCompose(nothing -> fenced.update(path, change))
                         : CompletableFuture.failedFuture(thrown));
-        return Futures.orElse(dropped, Code.NO_NODE, null);
+        return StoreFutures.orElse(dropped, Code.NO_NODE, null);
     }
 
     private static Optional<Write> legacyWithout(Set<TopicPartition> done, Node node) {

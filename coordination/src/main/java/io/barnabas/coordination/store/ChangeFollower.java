@@ -1,6 +1,7 @@
 package io.barnabas.coordination.store;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.store.MetadataStore.SessionStateListener;
@@ -182,7 +183,7 @@ public final class ChangeFollower {
         CompletableFuture<Void> run() {
             List<Task> steps = new ArrayList<>();
             if (load != null) {
-                steps.add(() -> Futures.createMissing(store, state.paths()));
+                steps.add(() -> StoreFutures.createMissing(store, state.paths()));
             }
             // All at once, so that they precede a read that follows the start.
             steps.add(() -> Futures.all(state.folders().stream().map(this::list).toList()));

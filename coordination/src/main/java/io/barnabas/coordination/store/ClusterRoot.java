@@ -11,7 +11,7 @@ public final class ClusterRoot {
 
     /** Reads the cluster id. From then on the store uses no server that lacks it. */
     public static CompletableFuture<Optional<String>> clusterId(MetadataStore store) {
-        return Futures.optional(store.get(ClusterIdZNode.PATH))
+        return StoreFutures.optional(store.get(ClusterIdZNode.PATH))
                 .thenApply(found -> found.map(node -> {
                     store.anchor(ClusterIdZNode.PATH, node);
                     return ClusterIdZNode.decode(node.data());
@@ -22,7 +22,7 @@ public final class ClusterRoot {
     public static CompletableFuture<Optional<String>> inspect(MetadataStore store) {
         // Every broker of ours creates /barnabas/unclean_starts, and no cluster has that name at its top.
         var inOurFolder = store.exists("/unclean_starts", null);
-        var clusterInOurFolder = Futures.orElse(
+        var clusterInOurFolder = StoreFutures.orElse(
                 store.exists("/barnabas" + ClusterIdZNode.PATH, null).thenApply(Optional::isPresent),
                 MetadataStoreException.Code.NO_AUTH,
                 true);

@@ -1,6 +1,7 @@
 package io.barnabas.coordination.store;
 
 import io.barnabas.balancer.BalancerState;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.ReplicaPlacer;
@@ -37,7 +38,7 @@ public record ClusterView(
         CompletableFuture<List<BrokerRegistration>> brokers = liveBrokers(store);
         CompletableFuture<List<String>> topics = store.children(TopicZNode.PARENT);
         CompletableFuture<List<String>> deleting = store.children(DeleteTopicsZNode.PARENT);
-        CompletableFuture<Set<Integer>> drained = Futures.optional(store.get(BalancerZNode.STATE))
+        CompletableFuture<Set<Integer>> drained = StoreFutures.optional(store.get(BalancerZNode.STATE))
                 .thenApply(found -> found.flatMap(node -> Unreadable.skip(() -> BalancerZNode.decode(node.data())))
                         .orElse(BalancerState.INITIAL)
                         .orders()
@@ -99,7 +100,7 @@ public record ClusterView(
     /** The registration of one broker; empty if there is none, or if it cannot be read. */
     public static CompletableFuture<Optional<BrokerRegistration>> broker(
             MetadataStore store, int id, MetadataStore.@Nullable Watch watch) {
-        return Futures.optional(store.get(BrokerIdZNode.path(id), watch))
+        return StoreFutures.optional(store.get(BrokerIdZNode.path(id), watch))
                 .thenApply(found -> found.flatMap(node -> decode(id, node)));
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.coordination.store;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
@@ -47,7 +48,7 @@ public final class FencedStore {
     }
 
     public CompletableFuture<?> createFolder(String path) {
-        return Futures.orElse(multi(List.of(Write.create(path, null))), Code.NODE_EXISTS, null);
+        return StoreFutures.orElse(multi(List.of(Write.create(path, null))), Code.NODE_EXISTS, null);
     }
 
     /** Check first, because ZooKeeper writes a line to its log for every refused write. */
@@ -55,7 +56,7 @@ public final class FencedStore {
         return store.exists(path, null)
                 .thenCompose(stat -> stat.isPresent()
                         ? CompletableFuture.completedFuture(null)
-                        : Futures.orElse(multi(List.of(Write.create(path, data))), Code.NODE_EXISTS, null));
+                        : StoreFutures.orElse(multi(List.of(Write.create(path, data))), Code.NODE_EXISTS, null));
     }
 
     /** Deletes the znodes in one transaction. */
@@ -106,7 +107,7 @@ public final class FencedStore {
     }
 
     CompletableFuture<Void> deleteChildren(String path) {
-        return Futures.orElse(store.children(path), Code.NO_NODE, List.<String>of())
+        return StoreFutures.orElse(store.children(path), Code.NO_NODE, List.<String>of())
                 .thenCompose(names -> Futures.all(names.stream()
                         .map(name -> deleteTree(path + "/" + name))
                         .toList()));

@@ -75,7 +75,7 @@ public final class KnownData {
         return foreign.thenCompose(reason -> reason.isPresent() || zxid == 0
                 ? foreign
                 // A changed ACL says nothing about the age of the data.
-                : Futures.orElse(lastChange(server, path, false), Code.NO_AUTH, zxid)
+                : StoreFutures.orElse(lastChange(server, path, false), Code.NO_AUTH, zxid)
                         .thenApply(changed -> refusal(changed, zxid)));
     }
 

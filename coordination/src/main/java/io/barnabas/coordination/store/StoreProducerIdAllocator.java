@@ -1,5 +1,6 @@
 package io.barnabas.coordination.store;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.ProducerIdAllocator;
 import io.barnabas.coordination.store.MetadataStore.Node;

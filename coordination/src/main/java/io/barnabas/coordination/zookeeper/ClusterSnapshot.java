@@ -2,18 +2,19 @@ package io.barnabas.coordination.zookeeper;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.broker.StartZNodes;
 import io.barnabas.coordination.broker.StoreConfigStore;
 import io.barnabas.coordination.store.ClusterRoot;
 import io.barnabas.coordination.store.ClusterView;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.BalancerZNode;
 import io.barnabas.coordination.znode.ClusterIdZNode;
 import io.barnabas.coordination.znode.ConfigChangeZNode;
@@ -137,14 +138,14 @@ public record ClusterSnapshot(
                     .thenApply(node -> TopicPartitionZNode.decode(name, node.data(), 0)
                             .leaderAndIsr()
                             .isr());
-            reads.add(Futures.orElse(isr, Code.NO_NODE, List.of())
+            reads.add(StoreFutures.orElse(isr, Code.NO_NODE, List.of())
                     .thenApply(ids -> new Partition(name, assignment, ids)));
         });
         reads.forEach(read -> into.add(store.await(read)));
     }
 
     private static Optional<byte[]> data(ZooKeeperMetadataStore store, String path) {
-        return Optional.ofNullable(store.await(Futures.orElse(store.get(path), Code.NO_NODE, null)))
+        return Optional.ofNullable(store.await(StoreFutures.orElse(store.get(path), Code.NO_NODE, null)))
                 .map(Node::data);
     }
 

@@ -3,9 +3,9 @@ package io.barnabas.coordination.zookeeper;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.coordination.CoordinationException;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,7 +100,7 @@ public final class ZnodeAclMigration implements AutoCloseable {
                 if (WITH_DATA.contains(root)) {
                     continue;
                 }
-                await(Futures.createMissing(store, List.of(root)));
+                await(StoreFutures.createMissing(store, List.of(root)));
             }
             changeAll(List.of(root), true);
         }
@@ -126,7 +126,7 @@ public final class ZnodeAclMigration implements AutoCloseable {
                 .thenCompose(changed -> children ? store.children(path) : CompletableFuture.completedFuture(List.of()))
                 .thenApply(
                         names -> names.stream().map(name -> path + "/" + name).toList());
-        return Futures.orElse(next, Code.NO_NODE, List.of());
+        return StoreFutures.orElse(next, Code.NO_NODE, List.of());
     }
 
     private boolean exists(String path) {

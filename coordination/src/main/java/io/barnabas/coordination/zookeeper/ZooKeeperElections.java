@@ -1,8 +1,8 @@
 package io.barnabas.coordination.zookeeper;
 
 import io.barnabas.coordination.CoordinationException;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStoreException;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.StoredElections;
 import io.barnabas.coordination.znode.ClusterIdZNode;
 import io.barnabas.metadata.LeaderlessPartition;
@@ -25,7 +25,7 @@ public final class ZooKeeperElections {
             String connect, int timeoutMs, String clusterId, List<LeaderlessPartition> partitions) {
         ZooKeeperConfig config = new ZooKeeperConfig(connect, timeoutMs, timeoutMs, false, Map.of());
         try (ZooKeeperMetadataStore store = ZooKeeperConnector.connectOnce(config)) {
-            if (store.await(Futures.optional(store.get(ClusterIdZNode.PATH)))
+            if (store.await(StoreFutures.optional(store.get(ClusterIdZNode.PATH)))
                     .filter(node -> ClusterIdZNode.decode(node.data()).equals(clusterId))
                     .isEmpty()) {
                 throw new CoordinationException("ZooKeeper at " + connect + " does not have this cluster."

@@ -2,11 +2,12 @@ package io.barnabas.coordination.zookeeper;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.coordination.CoordinationException;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStoreException;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.zookeeper.ZooKeeperSession.Delivery;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +84,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     @Override
     public CompletableFuture<List<Optional<Node>>> getAll(List<String> paths) {
         List<CompletableFuture<List<Optional<Node>>>> reads = new ArrayList<>();
-        for (List<String> chunk : Futures.chunks(paths, Math.max(1, limit.maxBytes() / BYTES_PER_READ))) {
+        for (List<String> chunk : StoreFutures.chunks(paths, Math.max(1, limit.maxBytes() / BYTES_PER_READ))) {
             if (oldServer || largeNodes || chunk.size() < MIN_MULTI_READ) {
                 reads.add(getEach(chunk));
             } else {
@@ -138,8 +139,9 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     }
 
     private CompletableFuture<List<Optional<Node>>> getEach(List<String> paths) {
-        return Futures.values(
-                        paths.stream().map(path -> Futures.optional(get(path))).toList())
+        return Futures.values(paths.stream()
+                        .map(path -> StoreFutures.optional(get(path)))
+                        .toList())
                 .thenApply(nodes -> {
                     long bytes = nodes.stream()
                             .mapToLong(node -> node.map(Node::data)
@@ -317,7 +319,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
             folders.add(chroot.substring(0, slash));
         }
         folders.add(chroot);
-        await(Futures.createMissing(new ZooKeeperMetadataStore(session, ""), folders));
+        await(StoreFutures.createMissing(new ZooKeeperMetadataStore(session, ""), folders));
     }
 
     /**

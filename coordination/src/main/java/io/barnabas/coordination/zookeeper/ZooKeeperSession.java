@@ -1,7 +1,7 @@
 package io.barnabas.coordination.zookeeper;
 
 import io.barnabas.common.Failures;
-import io.barnabas.coordination.store.Futures;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.store.KnownData;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.SessionStateListener;

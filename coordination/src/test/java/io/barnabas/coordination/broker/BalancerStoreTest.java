@@ -30,9 +30,9 @@ import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.coordination.TopicAdmin.NewPartitions;
 import io.barnabas.coordination.TopicAdminConfig;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.BalancerZNode;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
@@ -131,7 +131,7 @@ class BalancerStoreTest {
 
     @Test
     void shouldReplaceALeaderZnodeWithForeignData() {
-        value(Futures.createMissing(store, BalancerZNode.FOLDERS));
+        value(StoreFutures.createMissing(store, BalancerZNode.FOLDERS));
         value(store.multi(List.of(Write.create(BalancerZNode.LEADER, new byte[] {'?'}))));
 
         assertEquals(1, value(first.elect(null)).leader());
@@ -171,7 +171,8 @@ class BalancerStoreTest {
                 .topicId();
         assertEquals(Map.of(), value(broker.storedPartitions(Map.of(T0, id))), "it has no state yet");
         String state = TopicPartitionZNode.statePath(T0);
-        value(Futures.createMissing(store, List.of(TopicZNode.path("t") + "/partitions", state.replace("/state", ""))));
+        value(StoreFutures.createMissing(
+                store, List.of(TopicZNode.path("t") + "/partitions", state.replace("/state", ""))));
         byte[] data = TopicPartitionZNode.encode(new PartitionRegistration(new LeaderAndIsr(2, List.of(2)), 1));
         value(store.multi(List.of(Write.create(state, data))));
 

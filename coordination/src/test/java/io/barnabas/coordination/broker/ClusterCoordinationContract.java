@@ -29,9 +29,9 @@ import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.coordination.TopicAdmin.NewPartitions;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.coordination.TopicAdminConfig;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStoreException;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.ControllerEpochZNode;
 import io.barnabas.coordination.znode.ControllerZNode;
@@ -467,7 +467,7 @@ abstract class ClusterCoordinationContract {
     }
 
     private static List<String> children(MetadataStore store, String path) {
-        return Await.value(Futures.orElse(store.children(path), MetadataStoreException.Code.NO_NODE, List.of()))
+        return Await.value(StoreFutures.orElse(store.children(path), MetadataStoreException.Code.NO_NODE, List.of()))
                 .stream()
                 .sorted()
                 .toList();

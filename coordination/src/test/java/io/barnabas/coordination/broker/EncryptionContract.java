@@ -3,6 +3,7 @@ package io.barnabas.coordination.broker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.Await;
 import io.barnabas.coordination.ClusterCoordination;
@@ -11,7 +12,6 @@ import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.EncryptionRules.Limits;
 import io.barnabas.coordination.TopicAdmin.NewPartitions;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.BrokerIdZNode;

@@ -7,8 +7,8 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.record.KeyHashes;
 import io.barnabas.coordination.ErasureStore;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.ErasureZNode;
 import io.barnabas.coordination.znode.PersistentZNodes;
 import io.barnabas.metadata.Erasure;
@@ -35,8 +35,8 @@ class ErasureLimitsTest {
 
     @BeforeEach
     void createFolders() {
-        Futures.createMissing(server.connect(), PersistentZNodes.paths()).join();
-        Futures.createMissing(server.connect(), ErasureZNode.FOLDERS).join();
+        StoreFutures.createMissing(server.connect(), PersistentZNodes.paths()).join();
+        StoreFutures.createMissing(server.connect(), ErasureZNode.FOLDERS).join();
     }
 
     private Erasure next(String user) {

@@ -14,9 +14,9 @@ import io.barnabas.coordination.ErasureStore;
 import io.barnabas.coordination.ErasureStore.EndOffset;
 import io.barnabas.coordination.ErasureStore.Progress;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.ErasureZNode;
 import io.barnabas.coordination.znode.PersistentZNodes;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
@@ -54,8 +54,8 @@ class ErasureStoreTest {
 
     @BeforeEach
     void create() {
-        Futures.createMissing(store, PersistentZNodes.paths()).join();
-        Futures.createMissing(
+        StoreFutures.createMissing(store, PersistentZNodes.paths()).join();
+        StoreFutures.createMissing(
                         store,
                         List.of(
                                 TopicZNode.path("t"),

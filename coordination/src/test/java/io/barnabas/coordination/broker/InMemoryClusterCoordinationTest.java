@@ -14,9 +14,9 @@ import io.barnabas.coordination.SessionListener;
 import io.barnabas.coordination.controller.StoreController;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.ProgressZNode;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -146,7 +146,7 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
     void shouldNoticeALostReplyWhenRegistering() {
         InMemoryMetadataStore store = connect();
         ClusterCoordination cluster = join(store, RegistrationMemory.none());
-        Await.value(Futures.createMissing(store, StartZNodes.FOLDERS));
+        Await.value(StoreFutures.createMissing(store, StartZNodes.FOLDERS));
         store.loseReplies(1);
 
         long epoch = Await.value(cluster.registerBroker(broker(0), CLEAN));

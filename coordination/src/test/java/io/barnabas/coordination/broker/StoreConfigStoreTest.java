@@ -7,15 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.Await;
 import io.barnabas.coordination.ConfigStore.ConfigChangeListener;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.ConfigEntity;
@@ -189,7 +190,8 @@ class StoreConfigStoreTest {
     }
 
     private void createTopic(Uuid id) {
-        Futures.createMissing(store, List.of("/brokers", TopicZNode.PARENT)).join();
+        StoreFutures.createMissing(store, List.of("/brokers", TopicZNode.PARENT))
+                .join();
         TopicAssignment topic = new TopicAssignment("t", Optional.ofNullable(id), Map.of());
         store.multi(List.of(Write.create(TopicZNode.path("t"), TopicZNode.encode(topic))))
                 .join();
@@ -209,7 +211,7 @@ class StoreConfigStoreTest {
         createTopic(new Uuid(1, 1));
         ConfigEntity topic = ConfigEntity.topic("t");
         List<Map<String, String>> news = new ArrayList<>();
-        Futures.createMissing(store, List.of("/config", "/config/changes")).join();
+        StoreFutures.createMissing(store, List.of("/config", "/config/changes")).join();
         configs.addListener((entity, settings) -> news.add(settings));
 
         // When
@@ -263,7 +265,7 @@ class StoreConfigStoreTest {
     @Test
     void shouldHaveListenersReadAgainAfterAnInvalidNotification() {
         // Given
-        Futures.createMissing(store, List.of("/config", "/config/changes")).join();
+        StoreFutures.createMissing(store, List.of("/config", "/config/changes")).join();
         CompletableFuture<Void> missed = new CompletableFuture<>();
         configs.addListener(new ConfigChangeListener() {
             @Override
@@ -363,7 +365,7 @@ class StoreConfigStoreTest {
         // Given
         Queue<Runnable> requests = new ArrayDeque<>();
         MetadataStore slow = server.connect(requests::add, Runnable::run, Runnable::run);
-        Futures.createMissing(store, List.of("/config", "/config/topics")).join();
+        StoreFutures.createMissing(store, List.of("/config", "/config/topics")).join();
         var all = new StoreConfigStore(slow, Time.SYSTEM).readAll("topics");
 
         // When

@@ -35,7 +35,8 @@ class StoredElectionsTest {
         List<Write> writes = new ArrayList<>();
         for (String path : paths) {
             for (int end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1)) {
-                Futures.createMissing(store, List.of(path.substring(0, end))).join();
+                StoreFutures.createMissing(store, List.of(path.substring(0, end)))
+                        .join();
             }
             writes.add(Write.create(path, path.equals(STATE_PATH) ? STATE : data));
         }

@@ -10,9 +10,9 @@ import io.barnabas.common.security.scram.ScramMechanism;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.broker.StoreConfigStore;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.zookeeper.ZnodeAclMigration;
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
@@ -161,7 +161,8 @@ final class ZooKeeperConfigs implements AutoCloseable {
     }
 
     private void throwIfRunning(String broker, String message) throws ExecutionException, InterruptedException {
-        List<String> running = await(Futures.orElse(store.children(BrokerIdZNode.PARENT), Code.NO_NODE, List.of()));
+        List<String> running =
+                await(StoreFutures.orElse(store.children(BrokerIdZNode.PARENT), Code.NO_NODE, List.of()));
         if (broker.isEmpty() && !running.isEmpty()) {
             throw failed(message + " - " + running.size() + " brokers are running. " + NOT_RUNNING);
         }

@@ -12,9 +12,9 @@ import io.barnabas.common.message.OffsetForLeaderEpochResponseData;
 import io.barnabas.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
 import io.barnabas.common.message.OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult;
 import io.barnabas.common.protocol.ApiKeys;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.ClusterIdZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
@@ -110,7 +110,7 @@ class LeaderlessAdviceTest {
 
     private static void create(MetadataStore store, String path, byte[] data) {
         for (int end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1)) {
-            Futures.createMissing(store, List.of(path.substring(0, end))).join();
+            StoreFutures.createMissing(store, List.of(path.substring(0, end))).join();
         }
         store.multi(List.of(Write.create(path, data))).join();
     }

@@ -2,6 +2,7 @@ package io.barnabas.feature.balancer;
 
 import io.barnabas.balancer.BalancerState;
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.AlterBalancerRequestData;
 import io.barnabas.common.message.DescribeBalancerRequestData;
@@ -12,7 +13,6 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.BalancerStore;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.SessionListener;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.link.BrokerClient;

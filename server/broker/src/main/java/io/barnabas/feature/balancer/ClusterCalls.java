@@ -3,6 +3,7 @@ package io.barnabas.feature.balancer;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.AlterPartitionReassignmentsRequestData;
 import io.barnabas.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
@@ -21,7 +22,6 @@ import io.barnabas.common.message.ListPartitionReassignmentsResponseData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.server.link.BrokerClient;

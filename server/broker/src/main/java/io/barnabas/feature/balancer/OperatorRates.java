@@ -5,9 +5,9 @@ import static io.barnabas.metadata.ReplicationThrottles.LEADER_RATE;
 
 import io.barnabas.balancer.BalancerState;
 import io.barnabas.common.Quantities;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.coordination.ConfigStore;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.metadata.ConfigEntity;
 import java.util.ArrayList;
 import java.util.Collection;

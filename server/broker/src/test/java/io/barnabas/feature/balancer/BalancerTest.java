@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.balancer.BalancerState;
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.DescribeBalancerRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
@@ -11,7 +12,6 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.BalancerStore;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.ConfigStore;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.metadata.MetadataCache;

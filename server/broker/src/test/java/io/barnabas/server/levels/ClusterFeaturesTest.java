@@ -23,9 +23,9 @@ import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.broker.StoreClusterCoordination;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
-import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.PersistentZNodes;
 import io.barnabas.coordination.znode.TopicZNode;
@@ -129,7 +129,7 @@ class ClusterFeaturesTest {
     /** Registers a broker as Apache Kafka does. Closing the result ends it. */
     private MetadataStore startApache(int id) {
         MetadataStore store = connect();
-        Futures.createMissing(store, PersistentZNodes.paths()).join();
+        StoreFutures.createMissing(store, PersistentZNodes.paths()).join();
         store.multi(List.of(Write.createEphemeral(BrokerIdZNode.path(id), BrokerIdZNode.encode(registration(id)))))
                 .join();
         return store;

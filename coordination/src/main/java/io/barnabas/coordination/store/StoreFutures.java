@@ -1,10 +1,10 @@
 package io.barnabas.coordination.store;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.store.MetadataStore.Stat;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -12,19 +12,8 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** Helper methods for the store's futures. */
-public final class Futures {
-    private Futures() {}
-
-    public static CompletableFuture<Void> all(Collection<? extends CompletableFuture<?>> futures) {
-        return CompletableFuture.allOf(futures.toArray(new CompletableFuture<?>[0]));
-    }
-
-    /** The values of all futures, in their order. */
-    public static <T> CompletableFuture<List<T>> values(List<CompletableFuture<T>> futures) {
-        return all(futures)
-                .thenApply(
-                        nothing -> futures.stream().map(CompletableFuture::join).toList());
-    }
+public final class StoreFutures {
+    private StoreFutures() {}
 
     /** Returns the value of a read, or empty if there is no such node. */
     public static <T> CompletableFuture<Optional<T>> optional(CompletableFuture<T> read) {
@@ -64,7 +53,7 @@ public final class Futures {
         // waiting for each other: the store keeps their order, so a parent exists before its child.
         List<CompletableFuture<Optional<Stat>>> looks =
                 paths.stream().map(path -> store.exists(path, null)).toList();
-        return all(looks).thenCompose(nothing -> {
+        return Futures.all(looks).thenCompose(nothing -> {
             List<CompletableFuture<?>> creations = new ArrayList<>();
             for (int i = 0; i < paths.size(); i++) {
                 if (looks.get(i).join().isEmpty()) {
@@ -72,17 +61,7 @@ public final class Futures {
                     creations.add(orElse(store.multi(List.of(create)), Code.NODE_EXISTS, List.of()));
                 }
             }
-            return all(creations);
+            return Futures.all(creations);
         });
-    }
-
-    /** Returns the cause of a failure without the exceptions that futures wrap around it. */
-    public static Throwable cause(Throwable thrown) {
-        Throwable cause = thrown;
-        while ((cause instanceof CompletionException || cause instanceof java.util.concurrent.ExecutionException)
-                && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause;
     }
 }
