@@ -1,7 +1,7 @@
 package io.barnabas.coordination.controller;
 
 import io.barnabas.common.Failures;
-import java.util.concurrent.RejectedExecutionException;
+import io.barnabas.common.concurrent.Loop;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,25 +34,15 @@ final class ControllerEventManager {
 
     /** Queues a notification. It is never refused because of the queue's length. */
     void put(Runnable event) {
-        if (closed) {
-            return;
-        }
-        try {
-            loop.execute(() -> run(event));
-        } catch (RejectedExecutionException e) {
-            LOG.debug("An event came after the controller's end");
+        if (!closed) {
+            Loop.tryExecute(loop, () -> run(event));
         }
     }
 
     /** Queues an event after a delay. */
     void putLater(Runnable event, long delayMs) {
-        if (closed) {
-            return;
-        }
-        try {
-            loop.schedule(() -> run(event), delayMs, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("An event was put off beyond the controller's end");
+        if (!closed) {
+            Loop.trySchedule(loop, () -> run(event), delayMs);
         }
     }
 
@@ -65,15 +55,10 @@ final class ControllerEventManager {
             requests.decrementAndGet();
             return false;
         }
-        try {
-            loop.execute(() -> {
-                requests.decrementAndGet();
-                run(request);
-            });
-            return true;
-        } catch (RejectedExecutionException e) {
-            return false;
-        }
+        return Loop.tryExecute(loop, () -> {
+            requests.decrementAndGet();
+            run(request);
+        });
     }
 
     /** Runs what is waiting, then ends. */

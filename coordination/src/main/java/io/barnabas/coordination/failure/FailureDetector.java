@@ -1,6 +1,7 @@
 package io.barnabas.coordination.failure;
 
 import io.barnabas.common.concurrent.Futures;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.coordination.ClusterCoordination;
@@ -40,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * <p>A broker is reported only if it has accepted a connection from this broker since its registration. If the address
  * never worked from here, a refused connection proves nothing about the process.
  *
- * <p>Only the loop's thread uses the state.
+ * <p>Only the loop's thread uses the state. Each registration of this broker is one generation of the loop.
  */
 public final class FailureDetector {
     private static final Logger LOG = LoggerFactory.getLogger(FailureDetector.class);
@@ -56,7 +57,7 @@ public final class FailureDetector {
     private static final long MAX_FIRST_CONTACT_MS = 5_000;
 
     private final CoordinationEnvironment environment;
-    private final LifeLoop loop;
+    private final Loop loop;
     private final FailureMarks marks;
     private final RegisteredBrokers brokers;
     private final FailureDetectionConfig config;
@@ -93,7 +94,7 @@ public final class FailureDetector {
             ScheduledExecutorService loop,
             FailureDetectionConfig config) {
         this.environment = environment;
-        this.loop = new LifeLoop(loop);
+        this.loop = new Loop(loop, environment.time());
         this.marks = new FailureMarks(store, environment, this.loop, this::onMarks);
         this.config = config;
         this.brokers = new RegisteredBrokers(store, this.loop, this::onBrokers);
@@ -137,7 +138,7 @@ public final class FailureDetector {
     }
 
     private void forget() {
-        loop.newLife();
+        loop.nextGeneration();
         held.keySet().forEach(this::release);
         peers.clear();
         brokers.end();
@@ -187,21 +188,23 @@ public final class FailureDetector {
                 hold(peer);
                 checkReports();
             } else {
-                loop.later(pauseMs, () -> {
-                    if (isCurrent(peer)) {
-                        awaitFirstContact(peer, Math.min(2 * pauseMs, MAX_FIRST_CONTACT_MS));
-                    }
-                });
+                loop.schedule(
+                        () -> {
+                            if (isCurrent(peer)) {
+                                awaitFirstContact(peer, Math.min(2 * pauseMs, MAX_FIRST_CONTACT_MS));
+                            }
+                        },
+                        pauseMs);
             }
         });
     }
 
     /** When this connection closes, the broker is checked at once. */
     private void hold(Peer peer) {
-        Runnable onEnd = loop.inLife(() -> {
+        Runnable onEnd = loop.callback(() -> {
             if (isCurrent(peer)) {
                 onHint(peer.broker.id());
-                loop.later(HOLD_AGAIN_MS, () -> holdAgain(peer));
+                loop.schedule(() -> holdAgain(peer), HOLD_AGAIN_MS);
             }
         });
         release(peer.broker.id());
@@ -261,7 +264,7 @@ public final class FailureDetector {
         peer.refusals = 0;
         peer.answers++;
         if (peer.answers < ANSWERS) {
-            loop.later(config.probeIntervalMs(), () -> lookAgain(peer));
+            loop.schedule(() -> lookAgain(peer), config.probeIntervalMs());
         } else {
             peer.looking = false;
         }
@@ -271,10 +274,10 @@ public final class FailureDetector {
         peer.answers = 0;
         peer.refusals++;
         if (peer.refusals < config.probes()) {
-            loop.later(config.probeIntervalMs(), () -> lookAgain(peer));
+            loop.schedule(() -> lookAgain(peer), config.probeIntervalMs());
             return;
         }
-        loop.later(REPEAT_MS, () -> lookAgain(peer));
+        loop.schedule(() -> lookAgain(peer), REPEAT_MS);
         if (peer.reported) {
             judge(peer);
         } else {
@@ -297,7 +300,7 @@ public final class FailureDetector {
                     peer.endPoint.address(),
                     peer.refusals);
         }
-        marks.report(peer.broker, peer.endPoint.address()).whenComplete(loop.inLife((nothing, thrown) -> {
+        marks.report(peer.broker, peer.endPoint.address()).whenComplete(loop.callback((nothing, thrown) -> {
             if (thrown == null) {
                 peer.reported = true;
                 judge(peer);
@@ -306,12 +309,12 @@ public final class FailureDetector {
     }
 
     private void withdraw(Peer peer) {
-        marks.withdraw(peer.broker).whenComplete(loop.inLife((nothing, thrown) -> {
+        marks.withdraw(peer.broker).whenComplete(loop.callback((nothing, thrown) -> {
             if (thrown == null) {
                 peer.reported = false;
                 peer.looking = false;
             } else {
-                loop.later(REPEAT_MS, () -> withdraw(peer));
+                loop.schedule(() -> withdraw(peer), REPEAT_MS);
             }
         }));
     }
@@ -328,14 +331,14 @@ public final class FailureDetector {
         peer.judging = true;
         peer.judgeAgain = false;
         boolean waited = peer.refusals >= config.probes() + PATIENCE;
-        removal.controller().whenComplete(loop.inLife((controller, thrown) -> {
+        removal.controller().whenComplete(loop.callback((controller, thrown) -> {
             // Uses the local state. Only the broker that removes a registration reads everything again.
             Verdict verdict = thrown == null
                     ? FailureRules.on(peer.broker.id(), situation(controller), waited)
                     : Verdict.NOT_SUSPECTED;
             if (verdict == Verdict.REMOVE) {
                 // The pause is the suspect's time to object.
-                loop.later(config.probeIntervalMs(), () -> verify(peer, waited));
+                loop.schedule(() -> verify(peer, waited), config.probeIntervalMs());
             } else {
                 judged(peer, verdict);
             }
@@ -362,26 +365,27 @@ public final class FailureDetector {
                 return;
             }
             int brokerId = peer.broker.id();
-            removal.remove(self, brokerId, peer.broker.epoch(), waited).whenComplete(loop.inLife((verdict, thrown) -> {
-                if (thrown != null) {
-                    peer.judging = false;
-                    // Another broker was faster, or a reply was lost.
-                    // The next check or the notification of the removal will show which.
-                    LOG.info(
-                            "Could not remove the registration of broker {}, retrying: {}",
-                            brokerId,
-                            Futures.cause(thrown).getMessage());
-                } else if (verdict == Verdict.REMOVE) {
-                    peer.judging = false;
-                    LOG.warn(
-                            "Removed the registration of broker {} (epoch {}) because no process listens at {}",
-                            brokerId,
-                            peer.broker.epoch(),
-                            peer.endPoint.address());
-                } else {
-                    judged(peer, verdict);
-                }
-            }));
+            removal.remove(self, brokerId, peer.broker.epoch(), waited)
+                    .whenComplete(loop.callback((verdict, thrown) -> {
+                        if (thrown != null) {
+                            peer.judging = false;
+                            // Another broker was faster, or a reply was lost.
+                            // The next check or the notification of the removal will show which.
+                            LOG.info(
+                                    "Could not remove the registration of broker {}, retrying: {}",
+                                    brokerId,
+                                    Futures.cause(thrown).getMessage());
+                        } else if (verdict == Verdict.REMOVE) {
+                            peer.judging = false;
+                            LOG.warn(
+                                    "Removed the registration of broker {} (epoch {}) because no process listens at {}",
+                                    brokerId,
+                                    peer.broker.epoch(),
+                                    peer.endPoint.address());
+                        } else {
+                            judged(peer, verdict);
+                        }
+                    }));
         });
     }
 
@@ -426,7 +430,7 @@ public final class FailureDetector {
 
     /** Continues on the loop if that broker still has the same registration. */
     private void probe(Peer peer, Consumer<Finding> then) {
-        environment.probe().probe(peer.endPoint).whenComplete(loop.inLife((finding, thrown) -> {
+        environment.probe().probe(peer.endPoint).whenComplete(loop.callback((finding, thrown) -> {
             if (isCurrent(peer)) {
                 then.accept(thrown == null ? finding : Finding.UNREACHABLE);
             }

@@ -1,5 +1,6 @@
 package io.barnabas.coordination.failure;
 
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
@@ -29,7 +30,7 @@ public final class FailureMarks {
 
     private final MetadataStore store;
     private final CoordinationEnvironment environment;
-    private final LifeLoop loop;
+    private final Loop loop;
     private final Runnable onChange;
     private Set<Mark> marks = Set.of();
     private int self = -1;
@@ -38,7 +39,7 @@ public final class FailureMarks {
     private boolean leaving;
 
     /** @param onChange called on the loop when there is something new */
-    FailureMarks(MetadataStore store, CoordinationEnvironment environment, LifeLoop loop, Runnable onChange) {
+    FailureMarks(MetadataStore store, CoordinationEnvironment environment, Loop loop, Runnable onChange) {
         this.store = store;
         this.environment = environment;
         this.loop = loop;
@@ -61,10 +62,10 @@ public final class FailureMarks {
         selfAddress = address;
         StoreFutures.createMissing(store, FailureDetectionZNode.FOLDERS)
                 .thenCompose(nothing -> create(Mark.own(Kind.DETECTOR, brokerId, epoch), address))
-                .whenComplete(loop.inLife((nothing, thrown) -> {
+                .whenComplete(loop.callback((nothing, thrown) -> {
                     if (thrown != null) {
                         LOG.debug("The detector cannot be announced yet", thrown);
-                        loop.later(RETRY_MS, () -> begin(brokerId, epoch, address));
+                        loop.schedule(() -> begin(brokerId, epoch, address), RETRY_MS);
                     } else {
                         read(true);
                     }
@@ -104,20 +105,21 @@ public final class FailureMarks {
     }
 
     private void read(boolean first) {
-        Runnable again = loop.inLife(() -> read(false));
-        store.children(FailureDetectionZNode.PARENT, path -> again.run()).whenComplete(loop.inLife((names, thrown) -> {
-            if (thrown != null) {
-                LOG.debug("The reports of failures cannot be read", thrown);
-                loop.later(RETRY_MS, () -> read(first));
-                return;
-            }
-            marks = parse(names);
-            if (first) {
-                sweep();
-            }
-            objectIfReported();
-            onChange.run();
-        }));
+        Runnable again = loop.callback(() -> read(false));
+        store.children(FailureDetectionZNode.PARENT, path -> again.run())
+                .whenComplete(loop.callback((names, thrown) -> {
+                    if (thrown != null) {
+                        LOG.debug("The reports of failures cannot be read", thrown);
+                        loop.schedule(() -> read(first), RETRY_MS);
+                        return;
+                    }
+                    marks = parse(names);
+                    if (first) {
+                        sweep();
+                    }
+                    objectIfReported();
+                    onChange.run();
+                }));
     }
 
     static Set<Mark> parse(List<String> names) {
@@ -131,7 +133,7 @@ public final class FailureMarks {
     private void sweep() {
         for (Mark mark : marks) {
             if (mark.kind() == Kind.SPARED && mark.brokerId() == self) {
-                loop.later((long) SPARED_SESSIONS * store.sessionTimeoutMs(), () -> delete(mark));
+                loop.schedule(() -> delete(mark), (long) SPARED_SESSIONS * store.sessionTimeoutMs());
             } else if (mark.reporter() == self && mark.reporterEpoch() != selfEpoch) {
                 delete(mark);
             }
@@ -146,9 +148,9 @@ public final class FailureMarks {
                     "Other brokers report that {} refuses connections. This broker is alive and rejects the "
                             + "report. Check that its listeners are reachable from all brokers",
                     selfAddress);
-            create(alive, selfAddress).whenComplete(loop.inLife((nothing, thrown) -> {
+            create(alive, selfAddress).whenComplete(loop.callback((nothing, thrown) -> {
                 if (thrown != null) {
-                    loop.later(RETRY_MS, this::objectIfReported);
+                    loop.schedule(this::objectIfReported, RETRY_MS);
                 }
             }));
         } else if (!reported && marks.contains(alive)) {

@@ -1,5 +1,6 @@
 package io.barnabas.coordination.failure;
 
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.coordination.store.ClusterView;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.znode.BrokerIdZNode;
@@ -23,13 +24,13 @@ final class RegisteredBrokers {
     private static final long RETRY_MS = 500;
 
     private final MetadataStore store;
-    private final LifeLoop loop;
+    private final Loop loop;
     private final Runnable onChange;
     private final Map<Integer, BrokerRegistration> live = new TreeMap<>();
     private final Set<Integer> reading = new TreeSet<>();
 
     /** @param onChange called on the loop when a broker registers, leaves, or registers again */
-    RegisteredBrokers(MetadataStore store, LifeLoop loop, Runnable onChange) {
+    RegisteredBrokers(MetadataStore store, Loop loop, Runnable onChange) {
         this.store = store;
         this.loop = loop;
         this.onChange = onChange;
@@ -50,13 +51,13 @@ final class RegisteredBrokers {
     }
 
     private void readIds() {
-        Runnable again = loop.inLife(this::readIds);
-        store.children(BrokerIdZNode.PARENT, path -> again.run()).whenComplete(loop.inLife((names, thrown) -> {
+        Runnable again = loop.callback(this::readIds);
+        store.children(BrokerIdZNode.PARENT, path -> again.run()).whenComplete(loop.callback((names, thrown) -> {
             if (thrown == null) {
                 onIds(names);
             } else {
                 LOG.debug("The registered brokers cannot be read", thrown);
-                loop.later(RETRY_MS, this::readIds);
+                loop.schedule(this::readIds, RETRY_MS);
             }
         }));
     }
@@ -75,11 +76,11 @@ final class RegisteredBrokers {
     }
 
     private void read(int id) {
-        Runnable again = loop.inLife(() -> read(id));
-        ClusterView.broker(store, id, path -> again.run()).whenComplete(loop.inLife((broker, thrown) -> {
+        Runnable again = loop.callback(() -> read(id));
+        ClusterView.broker(store, id, path -> again.run()).whenComplete(loop.callback((broker, thrown) -> {
             if (thrown != null) {
                 LOG.debug("The registration of broker {} cannot be read", id, thrown);
-                loop.later(RETRY_MS, () -> read(id));
+                loop.schedule(() -> read(id), RETRY_MS);
                 return;
             }
             reading.remove(id);

@@ -11,6 +11,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An event loop: the thread and the clock of a service. Its futures complete on that thread, so that their continuations
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #tryExecute} and {@link #trySchedule} do the same for an executor that others own, and wrap nothing.
  */
 public final class Loop implements Executor {
+    private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
+
     /** The store repeats reads for as long as it has no connection. */
     private static final long TIMEOUT_MS = 15_000;
 
@@ -41,6 +45,7 @@ public final class Loop implements Executor {
             executor.execute(task);
             return true;
         } catch (RejectedExecutionException e) {
+            LOG.debug("A task is rejected", e);
             return false;
         }
     }
@@ -50,6 +55,7 @@ public final class Loop implements Executor {
         try {
             return executor.schedule(task, delayMs, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
+            LOG.debug("A delayed task is rejected", e);
             Future<?> rejected = new CompletableFuture<>();
             rejected.cancel(false);
             return rejected;

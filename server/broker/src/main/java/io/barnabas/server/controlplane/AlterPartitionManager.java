@@ -1,6 +1,7 @@
 package io.barnabas.server.controlplane;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.AlterPartitionRequestData;
 import io.barnabas.common.message.AlterPartitionResponseData;
 import io.barnabas.common.protocol.Errors;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -62,22 +62,14 @@ public final class AlterPartitionManager implements InSyncReplicas {
 
     @Override
     public void propose(Proposal proposal, Verdict verdict) {
-        execute(() -> {
+        Loop.tryExecute(executor, () -> {
             Item replaced = unsent.put(proposal.partition(), new Item(proposal, verdict));
             if (replaced != null) {
                 replaced.verdict().onVerdict(Errors.OPERATION_NOT_ATTEMPTED, null);
             }
             // Send in a later task, so that other proposals of this moment share the request.
-            execute(this::maybeSend);
+            Loop.tryExecute(executor, this::maybeSend);
         });
-    }
-
-    private void execute(Runnable work) {
-        try {
-            executor.execute(work);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("No in-sync set is proposed any more: this broker is shutting down", e);
-        }
     }
 
     private void maybeSend() {
@@ -101,8 +93,9 @@ public final class AlterPartitionManager implements InSyncReplicas {
         controller.send(
                 request,
                 TIMEOUT_MS,
-                response -> execute(() -> onResponse(items, request, (AlterPartitionResponseData) response)),
-                () -> execute(() -> retry(items)));
+                response -> Loop.tryExecute(
+                        executor, () -> onResponse(items, request, (AlterPartitionResponseData) response)),
+                () -> Loop.tryExecute(executor, () -> retry(items)));
     }
 
     private void onResponse(List<Item> items, AlterPartitionRequestData request, AlterPartitionResponseData response) {

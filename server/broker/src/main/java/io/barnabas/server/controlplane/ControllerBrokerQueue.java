@@ -1,6 +1,7 @@
 package io.barnabas.server.controlplane;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.metrics.Timer;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
@@ -11,7 +12,6 @@ import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.ResponseHandler;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -87,18 +87,10 @@ final class ControllerBrokerQueue {
             return;
         }
         long queuedNs = time.nanoseconds();
-        execute(() -> {
+        Loop.tryExecute(link.loop(), () -> {
             orders.add(new Order(request, version, onResponse, queuedNs));
             next();
         });
-    }
-
-    private void execute(Runnable work) {
-        try {
-            link.loop().execute(work);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("Broker {} is told nothing any more: this broker is shutting down", broker.id());
-        }
     }
 
     private void next() {
@@ -181,7 +173,7 @@ final class ControllerBrokerQueue {
     /** Drops what is queued; no answer is passed on any more. */
     void close() {
         closed = true;
-        execute(orders::clear);
+        Loop.tryExecute(link.loop(), orders::clear);
         link.close();
     }
 

@@ -1,6 +1,7 @@
 package io.barnabas.server.controlplane;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.AllocateProducerIdsRequestData;
 import io.barnabas.common.message.AllocateProducerIdsResponseData;
 import io.barnabas.common.message.AlterPartitionRequestData;
@@ -25,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -103,18 +103,8 @@ public final class LinkToController implements ControllerLink, AutoCloseable {
     public void send(ApiMessage request, long timeoutMs, Consumer<ApiMessage> onResponse, Runnable onTimeout) {
         long deadlineNs = time.nanoseconds() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         Call call = new Call(request, deadlineNs, onResponse, onTimeout);
-        if (!execute(() -> begin(call, timeoutMs))) {
+        if (!Loop.tryExecute(executor, () -> begin(call, timeoutMs))) {
             onTimeout.run();
-        }
-    }
-
-    private boolean execute(Runnable work) {
-        try {
-            executor.execute(work);
-            return true;
-        } catch (RejectedExecutionException e) {
-            LOG.debug("Nothing is sent to the controller any more: this broker is shutting down", e);
-            return false;
         }
     }
 
@@ -147,7 +137,7 @@ public final class LinkToController implements ControllerLink, AutoCloseable {
         if (found.get().local().isPresent()) {
             recordTarget(found.get());
             ask(found.get().local().get(), call.request, version)
-                    .whenComplete((response, failure) -> execute(() -> {
+                    .whenComplete((response, failure) -> Loop.tryExecute(executor, () -> {
                         if (failure == null) {
                             onAnswer(call, response);
                         } else {
@@ -164,12 +154,12 @@ public final class LinkToController implements ControllerLink, AutoCloseable {
             @Override
             public void onResponse(ApiMessage response, Runnable release) {
                 release.run();
-                execute(() -> onAnswer(call, response));
+                Loop.tryExecute(executor, () -> onAnswer(call, response));
             }
 
             @Override
             public void onFailure(LinkException failure) {
-                execute(() -> {
+                Loop.tryExecute(executor, () -> {
                     LOG.debug(
                             "[zk-broker-{}-to-controller-alter-partition-channel-manager]: no answer of controller {}: {}",
                             brokerId,
@@ -253,7 +243,7 @@ public final class LinkToController implements ControllerLink, AutoCloseable {
     /** Cancels the requests in flight. */
     @Override
     public void close() {
-        execute(() -> {
+        Loop.tryExecute(executor, () -> {
             closed = true;
             closeLink();
             List<Call> given = new ArrayList<>(calls);

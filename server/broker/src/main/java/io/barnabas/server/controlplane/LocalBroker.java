@@ -2,6 +2,7 @@ package io.barnabas.server.controlplane;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
 import io.barnabas.common.message.OffsetForLeaderEpochRequestData;
 import io.barnabas.common.message.StopReplicaRequestData;
@@ -56,15 +57,11 @@ public final class LocalBroker {
      * @param onFailed called if that fails, on the executing thread
      */
     public void onLogSettled(TopicPartition tp, Runnable onFailed) {
-        try {
-            stateChanges.execute(() -> {
-                if (replicaManager.onLogSettled(tp) != Errors.NONE) {
-                    onFailed.run();
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            LOG.debug("The log of {} is loaded too late: this broker is shutting down", tp);
-        }
+        Loop.tryExecute(stateChanges, () -> {
+            if (replicaManager.onLogSettled(tp) != Errors.NONE) {
+                onFailed.run();
+            }
+        });
     }
 
     private void carryOut(

@@ -7,7 +7,6 @@ import io.barnabas.server.link.LinkException;
 import io.barnabas.storage.log.DiskFullException;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,10 +83,6 @@ final class FetcherLogger {
 
     void sessionRefused(Errors error) {
         LOG.info("{}Node {} was unable to process the fetch request with its session: {}.", ident, leaderId, error);
-    }
-
-    void loopIsGone(RejectedExecutionException e) {
-        LOG.debug("{}Nothing is fetched any more: the links are shut down", ident, e);
     }
 
     /** Logs which records were truncated, if any. */

@@ -2,6 +2,7 @@ package io.barnabas.server.fetcher;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.message.FetchResponseData.FetchableTopicResponse;
@@ -22,8 +23,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
@@ -159,15 +158,7 @@ final class ReplicaFetcher {
     private void command(Runnable command) {
         commands.add(command);
         if (scheduled.compareAndSet(false, true)) {
-            execute(this::runCommands);
-        }
-    }
-
-    private void execute(Runnable task) {
-        try {
-            link.loop().execute(task);
-        } catch (RejectedExecutionException e) {
-            log.loopIsGone(e);
+            Loop.tryExecute(link.loop(), this::runCommands);
         }
     }
 
@@ -412,7 +403,7 @@ final class ReplicaFetcher {
     /** A partition has applied its part of the response. Called on any thread. */
     void onApplied() {
         if (unapplied.decrementAndGet() == 0) {
-            execute(() -> {
+            Loop.tryExecute(link.loop(), () -> {
                 onAllApplied();
                 proceed();
             });
@@ -541,10 +532,6 @@ final class ReplicaFetcher {
     }
 
     private void after(long delayMs, Runnable task) {
-        try {
-            link.loop().schedule(task, delayMs, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            log.loopIsGone(e);
-        }
+        Loop.trySchedule(link.loop(), task, delayMs);
     }
 }

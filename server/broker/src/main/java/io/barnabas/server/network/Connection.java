@@ -1,6 +1,7 @@
 package io.barnabas.server.network;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.network.FrameAccumulator;
 import io.barnabas.common.network.InvalidFrameException;
 import io.barnabas.common.protocol.SchemaException;
@@ -22,7 +23,6 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -502,12 +502,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     }
 
     private void scheduleMemoryGranted() {
-        try {
-            channel.eventLoop().execute(this::onMemoryGranted);
-        } catch (RejectedExecutionException e) {
-            // The socket server is shut down, and this connection with it.
-            LOG.debug("Connection {} is closed before it got the memory it waited for", id());
-        }
+        Loop.tryExecute(channel.eventLoop(), this::onMemoryGranted);
     }
 
     private void onMemoryGranted() {

@@ -1,6 +1,7 @@
 package io.barnabas.server.replica;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
@@ -15,7 +16,6 @@ import io.barnabas.partition.Replica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -220,12 +220,8 @@ final class IsrManager {
                 submit(hosted, proposal);
             }
         });
-        try {
-            if (scheduler != null) {
-                scheduler.schedule(retry, RETRY_MS, TimeUnit.MILLISECONDS);
-            }
-        } catch (RejectedExecutionException e) {
-            LOG.debug("{}Not retried: the broker stops", prefix(hosted.partition()));
+        if (scheduler != null) {
+            Loop.trySchedule(scheduler, retry, RETRY_MS);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.barnabas.server.replica;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.Partition;
@@ -10,7 +11,6 @@ import io.barnabas.storage.producer.ForgottenBatchException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,9 +50,7 @@ final class PendingDuplicates {
     private void searchNext() {
         PartitionLog log = hosted.partition().log();
         ForgottenBatchException refusal = waiting.element().refusal();
-        try {
-            log.diskThreads().execute(() -> search(log, refusal));
-        } catch (RejectedExecutionException e) {
+        if (!Loop.tryExecute(log.diskThreads(), () -> search(log, refusal))) {
             hosted.executeAlways(() -> finish(null, new ApiException(Errors.NOT_LEADER_OR_FOLLOWER)));
         }
     }

@@ -3,6 +3,7 @@ package io.barnabas.server.replica;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
 import io.barnabas.common.message.LeaderAndIsrResponseData;
 import io.barnabas.common.message.StopReplicaRequestData;
@@ -23,7 +24,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -202,11 +202,7 @@ public final class ReplicaManager {
     public void fence(long epoch, Executor stateChanges) {
         endedEpoch = epoch;
         isFencing = true;
-        try {
-            stateChanges.execute(this::fencePartitions);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("The partitions are not fenced: this broker is shutting down");
-        }
+        Loop.tryExecute(stateChanges, this::fencePartitions);
     }
 
     private synchronized void fencePartitions() {

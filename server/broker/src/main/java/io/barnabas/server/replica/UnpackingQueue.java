@@ -1,13 +1,11 @@
 package io.barnabas.server.replica;
 
+import io.barnabas.common.concurrent.Loop;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the work that unpacks too much for a network thread. Each user's tasks run one at a time in their order, and users take
@@ -16,8 +14,6 @@ import org.slf4j.LoggerFactory;
 public final class UnpackingQueue {
     /** A quarter of the default memory for usual requests, which the producers of all users need. */
     static final int MAX_HELD_BYTES = 8 * 1024 * 1024;
-
-    private static final Logger LOG = LoggerFactory.getLogger(UnpackingQueue.class);
 
     private final Executor threads;
     /** The first task of each user is running, or waits for a thread. */
@@ -57,20 +53,16 @@ public final class UnpackingQueue {
     }
 
     private void start(Object user, Runnable task) {
-        try {
-            threads.execute(() -> {
-                try {
-                    task.run();
-                } finally {
-                    Runnable next = next(user);
-                    if (next != null) {
-                        start(user, next);
-                    }
+        Loop.tryExecute(threads, () -> {
+            try {
+                task.run();
+            } finally {
+                Runnable next = next(user);
+                if (next != null) {
+                    start(user, next);
                 }
-            });
-        } catch (RejectedExecutionException e) {
-            LOG.debug("The requests of {} that wait to be unpacked are dropped, because the broker stops", user);
-        }
+            }
+        });
     }
 
     private synchronized Runnable next(Object user) {

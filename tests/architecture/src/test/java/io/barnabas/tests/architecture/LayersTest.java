@@ -186,6 +186,7 @@ class LayersTest {
                 .dependOnClassesThat()
                 .haveNameMatching("java\\.lang\\.Thread|java\\.util\\.Random|java\\.security\\.SecureRandom"
                         + "|java\\.util\\.concurrent\\.(ThreadLocalRandom|Executors|ScheduledExecutorService|ExecutorService)"
+                        + "|io\\.barnabas\\.common\\.concurrent\\.Loop.*"
                         + "|java\\.time\\.Clock|java\\.net\\.Socket.*|java\\.util\\.Timer")
                 .orShould()
                 .callMethod(System.class, "currentTimeMillis")

@@ -1,17 +1,15 @@
 package io.barnabas.feature.share.delivery;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.feature.share.deadletter.DeadLetterWriter;
 import io.barnabas.feature.share.rules.delivery.DeliveryLimits;
 import io.barnabas.feature.share.rules.state.ShareStateStore;
 import io.barnabas.server.config.GroupConfigKey;
 import io.barnabas.server.config.StoredGroupConfigs;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The dependencies that all share partitions of a broker have in common.
@@ -50,19 +48,11 @@ public record DeliveryServices(
 
     /** Runs a task on a network thread, unless the broker is stopping. */
     void execute(Runnable task) {
-        try {
-            networkThreads.execute(task);
-        } catch (RejectedExecutionException e) {
-            // The next leader continues from the stored state.
-        }
+        Loop.tryExecute(networkThreads, task);
     }
 
-    /** Runs a task after a delay, unless the broker is stopping. */
+    /** Runs a task on a network thread after a delay, unless the broker is stopping. */
     Future<?> schedule(Runnable task, long delayMs) {
-        try {
-            return timers.schedule(task, delayMs, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            return CompletableFuture.completedFuture(null);
-        }
+        return Loop.trySchedule(timers, () -> execute(task), delayMs);
     }
 }

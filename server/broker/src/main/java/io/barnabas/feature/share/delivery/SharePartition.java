@@ -284,7 +284,7 @@ public final class SharePartition {
         } else if (StoreErrors.isTemporary(failure)) {
             LOG.warn("Could not store the state of {}. Trying again: {}", this, StoreErrors.errorOf(failure));
             records.onStoreFailure();
-            services.schedule(() -> services.execute(this::write), RETRY_MS);
+            services.schedule(this::write, RETRY_MS);
             done.completeExceptionally(new ApiException(
                     Errors.REQUEST_TIMED_OUT, "The share coordinator has not confirmed the acknowledgement."));
         } else {
@@ -320,7 +320,7 @@ public final class SharePartition {
                     givenUp.get(0).offset(),
                     deadLetterPauseMs,
                     Futures.cause(failure).toString());
-            services.schedule(() -> services.execute(this::writeDeadLetters), deadLetterPauseMs);
+            services.schedule(this::writeDeadLetters, deadLetterPauseMs);
             deadLetterPauseMs = Math.min(2 * deadLetterPauseMs, MAX_DEAD_LETTER_PAUSE_MS);
         }
     }
@@ -330,7 +330,7 @@ public final class SharePartition {
         if (atMs < alarmMs) {
             alarm.cancel(false);
             alarmMs = atMs;
-            alarm = services.schedule(() -> services.execute(this::onAlarm), atMs - services.nowMs());
+            alarm = services.schedule(this::onAlarm, atMs - services.nowMs());
         }
     }
 

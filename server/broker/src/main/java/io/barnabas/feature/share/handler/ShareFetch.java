@@ -1,6 +1,7 @@
 package io.barnabas.feature.share.handler;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.ShareFetchRequestData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -14,7 +15,6 @@ import io.barnabas.server.replica.RequestTimer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -92,11 +92,7 @@ final class ShareFetch implements WaitingFetches.Fetch {
     @Override
     public void wake() {
         if (woken.compareAndSet(false, true)) {
-            try {
-                context.executor().execute(() -> attemptAgain(false));
-            } catch (RejectedExecutionException e) {
-                // The socket server is shut down, and the connection with it.
-            }
+            Loop.tryExecute(context.executor(), () -> attemptAgain(false));
         }
     }
 

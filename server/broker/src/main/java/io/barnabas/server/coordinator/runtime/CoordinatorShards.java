@@ -1,6 +1,7 @@
 package io.barnabas.server.coordinator.runtime;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorPartition;
 import io.barnabas.coordinator.common.CoordinatorResult;
@@ -13,13 +14,9 @@ import io.barnabas.server.replica.PartitionListener;
 import io.barnabas.storage.producer.VerificationGuard;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The shards of one coordinator on this broker: one for each partition of its topic that this broker leads. The owner
@@ -27,7 +24,6 @@ import org.slf4j.LoggerFactory;
  * blocks.
  */
 public final class CoordinatorShards<S extends CoordinatorShard> implements PartitionListener {
-    private static final Logger LOG = LoggerFactory.getLogger(CoordinatorShards.class);
     private static final long FIRST_RETRY_MS = 1_000;
     private static final long MAX_RETRY_MS = 60_000;
 
@@ -172,11 +168,7 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
 
     private void scheduleLoad(Hosted<S> target, S shard, int epoch, long retryMs) {
         Load<S> load = new Load<>(target, shard, epoch, retryMs, threads.time().nanoseconds());
-        try {
-            threads.loader().execute(() -> load(load));
-        } catch (RejectedExecutionException e) {
-            LOG.debug("{} is not loaded: the broker stops", load.topicPartition());
-        }
+        Loop.tryExecute(threads.loader(), () -> load(load));
     }
 
     /**
@@ -300,12 +292,7 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
         settings.reporter().onFailed(load.topicPartition(), load.retryMs(), why);
         OwnedPartition owned = load.target().owned();
         owned.executeAlways(() -> load.target().machine().onLoadFailed(load.epoch()));
-        try {
-            threads.timers()
-                    .schedule(() -> owned.executeAlways(() -> loadAgain(load)), load.retryMs(), TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("{} is not loaded again: the broker stops", load.topicPartition());
-        }
+        Loop.trySchedule(threads.timers(), () -> owned.executeAlways(() -> loadAgain(load)), load.retryMs());
     }
 
     private void loadAgain(Load<S> failed) {

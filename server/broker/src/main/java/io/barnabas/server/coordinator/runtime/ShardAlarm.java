@@ -1,11 +1,9 @@
 package io.barnabas.server.coordinator.runtime;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.coordinator.common.CoordinatorClock;
-import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The broker's clock, and one alarm on a scheduler shared by all shards. The alarm is set in an event of the
@@ -13,15 +11,14 @@ import java.util.concurrent.TimeUnit;
  */
 final class ShardAlarm implements CoordinatorClock {
     private final Time time;
-    private final ScheduledExecutorService scheduler;
-    private final Runnable onAlarm;
-    private Future<?> alarm;
+    private final Loop loop;
+    private final Loop.Timer alarm;
 
     /** @param onAlarm submits an event to the partition's owner; called on the scheduler's thread */
     ShardAlarm(Time time, ScheduledExecutorService scheduler, Runnable onAlarm) {
         this.time = time;
-        this.scheduler = scheduler;
-        this.onAlarm = onAlarm;
+        this.loop = new Loop(scheduler, time);
+        this.alarm = loop.timer(onAlarm);
     }
 
     @Override
@@ -31,19 +28,11 @@ final class ShardAlarm implements CoordinatorClock {
 
     @Override
     public long elapsedMs() {
-        return TimeUnit.NANOSECONDS.toMillis(time.nanoseconds());
+        return loop.nowMs();
     }
 
     @Override
     public void setAlarm(long elapsedMs) {
-        if (alarm != null) {
-            alarm.cancel(false);
-        }
-        try {
-            alarm = scheduler.schedule(onAlarm, Math.max(0, elapsedMs - elapsedMs()), TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            // The broker is stopping, so the alarm is not needed any more.
-            alarm = null;
-        }
+        alarm.set(Math.max(0, elapsedMs - elapsedMs()));
     }
 }

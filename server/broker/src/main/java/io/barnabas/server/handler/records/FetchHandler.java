@@ -7,6 +7,7 @@ import io.barnabas.common.Failures;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.message.FetchResponseData.AbortedTransaction;
@@ -43,7 +44,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 
 /** Fetch 0 to 17: records by session or without, for consumers and followers. */
@@ -265,9 +265,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
                 context.respond(responseOf(reads));
                 return;
             }
-            try {
-                conversions.execute(() -> convert(reads));
-            } catch (RejectedExecutionException e) {
+            if (!Loop.tryExecute(conversions, () -> convert(reads))) {
                 context.closeConnection("The broker is stopping");
             }
         }

@@ -2,6 +2,7 @@ package io.barnabas.storage.log.cleaner;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.storage.log.LogCleaning;
@@ -13,7 +14,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -127,11 +127,7 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
             thread.onDeath();
             throw e;
         }
-        try {
-            executor.schedule(() -> work(thread, executor), cleaned ? 0 : settings.backoffMs(), TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("A log cleaner thread ends");
-        }
+        Loop.trySchedule(executor, () -> work(thread, executor), cleaned ? 0 : settings.backoffMs());
     }
 
     /** Waits for the throttle, or the stop. */

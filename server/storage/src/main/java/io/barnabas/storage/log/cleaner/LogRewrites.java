@@ -1,8 +1,8 @@
 package io.barnabas.storage.log.cleaner;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.storage.log.LogManager;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
@@ -12,17 +12,13 @@ import java.util.concurrent.ScheduledExecutorService;
  */
 public record LogRewrites(LogManager logs, SegmentRewriter rewriter, ScheduledExecutorService thread, Time time) {
     /**
-     * Queues work, which may interrupt that on a larger log. Does nothing when the broker stops.
+     * Queues work, which may interrupt that on a larger log. When the broker stops, the work is left to its next start.
      *
      * @param bytes the size of its log; 0 for work that is short
      */
     public void execute(long bytes, Runnable task) {
-        try {
-            rewriter.queue().add(bytes, task);
-            thread.execute(rewriter.queue()::runOldest);
-        } catch (RejectedExecutionException e) {
-            // The next start finds the work again.
-        }
+        rewriter.queue().add(bytes, task);
+        Loop.tryExecute(thread, rewriter.queue()::runOldest);
     }
 
     /** Sets work that runs before each read of a rewrite on that thread. It must be short, and must not wait for the log manager. */
