@@ -57,7 +57,7 @@ public final class LogDir implements AutoCloseable {
     private final AtomicLong gapTicks = new AtomicLong(-1);
 
     private volatile Consumer<LogDir> onFailure = dir -> {};
-    private volatile LogKeys keys;
+    private volatile KeyFiles keys;
     private FileChannel lockChannel;
 
     /** A directory without reserved space. */
@@ -70,15 +70,15 @@ public final class LogDir implements AutoCloseable {
         this.path = path;
         this.space = space;
         this.threads = new DiskThreads(path);
-        this.keys = new LogKeys(List.of(this));
+        this.keys = new KeyFiles(List.of(this));
     }
 
     /** All directories of a broker share one. */
-    LogKeys keys() {
+    KeyFiles keys() {
         return keys;
     }
 
-    void share(LogKeys ofBroker) {
+    void share(KeyFiles ofBroker) {
         keys = ofBroker;
     }
 

@@ -28,7 +28,7 @@ final class LogDirs {
 
     private final Map<LogDir, LogCheckpoints> dirs = new LinkedHashMap<>();
     private final Map<LogDir, Integer> logCounts = new ConcurrentHashMap<>();
-    private final LogKeys keys = new LogKeys(dirs.keySet());
+    private final KeyFiles keys = new KeyFiles(dirs.keySet());
     private boolean locked;
 
     /** @param onFailure receives each directory that fails */
@@ -51,7 +51,7 @@ final class LogDirs {
         return dirs.keySet().stream().filter(dir -> !dir.isOffline()).toList();
     }
 
-    LogKeys keys() {
+    KeyFiles keys() {
         return keys;
     }
 

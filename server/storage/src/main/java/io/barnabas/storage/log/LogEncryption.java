@@ -24,7 +24,7 @@ public final class LogEncryption {
 
     private final LogState log;
     private final LocalLog local;
-    private final LogKeys keys;
+    private final KeyFiles keys;
     private boolean hasUnusedKeyFile;
 
     LogEncryption(LogState log) {

@@ -119,7 +119,7 @@ final class LogLoader {
         confirmLogStart();
         topicId = new LogTopicId(tp, directory);
         names = LogFileNames.list(directory);
-        LogKeys keys = context.logDir().keys();
+        KeyFiles keys = context.logDir().keys();
         // Nothing is changed before all keys are known to fit.
         key = names.contains(TopicKeyFile.NAME) ? keys.open(context, directory) : null;
         names = new RecoveryFiles(directory, ident, this::keyOf).settle(names);
@@ -242,7 +242,7 @@ final class LogLoader {
             found.add(LogSegment.open(directory, baseOffset, LocalLog.segmentConfig(config, context), ofSegment));
         }
         if (key == null && config.encrypted()) {
-            LogKeys keys = context.logDir().keys();
+            KeyFiles keys = context.logDir().keys();
             key = keys.ring().forNewLog(context.topicPartition().topic());
             keys.store(context.logDir(), directory, key);
         }

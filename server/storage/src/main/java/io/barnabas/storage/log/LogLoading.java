@@ -325,7 +325,7 @@ final class LogLoading {
     }
 
     private static String masterKeyOf(LoadJob job) {
-        return LogKeys.storedIn(job.directory().dir().path().resolve(LogFileNames.directoryName(job.topicPartition())))
+        return KeyFiles.storedIn(job.directory().dir().path().resolve(LogFileNames.directoryName(job.topicPartition())))
                 .map(TopicKeyFile::masterKey)
                 .orElse("");
     }

@@ -60,7 +60,7 @@ public final class LogUpkeep {
         this.askForRoles = askForRoles;
     }
 
-    public LogKeys keys() {
+    public KeyFiles keys() {
         return dirs.keys();
     }
 

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * The key files of a broker's logs, and the mark that keeps Apache Kafka out of its log directories. All directories are marked before
  * the first key file is written, and until the last one is deleted. Thread-safe.
  */
-public final class LogKeys {
+public final class KeyFiles {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
     private final Collection<LogDir> dirs;
@@ -38,7 +38,7 @@ public final class LogKeys {
     private final Map<TopicPartition, String> refused = new ConcurrentHashMap<>();
     private volatile Keyring ring = Keyring.WITHOUT_MASTER_KEY;
 
-    LogKeys(Collection<LogDir> dirs) {
+    KeyFiles(Collection<LogDir> dirs) {
         this.dirs = dirs;
     }
 
