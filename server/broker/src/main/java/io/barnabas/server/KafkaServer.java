@@ -190,6 +190,7 @@ public final class KafkaServer {
                 config.zooKeeper().connectionTimeoutMs());
         // Recovery continues while the broker registers. Each partition is available as soon as its own log is ready.
         logManager.startLoading(overrides);
+        logServices.rewrites().start();
         logServices.encryption().start();
         if (config.get(LogCleanerConfigs.LOG_CLEANER_ENABLE)) {
             cleaner = new LogCleaner(LogSettings.cleaner(config), logManager, BackgroundThreads::cleaner, time);

@@ -52,9 +52,9 @@ class FullVolumeTest {
         LogManager manager = started();
         AtomicInteger reports = new AtomicInteger();
         manager.setRoomListener(reports::incrementAndGet);
-        manager.getOrCreateLog(TP, Optional.empty());
+        manager.getOrCreateLog(TP, Optional.empty(), true);
         volume.fill(0);
-        assertThrows(DiskFullException.class, () -> manager.getOrCreateLog(TP, Optional.of(new Uuid(1, 2))));
+        assertThrows(DiskFullException.class, () -> manager.getOrCreateLog(TP, Optional.of(new Uuid(1, 2)), true));
 
         // When
         volume.makeRoom();
@@ -68,7 +68,7 @@ class FullVolumeTest {
     void shouldNotUseADirectoryWhoseLogsItHasNotFound() throws IOException {
         // Given
         try (LogManager before = started()) {
-            before.getOrCreateLog(TP, Optional.empty());
+            before.getOrCreateLog(TP, Optional.empty(), true);
         }
         Files.delete(directory.resolve("cleaner-offset-checkpoint"));
         volume.fill(0);
@@ -82,8 +82,8 @@ class FullVolumeTest {
         // Given
         TopicPartition damaged = new TopicPartition("a", 0);
         try (LogManager before = started()) {
-            before.getOrCreateLog(TP, Optional.empty());
-            before.getOrCreateLog(damaged, Optional.of(new Uuid(1, 2)));
+            before.getOrCreateLog(TP, Optional.empty(), true);
+            before.getOrCreateLog(damaged, Optional.of(new Uuid(1, 2)), true);
         }
         Files.delete(directory.resolve("a-0/00000000000000000000.log"));
         volume.fill(0);
@@ -94,7 +94,7 @@ class FullVolumeTest {
 
         // When
         volume.makeRoom();
-        manager.upkeep().retry(false);
+        manager.loading().retryPostponed();
 
         // Then
         assertTrue(manager.getLog(damaged).isPresent());
@@ -104,7 +104,7 @@ class FullVolumeTest {
     void shouldLoadTheOtherLogsIfAnEmptyOneDoesNotFit() throws IOException {
         // Given
         try (LogManager before = started()) {
-            before.getOrCreateLog(TP, Optional.empty());
+            before.getOrCreateLog(TP, Optional.empty(), true);
         }
         Files.createDirectory(directory.resolve("a-0"));
         volume.fill(0);

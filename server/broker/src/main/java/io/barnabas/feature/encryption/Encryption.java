@@ -14,8 +14,8 @@ import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.LogKeys;
 import io.barnabas.storage.log.LogManager;
-import io.barnabas.storage.log.LogUpkeep;
 import io.barnabas.storage.log.ReplacementAbortedException;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.LogRewrites;
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Brings this broker's logs into the form that their settings ask for, one segment at a time, so that an erasure need not wait long. It
- * also rotates and checks their keys, and loads the logs that were offline for lack of one.
+ * also rotates and checks their keys.
  */
 public final class Encryption {
     private static final Logger LOG = LoggerFactory.getLogger(Encryption.class);
@@ -51,7 +51,7 @@ public final class Encryption {
 
     private final LogRewrites rewrites;
     private final LogManager logs;
-    private final LogUpkeep upkeep;
+    private final LogKeys keys;
     private final Keyring ring;
     private final TopicGauges topicGauges;
     private final StrayKeys strays;
@@ -71,21 +71,21 @@ public final class Encryption {
     public Encryption(Keyring ring, LogRewrites rewrites, Metrics metrics) {
         this.rewrites = rewrites;
         this.logs = rewrites.logs();
-        this.upkeep = logs.upkeep();
+        this.keys = logs.keys();
         this.ring = ring;
         this.topicGauges = new TopicGauges(metrics);
-        this.strays = new StrayKeys(rewrites);
+        this.strays = new StrayKeys(rewrites, ring);
         this.keyCheck = new KeyCheck(rewrites, ring, strays);
         this.retriedNs = rewrites.time().nanoseconds() - RETRY_NS;
         this.followedNs = retriedNs;
-        upkeep.keys().use(ring);
+        keys.use(ring);
         metrics.gauge(name("EncryptedLogs"), () -> logs.allLogs().stream()
                 .filter(log -> log.config().encrypted() && isSettled(log))
                 .count());
         metrics.gauge(
                 name("UnsettledLogs"),
                 () -> logs.allLogs().stream().filter(log -> !isSettled(log)).count());
-        metrics.gauge(name("PostponedLogs"), () -> upkeep.postponed().size());
+        metrics.gauge(name("PostponedLogs"), () -> logs.loading().postponed().size());
         metrics.gauge(name("KeyCheckFailed"), () -> keyCheck.problem() == null ? 0 : 1);
     }
 
@@ -100,7 +100,7 @@ public final class Encryption {
 
     /** Call once, when the logs are being loaded. */
     public void start() {
-        // Without a master key, only logs that wait for an erasure or for room can be postponed.
+        // Without a master key, only the marks of the log directories may need work.
         long intervalMs = ring.hasMasterKey() ? CHECK_MS : TimeUnit.NANOSECONDS.toMillis(RETRY_NS);
         rewrites.setUrgentWork(() -> {
             if (rewrites.time().nanoseconds() - followedNs >= TimeUnit.MILLISECONDS.toNanos(CHECK_MS)) {
@@ -194,7 +194,9 @@ public final class Encryption {
     /** They may be readable, or need an old master key. */
     private void deleteOldCopies(List<UnifiedLog> due) {
         try {
-            upkeep.deleteOldCopies(due.stream().map(UnifiedLog::topicPartition).collect(Collectors.toSet()));
+            logs.copies()
+                    .deleteOldCopies(
+                            due.stream().map(UnifiedLog::topicPartition).collect(Collectors.toSet()));
         } catch (IOException e) {
             LOG.warn(
                     "The copy of an interrupted move may have readable records, and cannot be deleted: {}",
@@ -211,21 +213,28 @@ public final class Encryption {
     }
 
     private void retry() {
-        if (upkeep.keys().isMarked()) {
+        if (keys.isMarked()) {
             strays.check(log -> isPlain(log) && !isOrphan(log));
         }
         if (ring.hasMasterKey()) {
+            boolean mayHaveNewKey = keyCheck.isRequested();
             keyCheck.runIfDue();
+            if (mayHaveNewKey) {
+                // The logs that lack it need not wait for their next attempt.
+                logs.loading().retryPostponed();
+            }
+            if (keyCheck.masterKeyWorks()) {
+                keys.retryRefused();
+            }
         }
-        upkeep.retry(keyCheck.masterKeyWorks());
     }
 
     private void unmark() {
         try {
-            if (upkeep.keys().isMarked()
-                    && !upkeep.encryptsByDefault()
+            if (keys.isMarked()
+                    && !keys.encryptsByDefault()
                     && logs.allLogs().stream().allMatch(this::isPlain)) {
-                upkeep.unmarkIfUnused();
+                keys.unmarkIfUnused();
             }
         } catch (IOException e) {
             LOG.debug("The log directories stay marked for now", e);
@@ -263,7 +272,7 @@ public final class Encryption {
             }
             if (rewrites.rewriter().recode(log)) {
                 hasMore[0] = true;
-            } else if (!config.encrypted() || !upkeep.hasPlainCopy(log.topicPartition())) {
+            } else if (!config.encrypted() || !logs.copies().hasPlainCopy(log.topicPartition())) {
                 settled.put(log, config);
                 problems.remove(log);
             }
@@ -307,14 +316,14 @@ public final class Encryption {
         // First, so that the rest is not older than the end of a rotation.
         boolean rotating = !rotationDue().isEmpty() || strays.isRotationDue();
         SortedMap<TopicPartition, EncryptedReplica> replicas = new TreeMap<>();
-        Map<TopicPartition, String> offline = new HashMap<>(upkeep.keys().refused());
-        offline.putAll(upkeep.postponed());
+        Map<TopicPartition, String> offline = new HashMap<>(keys.refused());
+        offline.putAll(logs.loading().postponed());
         offline.forEach((partition, reason) -> replicas.put(
                 partition,
                 new EncryptedReplica()
-                        .setWanted(upkeep.config(partition.topic()).encrypted())
+                        .setWanted(keys.encrypts(partition.topic()))
                         .setOffline(true)
-                        .setMasterKey(upkeep.masterKeyOfPostponed(partition))
+                        .setMasterKey(logs.loading().masterKeyOfPostponed(partition))
                         .setProblem(reason)));
         logs.allLogs().stream()
                 .filter(log -> wanted.test(log.topicPartition().topic()))
@@ -326,8 +335,8 @@ public final class Encryption {
                 .setMasterKey(ring.inUse())
                 .setMasterKeyProblem(ring.hasMasterKey() ? keyCheck.problem() : Keyring.NO_MASTER_KEY)
                 .setRotating(rotating)
-                .setEncryptsByDefault(upkeep.encryptsByDefault())
-                .setMarked(upkeep.keys().isMarked())
+                .setEncryptsByDefault(keys.encryptsByDefault())
+                .setMarked(keys.isMarked())
                 .setStrayKeys(strays.describe(wanted))
                 .setReplicas(List.copyOf(replicas.values()));
     }

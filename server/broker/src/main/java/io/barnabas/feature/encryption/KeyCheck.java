@@ -5,7 +5,6 @@ import io.barnabas.coordination.EncryptionRules.KeySample;
 import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.encryption.MasterKey.Wrapped;
-import io.barnabas.storage.log.LogUpkeep;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import java.io.IOException;
@@ -31,7 +30,6 @@ final class KeyCheck {
     private static final long INTERVAL_NS = TimeUnit.MINUTES.toNanos(5);
 
     private final LogRewrites rewrites;
-    private final LogUpkeep upkeep;
     private final Keyring ring;
     private final StrayKeys strays;
     private final AtomicBoolean requested = new AtomicBoolean(true);
@@ -53,7 +51,6 @@ final class KeyCheck {
 
     KeyCheck(LogRewrites rewrites, Keyring ring, StrayKeys strays) {
         this.rewrites = rewrites;
-        this.upkeep = rewrites.logs().upkeep();
         this.ring = ring;
         this.strays = strays;
     }
@@ -105,7 +102,7 @@ final class KeyCheck {
             beganNs = nowNs;
             proven.clear();
         }
-        if (isFull || problem != null || !upkeep.keys().refused().isEmpty()) {
+        if (isFull || problem != null || !rewrites.logs().keys().refused().isEmpty()) {
             run();
         }
         if (isRequested) {

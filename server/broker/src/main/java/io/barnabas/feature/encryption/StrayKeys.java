@@ -2,9 +2,10 @@ package io.barnabas.feature.encryption;
 
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.DescribeEncryptionResponseData.StrayKey;
+import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.encryption.MasterKey.Wrapped;
 import io.barnabas.storage.encryption.TopicKeyFile;
-import io.barnabas.storage.log.LogUpkeep;
+import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.log.StrayDir;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
@@ -27,13 +28,15 @@ final class StrayKeys {
     private static final String UNKNOWN = "an unknown master key";
 
     private final LogRewrites rewrites;
-    private final LogUpkeep upkeep;
+    private final LogManager logs;
+    private final Keyring ring;
     /** The directories that have been looked at, each with its key if it has one. */
     private final Map<Path, Optional<Wrapped>> keys = new ConcurrentHashMap<>();
 
-    StrayKeys(LogRewrites rewrites) {
+    StrayKeys(LogRewrites rewrites, Keyring ring) {
         this.rewrites = rewrites;
-        this.upkeep = rewrites.logs().upkeep();
+        this.logs = rewrites.logs();
+        this.ring = ring;
     }
 
     /**
@@ -42,7 +45,7 @@ final class StrayKeys {
      * @param isPlain whether a log belongs to a living topic, and has given up its key
      */
     void check(Predicate<UnifiedLog> isPlain) {
-        List<StrayDir> strays = upkeep.strays();
+        List<StrayDir> strays = logs.strays().all();
         keys.keySet().retainAll(strays.stream().map(StrayDir::path).collect(Collectors.toSet()));
         for (StrayDir stray : strays) {
             try {
@@ -67,31 +70,30 @@ final class StrayKeys {
     }
 
     private boolean isRotationDue(StrayDir stray) {
-        return keyOf(stray).filter(upkeep.keys().ring()::isRotationDue).isPresent();
+        return keyOf(stray).filter(ring::isRotationDue).isPresent();
     }
 
     /** Whether a rotation has not reached all directories yet. It does not access the disk. */
     boolean isRotationDue() {
-        return upkeep.strays().stream().anyMatch(this::isRotationDue);
+        return logs.strays().all().stream().anyMatch(this::isRotationDue);
     }
 
     /** The keys that the last {@link #check} has found. */
     Map<StrayDir, Wrapped> stored() {
         Map<StrayDir, Wrapped> stored = new LinkedHashMap<>();
-        upkeep.strays().forEach(stray -> keyOf(stray).ifPresent(key -> stored.put(stray, key)));
+        logs.strays().all().forEach(stray -> keyOf(stray).ifPresent(key -> stored.put(stray, key)));
         return stored;
     }
 
     private void update(StrayDir stray, Predicate<UnifiedLog> isPlain) throws IOException {
         if (isRotationDue(stray)) {
-            upkeep.renewKey(stray);
+            logs.keys().renew(stray);
         }
         // The broker knows the settings only of topics that it has a log of. Missing ones are no request to decrypt.
         Optional<Uuid> topicId = new PartitionMetadataFile(stray.path()).read();
         if (topicId.isPresent()
-                && rewrites.logs().allLogs().stream()
-                        .anyMatch(log -> log.topicId().equals(topicId) && isPlain.test(log))) {
-            upkeep.openAsPlain(stray, log -> {
+                && logs.allLogs().stream().anyMatch(log -> log.topicId().equals(topicId) && isPlain.test(log))) {
+            logs.copies().openAsPlain(stray, log -> {
                 while (rewrites.rewriter().recode(log)) {
                     LOG.debug("Decrypted a segment of {}", stray.path());
                 }
@@ -101,9 +103,9 @@ final class StrayKeys {
 
     /** The directories that have a key, or have not been looked at yet. It does not access the disk. */
     List<StrayKey> describe(Predicate<String> topics) {
-        return upkeep.strays().stream()
-                .filter(stray -> upkeep.keys().isMarked()
-                        && topics.test(stray.partition().topic()))
+        return logs.strays().all().stream()
+                .filter(stray ->
+                        logs.keys().isMarked() && topics.test(stray.partition().topic()))
                 .map(stray -> new StrayKey()
                         .setPath(stray.path().toString())
                         .setMasterKey(keyOf(stray)

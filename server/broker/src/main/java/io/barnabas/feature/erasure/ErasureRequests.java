@@ -138,7 +138,7 @@ public final class ErasureRequests {
             }
             if (erasures.leads(partition)) {
                 // The copy of a running move has the old mark.
-                if (rewrites.logs().upkeep().hasOtherLog(partition)) {
+                if (rewrites.logs().copies().hasOtherLog(partition)) {
                     throw new ApiException(
                             Errors.KAFKA_STORAGE_ERROR,
                             partition + " is moving to another log directory. Try again later.");

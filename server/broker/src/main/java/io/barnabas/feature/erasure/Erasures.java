@@ -111,7 +111,7 @@ public final class Erasures implements AutoCloseable {
                 .mapToLong(each -> rewrites.time().milliseconds()
                         - each.progress().erasure().createdMs())
                 .reduce(0, Math::max));
-        rewrites.logs().upkeep().beforeServing(new AtStart());
+        rewrites.logs().loading().setHook(new AtStart());
     }
 
     /**

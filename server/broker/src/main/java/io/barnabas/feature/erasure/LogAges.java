@@ -87,7 +87,7 @@ final class LogAges {
                 && logs.allLogs().stream()
                         .anyMatch(log -> isMarkOutdated(log)
                                 && !before.isAnyMissedBy(log, log.repair().erasureMark()))) {
-            logs.upkeep().askForRoles();
+            logs.askForRoles();
         }
     }
 

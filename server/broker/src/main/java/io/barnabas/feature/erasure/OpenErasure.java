@@ -185,7 +185,7 @@ final class OpenErasure {
             long end = each.getValue();
             boolean replica = isReplica(partition);
             UnifiedLog log = logs.getLog(partition).filter(this::isOfTopic).orElse(null);
-            clean &= !logs.upkeep().hasOtherLog(partition)
+            clean &= !logs.copies().hasOtherLog(partition)
                     || !progress().replicas().containsKey(partition);
             if (log == null || end == Erasure.UNFIXED) {
                 clean &= !replica;
@@ -222,7 +222,7 @@ final class OpenErasure {
     private void sweep(View now, long stage) {
         try {
             for (String topic : now.progress().erasure().topicNames()) {
-                logs.upkeep().sweep(topic, this::eraseStray);
+                logs.copies().sweep(topic, this::eraseStray);
             }
             sweptFor = stage;
         } catch (IOException | RuntimeException e) {
@@ -260,7 +260,7 @@ final class OpenErasure {
     /** Of this broker's replicas, as they are now. */
     SortedMap<TopicPartition, Receipt> receipts() {
         SortedMap<TopicPartition, Receipt> receipts = new TreeMap<>();
-        Map<TopicPartition, String> postponed = logs.upkeep().postponed();
+        Map<TopicPartition, String> postponed = logs.loading().postponed();
         int problems = 0;
         for (Map.Entry<TopicPartition, Long> each : view.ends().entrySet()) {
             TopicPartition partition = each.getKey();
@@ -290,7 +290,7 @@ final class OpenErasure {
             return erasure.unsigned(sweepProblem);
         }
         // A copy in another directory may have old records. It is erased when it has taken the log's place.
-        if (log == null || end == Erasure.UNFIXED || logs.upkeep().hasOtherLog(partition)) {
+        if (log == null || end == Erasure.UNFIXED || logs.copies().hasOtherLog(partition)) {
             return erasure.unsigned("");
         }
         Receipt receipt = erasure.receipt(log, end);

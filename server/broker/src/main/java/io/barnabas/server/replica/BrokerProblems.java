@@ -65,7 +65,7 @@ public final class BrokerProblems {
         this.metrics = metrics;
         metrics.gauge(
                 MetricName.of("kafka.log", "LogManager", "StrayLogCount"),
-                () -> logs.upkeep().strays().size());
+                () -> logs.strays().all().size());
     }
 
     /** The problems now, the causes of others first. */
@@ -186,8 +186,8 @@ public final class BrokerProblems {
                 "The broker's logs/server.log has the cause. A log that lacked space, file descriptors or its topic's"
                         + " settings is created by itself later. For the others, remove the cause and restart the"
                         + " broker. Move a damaged log's folder away only while its partition has a leader.");
-        Map<TopicPartition, String> retried = new HashMap<>(logs.upkeep().keys().refused());
-        retried.putAll(logs.upkeep().postponed());
+        Map<TopicPartition, String> retried = new HashMap<>(logs.keys().refused());
+        retried.putAll(logs.loading().postponed());
         retried.forEach((tp, reason) -> add(postponed, tp.topic(), tp + ": " + reason));
         // A failed directory explains its replicas, and they would hide the others.
         boolean allDirsWork = logs.logDirs().stream().noneMatch(LogDir::isOffline);
@@ -261,7 +261,7 @@ public final class BrokerProblems {
                 "cp DIR/*.log DATA/rescued-0/",
                 "# Delete them, once you have read the new topic or do not need them. The broker may run",
                 "rm -r DIR");
-        for (StrayDir stray : logs.upkeep().strays()) {
+        for (StrayDir stray : logs.strays().all()) {
             add(problem, stray.partition().topic(), stray.path() + " has " + stray.bytes() + " bytes.");
         }
         return problem;

@@ -35,7 +35,6 @@ public class LogManagerLogs implements PartitionLogs {
 
     private final LogManager logManager;
     private final TopicOverrides overrides;
-    private volatile Runnable roomListener = () -> {};
 
     /** @param overrides what the log manager was started with */
     public LogManagerLogs(LogManager logManager, TopicOverrides overrides) {
@@ -83,7 +82,7 @@ public class LogManagerLogs implements PartitionLogs {
 
     @Override
     public void want(TopicPartition topicPartition) {
-        logManager.want(topicPartition);
+        logManager.loading().want(topicPartition);
     }
 
     @Override
@@ -95,12 +94,11 @@ public class LogManagerLogs implements PartitionLogs {
     public void setRoomListener(Runnable listener) {
         logManager.setRoomListener(listener);
         overrides.setRetryListener(listener);
-        roomListener = listener;
     }
 
     @Override
     public void askForRoles() {
-        roomListener.run();
+        logManager.askForRoles();
     }
 
     @Override
@@ -140,7 +138,7 @@ public class LogManagerLogs implements PartitionLogs {
         logManager.getLog(topicPartition).ifPresent(log -> {
             boolean outdated;
             try {
-                outdated = logManager.upkeep().hook().isOutdated(log);
+                outdated = logManager.loading().hook().isOutdated(log);
             } catch (IOException e) {
                 log.repair().onMarkFailed();
                 throw log.failed("Error while writing the erasure mark of " + topicPartition, e);
@@ -160,7 +158,7 @@ public class LogManagerLogs implements PartitionLogs {
     public Optional<KeptLog> kept(TopicPartition topicPartition) {
         return logManager.getLog(topicPartition).flatMap(copy -> {
             try {
-                return logManager.upkeep().keptFor(copy);
+                return logManager.strays().keptFor(copy);
             } catch (IOException e) {
                 throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "Its old log cannot be read: " + e, e);
             }
@@ -172,7 +170,7 @@ public class LogManagerLogs implements PartitionLogs {
         StrayDir stray = kept.stray();
         String reason = "It is an incomplete copy of " + stray.path() + ", which is put back to lead.";
         try {
-            logManager.upkeep().putBack(kept, () -> setAside(kept.partition(), reason));
+            logManager.strays().putBack(kept, () -> setAside(kept.partition(), reason));
         } catch (IOException | RuntimeException e) {
             throw new ApiException(Errors.KAFKA_STORAGE_ERROR, stray.path() + " cannot be put back: " + e, e);
         }
@@ -180,12 +178,12 @@ public class LogManagerLogs implements PartitionLogs {
 
     @Override
     public void deleteReplaced(Predicate<TopicPartition> isInSync) {
-        for (StrayDir stray : logManager.upkeep().strays()) {
+        for (StrayDir stray : logManager.strays().all()) {
             UnifiedLog copy = logManager.getLog(stray.partition()).orElse(null);
             try {
                 if (copy != null
                         && isInSync.test(stray.partition())
-                        && logManager.upkeep().deleteIfCopied(stray, copy)) {
+                        && logManager.strays().deleteIfCopied(stray, copy)) {
                     LOG.info("Deleted {}, because the new copy of its log is in sync", stray.path());
                 }
             } catch (IOException | ApiException e) {
@@ -196,14 +194,14 @@ public class LogManagerLogs implements PartitionLogs {
 
     @Override
     public void allowCleanShutdown(boolean allowed) {
-        logManager.upkeep().allowCleanShutdown(allowed);
+        logManager.loading().allowCleanShutdown(allowed);
     }
 
     @Override
     public void deleteIfOutdated(TopicPartition topicPartition, Uuid topicId, int inSync) {
         logManager
                 .getLog(topicPartition)
-                .filter(log -> logManager.upkeep().hook().mayHaveErasedRecords(topicPartition.topic())
+                .filter(log -> logManager.loading().hook().mayHaveErasedRecords(topicPartition.topic())
                         && log.topicId().orElse(topicId).equals(topicId)
                         // With fewer, this replica may be eligible for an election, which relies on its records.
                         && inSync >= log.config().minInSyncReplicas())
@@ -221,7 +219,7 @@ public class LogManagerLogs implements PartitionLogs {
     @Override
     public void forget(String topic) {
         overrides.forget(topic);
-        logManager.upkeep().forgetKeys(topic);
+        logManager.keys().forget(topic);
     }
 
     @Override

@@ -35,9 +35,7 @@ class EncryptionTest {
     void start(@TempDir Path root) throws IOException {
         logs = new RewrittenLogs(root).start();
         encryption = new Encryption(
-                logs.manager.upkeep().keys().ring(),
-                new LogRewrites(logs.manager, logs.rewriter, thread, Time.SYSTEM),
-                new Metrics());
+                logs.ring, new LogRewrites(logs.manager, logs.rewriter, thread, Time.SYSTEM), new Metrics());
         encryption.start();
         logs.append(3, "a");
     }

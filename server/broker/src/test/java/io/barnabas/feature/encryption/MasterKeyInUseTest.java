@@ -71,12 +71,11 @@ class MasterKeyInUseTest {
         logs.prepare();
         thread = new ManualScheduler();
         metrics = new Metrics();
-        encryption = new Encryption(
-                logs.manager.upkeep().keys().ring(),
-                new LogRewrites(logs.manager, logs.rewriter, thread, time),
-                metrics);
+        LogRewrites rewrites = new LogRewrites(logs.manager, logs.rewriter, thread, time);
+        encryption = new Encryption(logs.ring, rewrites, metrics);
         encryption.load(zooKeeper).join();
         logs.load();
+        rewrites.start();
         encryption.start();
     }
 
@@ -145,7 +144,7 @@ class MasterKeyInUseTest {
     }
 
     private UnifiedLog create(String topic) {
-        return logs.manager.getOrCreateLog(new TopicPartition(topic, 0), Optional.empty());
+        return logs.manager.getOrCreateLog(new TopicPartition(topic, 0), Optional.empty(), true);
     }
 
     private Path keyFile() {
@@ -213,7 +212,7 @@ class MasterKeyInUseTest {
         gone.doubtTail();
         gone.setAsideFrom(0);
         logs.manager.asyncDelete(gone.topicPartition());
-        logs.manager.upkeep().forgetKeys("gone");
+        logs.manager.keys().forget("gone");
 
         // When
         logs.master.makeAgain();
@@ -231,7 +230,7 @@ class MasterKeyInUseTest {
         assertCheck(false);
         assertFalse(status().rotating());
         assertNotNull(TopicKey.read(copy.directory(), logs.master));
-        assertNotNull(TopicKey.read(logs.manager.upkeep().strays().get(0).path(), logs.master));
+        assertNotNull(TopicKey.read(logs.manager.strays().all().get(0).path(), logs.master));
         restart();
         assertEquals(3, logs.log().logEndOffset());
     }

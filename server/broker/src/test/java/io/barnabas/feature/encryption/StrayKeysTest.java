@@ -25,8 +25,8 @@ class StrayKeysTest {
             logs.log().assignTopicId(new Uuid(1, 2));
             logs.log().doubtTail();
             logs.log().setAsideFrom(0);
-            StrayKeys strays =
-                    new StrayKeys(new LogRewrites(logs.manager, logs.rewriter, new ManualScheduler(), Time.SYSTEM));
+            StrayKeys strays = new StrayKeys(
+                    new LogRewrites(logs.manager, logs.rewriter, new ManualScheduler(), Time.SYSTEM), logs.ring);
 
             // When the master key is rotated
             logs.rotate();

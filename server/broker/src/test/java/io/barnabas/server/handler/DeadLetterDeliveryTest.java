@@ -171,7 +171,7 @@ class DeadLetterDeliveryTest extends ShareDeliveryFixture {
     @Test
     void shouldHoldTheDeadLettersOfAnEncryptedTopicUntilTheirTopicIsEncrypted() throws IOException {
         useDeadLetters("dlq.t", false, Map.of());
-        broker.logManager.upkeep().keys().use(new Keyring(new FakeMasterKey(), new Random(1), Time.SYSTEM));
+        broker.logManager.keys().use(new Keyring(new FakeMasterKey(), new Random(1), Time.SYSTEM));
         encrypt("t", Map.of());
         produce(1);
         a.fetch(500);

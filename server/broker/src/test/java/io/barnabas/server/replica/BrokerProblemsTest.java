@@ -38,7 +38,7 @@ class BrokerProblemsTest {
         logs = new LogManager(
                 LogManagerSettings.defaults(List.of(dir)), LogConfig.of(Map.of()), new ManualScheduler(), Time.SYSTEM);
         logs.startup(topic -> Map.of());
-        log = logs.getOrCreateLog(new TopicPartition("orders", 0), Optional.empty());
+        log = logs.getOrCreateLog(new TopicPartition("orders", 0), Optional.empty(), true);
         log.appendAsLeader(Batches.of("value"), 0);
         problems = new BrokerProblems(broker.manager, logs, broker.metadataCache, Optional::empty, broker.metrics);
     }

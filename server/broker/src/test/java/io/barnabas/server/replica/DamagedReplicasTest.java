@@ -58,7 +58,7 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
     @BeforeEach
     void setUp() throws IOException {
         start();
-        UnifiedLog log = manager.getOrCreateLog(TP, Optional.empty());
+        UnifiedLog log = manager.getOrCreateLog(TP, Optional.empty(), true);
         appendThree(log);
         manager.close();
         start();
@@ -133,7 +133,7 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
         start();
 
         // Then
-        assertEquals(1, manager.upkeep().strays().size());
+        assertEquals(1, manager.strays().all().size());
         assertTrue(manager.atStart().stream().anyMatch(dir -> dir.intact().contains(TP)), "the stop was clean");
         assertThrows(ApiException.class, () -> tell(0, 0));
         PartitionLog copy = tell(1, 1);
@@ -150,7 +150,7 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
         assertThrows(ApiException.class, () -> tell(1, 1));
 
         // When
-        manager.getOrCreateLog(TP, Optional.empty());
+        manager.getOrCreateLog(TP, Optional.empty(), true);
 
         // Then
         assertThrows(ApiException.class, () -> tell(0, 0));
@@ -164,7 +164,7 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
         Path obstacle = Files.createFile(otherDirectory().resolve("orders-0"));
         assertThrows(ApiException.class, () -> tell(1, 1));
         Files.delete(obstacle);
-        manager.getOrCreateLog(TP, Optional.empty());
+        manager.getOrCreateLog(TP, Optional.empty(), true);
 
         // When
         manager.close();
@@ -201,7 +201,7 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
         // When / Then: outside the ISR, and in it
         assertEquals(3, tell(1, 1).logEndOffset());
         assertEquals(3, tell(1, 0, 1).logEndOffset());
-        assertEquals(List.of(), manager.upkeep().strays());
+        assertEquals(List.of(), manager.strays().all());
     }
 
     @Test

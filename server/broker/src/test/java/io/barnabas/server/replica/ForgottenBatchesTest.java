@@ -65,7 +65,7 @@ class ForgottenBatchesTest {
         manager = new LogManager(
                 LogManagerSettings.defaults(List.of(directory)), LogConfig.defaults(), scheduler, Time.SYSTEM);
         manager.startup(topic -> Map.of("segment.bytes", "2000"));
-        log = manager.getOrCreateLog(ORDERS, Optional.of(ReplicaFixture.TOPIC_ID));
+        log = manager.getOrCreateLog(ORDERS, Optional.of(ReplicaFixture.TOPIC_ID), true);
     }
 
     private PartitionLog withManualDisk(PartitionLog real) {

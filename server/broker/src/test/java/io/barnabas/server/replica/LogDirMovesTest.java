@@ -55,7 +55,7 @@ class LogDirMovesTest {
     void setUp() throws IOException {
         manager = started();
         logs = new LogManagerLogs(manager, new TopicOverrides(null, 1));
-        log = manager.getOrCreateLog(TP, Optional.of(new Uuid(1, 2)));
+        log = manager.getOrCreateLog(TP, Optional.of(new Uuid(1, 2)), true);
         there = log.logDir().path().equals(root.resolve("a")) ? root.resolve("b") : root.resolve("a");
     }
 
@@ -271,7 +271,9 @@ class LogDirMovesTest {
             logs.prefer(later, dir.toString());
             assertEquals(
                     dir,
-                    manager.getOrCreateLog(later, Optional.empty()).logDir().path());
+                    manager.getOrCreateLog(later, Optional.empty(), true)
+                            .logDir()
+                            .path());
             manager.asyncDelete(later);
         }
         assertEquals(Errors.LOG_DIR_NOT_FOUND, logs.checkDirectory("/nosuch"));

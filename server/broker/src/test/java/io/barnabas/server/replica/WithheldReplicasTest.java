@@ -85,7 +85,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
     @BeforeEach
     void write() throws IOException {
         start();
-        manager.getOrCreateLog(TP, Optional.of(TOPIC_ID));
+        manager.getOrCreateLog(TP, Optional.of(TOPIC_ID), true);
         commitThree(0);
     }
 
@@ -95,7 +95,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
                 LogConfig.of(Map.of()),
                 new ManualScheduler(),
                 Time.SYSTEM);
-        manager.upkeep().beforeServing(this);
+        manager.loading().setHook(this);
         manager.startup(topic -> Map.of());
         logs = new LogManagerLogs(manager, new TopicOverrides(null, 1));
         DamagedReplicas damaged = new DamagedReplicas(0, logs, peers, () -> 0);
@@ -154,7 +154,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
     private int straysAfterACheck(boolean inSync) {
         logs.deleteReplaced(tp -> inSync);
         manager.lookForRoom();
-        return manager.upkeep().strays().size();
+        return manager.strays().all().size();
     }
 
     @Test
@@ -273,7 +273,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
         if (broker.equals("with an unmarked copy")) {
             // As after a crash before the new log has its mark, or before the old one has its name back.
             logs.delete(TP);
-            manager.getOrCreateLog(TP, Optional.of(TOPIC_ID));
+            manager.getOrCreateLog(TP, Optional.of(TOPIC_ID), true);
         }
         if (!broker.equals("running")) {
             manager.close();

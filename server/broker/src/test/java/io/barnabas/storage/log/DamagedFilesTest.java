@@ -210,8 +210,8 @@ class DamagedFilesTest {
         Files.createDirectory(logs.root);
         new BrokerMetadataCheckpoint(logs.root).write(MetaProperties.of(1, "cluster"));
         logs.start();
-        append(logs.manager.getOrCreateLog(OTHER, Optional.empty()), new RecordBatchBuilder(Compression.NONE));
-        UnifiedLog log = logs.manager.getOrCreateLog(TP, Optional.of(new Uuid(1, 2)));
+        append(logs.manager.getOrCreateLog(OTHER, Optional.empty(), true), new RecordBatchBuilder(Compression.NONE));
+        UnifiedLog log = logs.manager.getOrCreateLog(TP, Optional.of(new Uuid(1, 2)), true);
         committed.clear();
         Map<Character, Integer> sequences = new HashMap<>();
         for (int i = 0; i < BATCHES.length(); i++) {

@@ -138,12 +138,12 @@ class StrayLogTest {
     }
 
     private List<StrayDir> strays() {
-        return logs.manager.upkeep().strays();
+        return logs.manager.strays().all();
     }
 
     private List<Long> strayOffsets() throws IOException {
         List<Long> offsets = new ArrayList<>();
-        logs.manager.upkeep().sweep(RewrittenLogs.TP.topic(), stray -> {
+        logs.manager.copies().sweep(RewrittenLogs.TP.topic(), stray -> {
             for (LogSegment segment : stray.logSegments()) {
                 segment.records().toMemory().batches().forEach(batch -> offsets.add(batch.baseOffset()));
             }

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * The key files of a broker's logs, and the mark that keeps Apache Kafka out of its log directories. All directories are marked before
  * the first key file is written, and until the last one is deleted. Thread-safe.
  */
-public final class KeyFiles {
+final class KeyFiles {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
     private final Collection<LogDir> dirs;
@@ -42,22 +42,21 @@ public final class KeyFiles {
         this.dirs = dirs;
     }
 
-    /** Call before the logs are loaded. Without it, there is no master key. */
-    public void use(Keyring keyring) {
+    void use(Keyring keyring) {
         ring = keyring;
     }
 
-    public Keyring ring() {
+    Keyring ring() {
         return ring;
     }
 
     /** Whether any directory has the mark. */
-    public boolean isMarked() {
+    boolean isMarked() {
         return !marked.isEmpty();
     }
 
     /** The logs that were not created for lack of a key, with the reasons. */
-    public Map<TopicPartition, String> refused() {
+    Map<TopicPartition, String> refused() {
         return Collections.unmodifiableMap(refused);
     }
 
@@ -128,18 +127,26 @@ public final class KeyFiles {
     }
 
     /** Unwraps the key in a partition's directory, which may have been copied from another log directory. Null if there is none. */
-    TopicKey open(LogContext log, Path directory) throws IOException {
+    TopicKey open(LogDir dir, String topic, Path directory) throws IOException {
         TopicKeyFile file = TopicKeyFile.read(directory).orElse(null);
         if (file == null) {
             return null;
         }
-        mark(log.logDir());
-        TopicKey key = ring.open(log.topicPartition().topic(), file);
+        mark(dir);
+        TopicKey key = ring.open(topic, file);
         // A stray directory may be from an earlier topic of this name.
         if (!LogFileNames.isMarked(directory.getFileName().toString(), LogFileNames.STRAY_DIR)) {
-            ring.share(log.topicPartition().topic(), key);
+            ring.share(topic, key);
         }
         return key;
+    }
+
+    /** Replaces the key in a directory that is no open log, if it has one. */
+    void renew(LogDir dir, String topic, Path directory) throws IOException {
+        TopicKey key = open(dir, topic, directory);
+        if (key != null) {
+            store(dir, directory, ring.renew(topic, key));
+        }
     }
 
     synchronized void store(LogDir dir, Path directory, TopicKey key) throws IOException {

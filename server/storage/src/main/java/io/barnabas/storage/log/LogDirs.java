@@ -199,6 +199,15 @@ final class LogDirs {
         }
     }
 
+    /** Asks the controller for the roles while some of these logs lack records. Call it once a second. */
+    void reportGaps(Collection<UnifiedLog> logs, Runnable askForRoles) {
+        for (LogDir dir : online()) {
+            if (dir.isGapReportDue(() -> logs.stream().map(UnifiedLog::repair).anyMatch(LogRepair::awaitsRole))) {
+                askForRoles.run();
+            }
+        }
+    }
+
     /** Counts a log that replaces another one. Either may be null. Thread-safe. */
     void count(UnifiedLog added, UnifiedLog removed) {
         if (added != null) {

@@ -121,7 +121,9 @@ final class LogLoader {
         names = LogFileNames.list(directory);
         KeyFiles keys = context.logDir().keys();
         // Nothing is changed before all keys are known to fit.
-        key = names.contains(TopicKeyFile.NAME) ? keys.open(context, directory) : null;
+        key = names.contains(TopicKeyFile.NAME)
+                ? keys.open(context.logDir(), context.topicPartition().topic(), directory)
+                : null;
         names = new RecoveryFiles(directory, ident, this::keyOf).settle(names);
         unindexed = loadSegments(names);
         producers = new ProducerState(context, directory, snapshots(names));

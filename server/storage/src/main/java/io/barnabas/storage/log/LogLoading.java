@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -32,9 +31,10 @@ import org.slf4j.LoggerFactory;
  * {@link LoadJob#ORDER}.
  *
  * <p>While a log is loading, nothing else uses it. It is not flushed, cleaned, checkpointed or served, and its old
- * checkpoints stay.
+ * checkpoints stay. A log that lacks its key or disk space, or whose {@link LoadHook} fails, is <em>postponed</em>: it
+ * is offline until {@link #retryPostponed} loads it.
  */
-final class LogLoading {
+public final class LogLoading {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
     /** Read in some milliseconds. */
@@ -85,11 +85,10 @@ final class LogLoading {
         }
     }
 
-    private final List<LogDirLoader> directories;
-    private final int threadsPerDirectory;
     private final Listener listener;
+    private final Runnable askForRoles;
     private final Time time;
-    private final Map<LogDirLoader, Waiting> waiting = new HashMap<>();
+    private final Map<LogDirLoader, Waiting> waiting = new ConcurrentHashMap<>();
     private final Map<TopicPartition, LoadJob> jobs = new ConcurrentHashMap<>();
     /** Logs that are offline until a later attempt succeeds. */
     private final Map<TopicPartition, Postponed> postponed = new ConcurrentHashMap<>();
@@ -97,25 +96,35 @@ final class LogLoading {
     private final Set<LogDir> incomplete = ConcurrentHashMap.newKeySet();
     private final AtomicInteger loaded = new AtomicInteger();
     private final List<ExecutorService> threads = new ArrayList<>();
-    private final CountDownLatch done;
-    private final AtomicInteger running;
+    private final CountDownLatch done = new CountDownLatch(1);
+    private final AtomicInteger running = new AtomicInteger();
+    private volatile List<LogDirLoader> directories = List.of();
+    private volatile LoadHook hook = LoadHook.NONE;
+    private volatile boolean hasFoundLogs;
     private volatile boolean stopped;
     private volatile boolean cleanShutdownAllowed = true;
     private volatile boolean hasDamagedLogs;
     private long startMs;
 
-    /** @param directories with what was found in them */
-    LogLoading(
-            List<LogDirLoader> directories,
-            int threadsPerDirectory,
-            LoadJob.LoaderFactory loaders,
-            LoadHook hook,
-            Listener listener,
-            Time time) {
-        this.directories = directories;
-        this.threadsPerDirectory = threadsPerDirectory;
+    /** @param askForRoles called when a postponed log has become available */
+    LogLoading(Listener listener, Runnable askForRoles, Time time) {
         this.listener = listener;
+        this.askForRoles = askForRoles;
         this.time = time;
+    }
+
+    /** Sets the work that logs need before they are served. Call before they are loaded. */
+    public void setHook(LoadHook work) {
+        hook = work;
+    }
+
+    public LoadHook hook() {
+        return hook;
+    }
+
+    /** Queues the logs that were found in these directories. Call once, before {@link #start}. */
+    void queue(List<LogDirLoader> found, LoadJob.LoaderFactory loaders) {
+        directories = found;
         for (LogDirLoader directory : directories) {
             Waiting here = new Waiting();
             waiting.put(directory, here);
@@ -127,11 +136,15 @@ final class LogLoading {
             }
             here.unseen.addAll(others);
         }
-        this.running = new AtomicInteger();
-        this.done = new CountDownLatch(1);
+        hasFoundLogs = true;
     }
 
-    void start(LogEnvironment.Pools pools) {
+    /** Whether the logs have been found. Before that, any partition may have one. */
+    boolean hasFoundLogs() {
+        return hasFoundLogs;
+    }
+
+    void start(LogEnvironment.Pools pools, int threadsPerDirectory) {
         startMs = time.milliseconds();
         List<Runnable> starts = new ArrayList<>();
         for (LogDirLoader directory : directories) {
@@ -155,7 +168,7 @@ final class LogLoading {
     }
 
     /** This log is requested: load it before others. */
-    void want(TopicPartition tp) {
+    public void want(TopicPartition tp) {
         LoadJob job = jobs.get(tp);
         if (job != null) {
             waiting.get(job.directory()).want(job);
@@ -193,7 +206,8 @@ final class LogLoading {
         return complete || directory.hadCleanShutdown();
     }
 
-    void allowCleanShutdown(boolean allowed) {
+    /** While this is false, no log directory gets the marker of a clean shutdown. */
+    public void allowCleanShutdown(boolean allowed) {
         cleanShutdownAllowed = allowed;
     }
 
@@ -330,7 +344,8 @@ final class LogLoading {
                 .orElse("");
     }
 
-    String masterKeyOfPostponed(TopicPartition tp) {
+    /** The name in the key file of a postponed log; empty if it has none. */
+    public String masterKeyOfPostponed(TopicPartition tp) {
         Postponed later = postponed.get(tp);
         return later == null ? "" : later.masterKey();
     }
@@ -340,14 +355,14 @@ final class LogLoading {
     }
 
     /** Why logs are offline that may yet be loaded. */
-    SortedMap<TopicPartition, String> postponed() {
+    public SortedMap<TopicPartition, String> postponed() {
         SortedMap<TopicPartition, String> reasons = new TreeMap<>();
         postponed.forEach((tp, later) -> reasons.put(tp, later.reason()));
         return reasons;
     }
 
-    /** Tries to load these logs on the caller's thread. Returns whether one is available now. */
-    boolean retryPostponed() {
+    /** Tries to load these logs on the caller's thread, which may wait for the disk and the master key. */
+    public void retryPostponed() {
         boolean any = false;
         for (TopicPartition tp : postponed().keySet()) {
             Postponed later = postponed.get(tp);
@@ -367,7 +382,9 @@ final class LogLoading {
                 postpone(later.job(), e instanceof LoadPostponedException ? e.getMessage() : e.toString());
             }
         }
-        return any;
+        if (any) {
+            askForRoles.run();
+        }
     }
 
     /** Hands over a log that was loaded elsewhere. */
@@ -377,7 +394,7 @@ final class LogLoading {
 
     /** Whether every log that was found is open or deleted. */
     boolean isComplete() {
-        return jobs.isEmpty() && postponed.isEmpty() && !hasDamagedLogs;
+        return hasFoundLogs && jobs.isEmpty() && postponed.isEmpty() && !hasDamagedLogs;
     }
 
     private void settle(LoadJob job) {

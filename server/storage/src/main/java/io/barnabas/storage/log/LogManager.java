@@ -55,7 +55,10 @@ public final class LogManager implements AutoCloseable {
     private final LogTasks tasks;
     private final LogFlusher flusher;
     private final LogConfigs configs;
-    private final LogUpkeep upkeep;
+    private final LogLoading loading;
+    private final SetAsideLogs strays;
+    private final LogCopies copies;
+    private final LogKeys keys;
     private final Timer flushes = new Timer();
     private volatile Consumer<LogDir> logDirFailureListener = dir -> {};
     private volatile Consumer<TopicPartition> settledListener = tp -> {};
@@ -63,10 +66,6 @@ public final class LogManager implements AutoCloseable {
     private volatile Runnable roomListener = () -> {};
     private volatile boolean refusedLogs;
     private volatile boolean logsWaitForDescriptors;
-
-    /** Null until {@link #startLoading}. */
-    private volatile LogLoading loading;
-
     private volatile LogCleaning cleaning = LogCleaning.NONE;
 
     /**
@@ -96,7 +95,10 @@ public final class LogManager implements AutoCloseable {
         this.dirs = new LogDirs(settings, time, this::handleLogDirFailure);
         this.futureLogs = new FutureLogs(dirs.all(), this::openNew);
         this.configs = new LogConfigs(defaultConfig, List.of(logs.values(), futureLogs.all()));
-        this.upkeep = new LogUpkeep(dirs, futureLogs, this, this::context, configs, () -> roomListener.run());
+        this.loading = new LogLoading(new LoadingListener(), this::askForRoles, time);
+        this.strays = new SetAsideLogs(dirs, this::context, configs, loading);
+        this.copies = new LogCopies(dirs, futureLogs, this, loading, strays);
+        this.keys = new LogKeys(dirs.keys(), configs, loading, strays, copies, this::askForRoles);
         this.tasks = new LogTasks(settings, scheduler, logs.values());
         // Retention may free disk space, so it does not wait for its interval when a disk is full.
         dirs.all().forEach(dir -> dir.space().setListeners(() -> scheduler.execute(this::cleanupLogs), this::onRoom));
@@ -119,9 +121,20 @@ public final class LogManager implements AutoCloseable {
         cleaning = cleaner;
     }
 
-    /** What encryption and erasure need besides the open logs. */
-    public LogUpkeep upkeep() {
-        return upkeep;
+    public LogLoading loading() {
+        return loading;
+    }
+
+    public SetAsideLogs strays() {
+        return strays;
+    }
+
+    public LogCopies copies() {
+        return copies;
+    }
+
+    public LogKeys keys() {
+        return keys;
     }
 
     // ---------------------------------------------------------------- start
@@ -170,13 +183,11 @@ public final class LogManager implements AutoCloseable {
                 "Loading logs from log dirs ArraySeq({})",
                 dirs.all().stream().map(LogDir::toString).collect(Collectors.joining(", ")));
         List<LogDirLoader> found = dirs.findLogs(deleter::unique);
-        loading = new LogLoading(
-                found, settings.recoveryThreadsPerDataDir(), this::loader, upkeep.hook(), new LoadingListener(), time);
+        loading.queue(found, this::loader);
         for (LogDirLoader each : found) {
             each.deletedDirectories().forEach(path -> deleter.scheduleDirectory(path, configs.of(path)));
         }
-        upkeep.follow(loading);
-        loading.start(environment.pools());
+        loading.start(environment.pools(), settings.recoveryThreadsPerDataDir());
         tasks.start(this);
     }
 
@@ -187,9 +198,7 @@ public final class LogManager implements AutoCloseable {
 
     /** The controller has not been told of this start. So directories that were not shut down cleanly must stay so. */
     public void keepUncleanDirs() {
-        if (loading != null) {
-            loading.keepUnclean();
-        }
+        loading.keepUnclean();
     }
 
     /** Takes over logs that are loaded. */
@@ -230,16 +239,7 @@ public final class LogManager implements AutoCloseable {
 
     /** Whether the partition's log is there, but not loaded yet: it can neither be served nor created. Takes no lock. */
     public boolean isLoading(TopicPartition tp) {
-        LogLoading now = loading;
-        return now != null && now.isLoading(tp);
-    }
-
-    /** The log of this partition is requested: load it before others. */
-    public void want(TopicPartition tp) {
-        LogLoading now = loading;
-        if (now != null) {
-            now.want(tp);
-        }
+        return loading.isLoading(tp);
     }
 
     /** Sets the listener for logs that are loaded or failed to load. It is called on the loading threads. */
@@ -299,18 +299,10 @@ public final class LogManager implements AutoCloseable {
      * The log of a partition, created if it is missing, in the log directory that has the fewest.
      *
      * @param topicId noted in {@code partition.metadata} if it is given
-     * @throws ApiException INCONSISTENT_TOPIC_ID if the directory belongs to another topic of this name, or the disk
-     *     failed
-     */
-    public UnifiedLog getOrCreateLog(TopicPartition tp, Optional<Uuid> topicId) {
-        return getOrCreateLog(tp, topicId, true);
-    }
-
-    /**
-     * As {@link #getOrCreateLog(TopicPartition, Optional)}.
-     *
      * @param isNew whether the replica is new to this broker. One that is not, and has no log, may have it in a
      *     directory that is offline
+     * @throws ApiException INCONSISTENT_TOPIC_ID if the directory belongs to another topic of this name, or the disk
+     *     failed
      */
     public synchronized UnifiedLog getOrCreateLog(TopicPartition tp, Optional<Uuid> topicId, boolean isNew) {
         UnifiedLog log = logs.get(tp);
@@ -346,7 +338,7 @@ public final class LogManager implements AutoCloseable {
     private void onRoom() {
         if (refusedLogs) {
             refusedLogs = false;
-            roomListener.run();
+            askForRoles();
         }
     }
 
@@ -355,15 +347,20 @@ public final class LogManager implements AutoCloseable {
         roomListener = listener;
     }
 
+    /** Calls that listener, which has the controller send all roles again. */
+    public void askForRoles() {
+        roomListener.run();
+    }
+
     /** Asks the volumes how much room is left, and counts the file descriptors. */
     public void lookForRoom() {
         environment.descriptors().count();
         if (logsWaitForDescriptors && environment.descriptors().hasRoomForLogs()) {
             logsWaitForDescriptors = false;
-            roomListener.run();
+            askForRoles();
         }
         dirs.lookForRoom();
-        upkeep.reportGaps(logs.values());
+        dirs.reportGaps(logs.values(), this::askForRoles);
     }
 
     private UnifiedLog create(TopicPartition tp) {
@@ -414,7 +411,7 @@ public final class LogManager implements AutoCloseable {
      */
     public synchronized Optional<UnifiedLog> asyncDelete(TopicPartition tp) {
         futureLogs.abandon(tp);
-        LogDir unloaded = loading == null ? null : loading.cancel(tp);
+        LogDir unloaded = loading.cancel(tp);
         if (unloaded != null) {
             offline.remove(tp);
             deleter.scheduleUnloaded(tp, unloaded, configs.of(tp.topic()));
@@ -588,7 +585,7 @@ public final class LogManager implements AutoCloseable {
         tasks.stop();
         flusher.stop();
         dirs.all().forEach(dir -> dir.threads().stop());
-        if (loading != null) {
+        if (loading.hasFoundLogs()) {
             loading.stop();
             new LogClosing(dirs, loading, settings.recoveryThreadsPerDataDir(), environment.pools())
                     .close(this::logsIn, brokerEpoch);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -19,10 +20,12 @@ import io.barnabas.storage.encryption.SegmentKey;
 import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
+import io.barnabas.storage.log.cleaner.LogRewrites;
 import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,11 +110,16 @@ class EncryptedLogTest {
         assertEquals(
                 Errors.KAFKA_STORAGE_ERROR,
                 assertThrows(ApiException.class, logs::log).error());
-        assertEquals(Map.of(TP, "test:1 is away."), logs.manager.upkeep().postponed());
+        assertEquals(Map.of(TP, "test:1 is away."), logs.manager.loading().postponed());
         assertEquals(before, RewrittenLogs.files(directory));
         logs.master.available = true;
-        logs.manager.upkeep().retry(true);
+        ManualScheduler thread = new ManualScheduler();
+        new LogRewrites(logs.manager, logs.rewriter, thread, Time.SYSTEM).start();
+        List<String> roleRequests = new ArrayList<>();
+        logs.manager.setRoomListener(() -> roleRequests.add("sent"));
+        thread.periodic.forEach(Runnable::run);
         assertEquals(30, logs.records().size());
+        assertEquals(List.of("sent"), roleRequests);
     }
 
     @ParameterizedTest
@@ -126,9 +134,9 @@ class EncryptedLogTest {
         byte[] before = Files.readAllBytes(segment);
 
         logs.start();
-        logs.manager.upkeep().unmarkIfUnused();
+        logs.manager.keys().unmarkIfUnused();
 
-        assertTrue(logs.manager.upkeep().postponed().get(TP).endsWith("encryption.key is missing."));
+        assertTrue(logs.manager.loading().postponed().get(TP).endsWith("encryption.key is missing."));
         assertArrayEquals(before, Files.readAllBytes(segment));
         assertEquals(marked, isMarked());
     }
@@ -147,10 +155,10 @@ class EncryptedLogTest {
         logs.start();
 
         // Then
-        assertTrue(logs.manager.upkeep().postponed().get(TP).startsWith("The header of " + segment));
+        assertTrue(logs.manager.loading().postponed().get(TP).startsWith("The header of " + segment));
         assertEquals(before, RewrittenLogs.files(segment.getParent()));
         flip(segment, position);
-        logs.manager.upkeep().retry(true);
+        logs.manager.loading().retryPostponed();
         assertEquals(3, logs.records().size());
     }
 
@@ -199,14 +207,15 @@ class EncryptedLogTest {
         logs.master.available = false;
 
         logs.append(30, "a");
-        logs.manager.getOrCreateLog(new TopicPartition(TP.topic(), 1), Optional.empty());
+        logs.manager.getOrCreateLog(new TopicPartition(TP.topic(), 1), Optional.empty(), true);
 
         assertThrows(
-                ApiException.class, () -> logs.manager.getOrCreateLog(new TopicPartition("new", 0), Optional.empty()));
+                ApiException.class,
+                () -> logs.manager.getOrCreateLog(new TopicPartition("new", 0), Optional.empty(), true));
         assertFalse(Files.exists(logs.root.resolve("new-0")));
         assertEquals(
                 Set.of(new TopicPartition("new", 0)),
-                logs.manager.upkeep().keys().refused().keySet());
+                logs.manager.keys().refused().keySet());
     }
 
     @Test
@@ -271,7 +280,7 @@ class EncryptedLogTest {
         logs.append(1, "a");
         TopicKeyFile before = keyFile();
 
-        logs.manager.upkeep().keys().ring().rotate();
+        logs.ring.rotate();
         logs.recode();
 
         assertEquals(before, keyFile());
@@ -309,7 +318,7 @@ class EncryptedLogTest {
 
         logs.encrypt(false);
         logs.recode();
-        logs.manager.upkeep().unmarkIfUnused();
+        logs.manager.keys().unmarkIfUnused();
 
         assertFalse(isMarked());
         assertFalse(logs.isOnDisk("BARNAB") || logs.isOnDisk("test:1"));
@@ -327,10 +336,10 @@ class EncryptedLogTest {
     void shouldGiveAStrayDirectoryNoKeyThatWouldKeepTheMark() throws IOException {
         Files.createDirectory(logs.root.resolve("orders-0.abc-stray"));
 
-        logs.manager.upkeep().sweep(TP.topic(), stray -> {});
-        logs.manager.upkeep().unmarkIfUnused();
+        logs.manager.copies().sweep(TP.topic(), stray -> {});
+        logs.manager.keys().unmarkIfUnused();
 
-        assertFalse(logs.manager.upkeep().keys().isMarked());
+        assertFalse(logs.manager.keys().isMarked());
     }
 
     @Test

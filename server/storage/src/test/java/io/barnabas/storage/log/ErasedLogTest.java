@@ -121,7 +121,7 @@ class ErasedLogTest {
         }
 
         SegmentRewriter.Erased erased = erase();
-        logs.manager.upkeep().sweep(TP.topic(), stray -> erase(stray, Long.MAX_VALUE));
+        logs.manager.copies().sweep(TP.topic(), stray -> erase(stray, Long.MAX_VALUE));
 
         assertFalse(logs.isOnDisk("alice"));
         assertEquals(logs.log().size(), erased.readBytes());
@@ -147,7 +147,7 @@ class ErasedLogTest {
         // When
         assertThrows(
                 CorruptRecordException.class,
-                () -> logs.manager.upkeep().sweep(TP.topic(), log -> erase(log, Long.MAX_VALUE)));
+                () -> logs.manager.copies().sweep(TP.topic(), log -> erase(log, Long.MAX_VALUE)));
 
         // Then
         assertEquals(before, RewrittenLogs.files(stray));
@@ -159,7 +159,7 @@ class ErasedLogTest {
         Path stray = logs.manager.setAside(logs.log());
         Files.write(LogFileNames.file(stray, 0, LogFileNames.LOG), new byte[500], StandardOpenOption.APPEND);
 
-        logs.manager.upkeep().sweep(TP.topic(), log -> erase(log, Long.MAX_VALUE));
+        logs.manager.copies().sweep(TP.topic(), log -> erase(log, Long.MAX_VALUE));
 
         assertFalse(logs.isOnDisk("alice"));
         assertTrue(logs.isOnDisk("bob"));
@@ -338,7 +338,7 @@ class ErasedLogTest {
         // Given
         eraseRuns();
         TopicPartition other = new TopicPartition("copy", 0);
-        UnifiedLog copy = logs.manager.getOrCreateLog(other, Optional.empty());
+        UnifiedLog copy = logs.manager.getOrCreateLog(other, Optional.empty(), true);
 
         // When
         for (RecordBatch batch : logs.batches(FetchIsolation.LOG_END)) {
@@ -419,7 +419,7 @@ class ErasedLogTest {
     }
 
     private UnifiedLog small() {
-        UnifiedLog small = logs.manager.getOrCreateLog(new TopicPartition("small", 0), Optional.empty());
+        UnifiedLog small = logs.manager.getOrCreateLog(new TopicPartition("small", 0), Optional.empty(), true);
         small.appendAsLeader(batch(Compression.NONE, "alice").build(), 0, AppendContext.CLIENT);
         return small;
     }
@@ -499,7 +499,7 @@ class ErasedLogTest {
 
         assertThrows(ApiException.class, logs.start()::log);
         fails.set(false);
-        logs.manager.upkeep().retry(false);
+        logs.manager.loading().retryPostponed();
 
         assertEquals(List.of("1:bob", "3:bob", "5:bob"), logs.records());
     }

@@ -42,7 +42,7 @@ final class KilledBroker {
                 Executors.newScheduledThreadPool(2),
                 Time.SYSTEM);
         manager.startup(topic -> CONFIG);
-        UnifiedLog log = manager.getOrCreateLog(TP, Optional.empty());
+        UnifiedLog log = manager.getOrCreateLog(TP, Optional.empty(), true);
         Random random = new Random(Long.parseLong(args[1]));
         for (int i = 0; ; i++) {
             int count = 1 + random.nextInt(4);

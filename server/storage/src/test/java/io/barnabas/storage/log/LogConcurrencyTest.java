@@ -61,7 +61,7 @@ class LogConcurrencyTest {
                 "0",
                 "flush.ms",
                 "10"));
-        UnifiedLog log = manager.getOrCreateLog(new TopicPartition("busy", 0), Optional.empty());
+        UnifiedLog log = manager.getOrCreateLog(new TopicPartition("busy", 0), Optional.empty(), true);
         AtomicBoolean done = new AtomicBoolean();
         List<Future<Long>> running = new ArrayList<>();
         for (int i = 0; i < 3; i++) {

@@ -43,7 +43,7 @@ class LogKillTest {
                     log.logEndOffset() > acknowledged,
                     what + ": end " + log.logEndOffset() + ", acknowledged " + acknowledged);
             expectEveryRecord(log, what);
-            manager.getOrCreateLog(KilledBroker.TP, Optional.empty());
+            manager.getOrCreateLog(KilledBroker.TP, Optional.empty(), true);
             // The next round starts from a clean stop, or from another kill.
             if (random.nextBoolean()) {
                 manager.close();

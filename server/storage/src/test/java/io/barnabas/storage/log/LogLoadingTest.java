@@ -64,7 +64,7 @@ class LogLoadingTest {
         LogManager killed = manager();
         killed.startup(topic -> Map.of());
         for (TopicPartition tp : List.of(READY, SLOW)) {
-            UnifiedLog log = killed.getOrCreateLog(tp, Optional.empty());
+            UnifiedLog log = killed.getOrCreateLog(tp, Optional.empty(), true);
             for (int i = 0; i < 20; i++) {
                 fixture.append(log, 1, 100);
             }
@@ -115,10 +115,11 @@ class LogLoadingTest {
 
         // Then
         assertEquals(20L, manager.getLog(READY).orElseThrow().logEndOffset());
-        assertEquals(0L, manager.getOrCreateLog(NEW, Optional.empty()).logEndOffset());
+        assertEquals(0L, manager.getOrCreateLog(NEW, Optional.empty(), true).logEndOffset());
         assertTrue(manager.isLoading(SLOW));
         assertEquals(Optional.empty(), manager.getLog(SLOW));
-        ApiException refusal = assertThrows(ApiException.class, () -> manager.getOrCreateLog(SLOW, Optional.empty()));
+        ApiException refusal =
+                assertThrows(ApiException.class, () -> manager.getOrCreateLog(SLOW, Optional.empty(), true));
         assertEquals(Errors.KAFKA_STORAGE_ERROR, refusal.error());
         release.countDown();
         assertEquals(SLOW, settled.poll(30, TimeUnit.SECONDS));
@@ -188,7 +189,7 @@ class LogLoadingTest {
         // Then
         assertFalse(manager.isLoading(SLOW));
         assertFalse(Files.exists(root.resolve("slow-0")));
-        assertEquals(0L, manager.getOrCreateLog(SLOW, Optional.empty()).logEndOffset());
+        assertEquals(0L, manager.getOrCreateLog(SLOW, Optional.empty(), true).logEndOffset());
         manager.checkpointLogStartOffsets();
         assertEquals("0\n1\na-ready 0 5\n", checkpoint("log-start-offset-checkpoint"));
     }
@@ -211,7 +212,7 @@ class LogLoadingTest {
                 List.of(READY, SLOW),
                 told.stream().sorted((a, b) -> a.topic().compareTo(b.topic())).toList());
         assertFalse(manager.isLoading(SLOW));
-        assertThrows(ApiException.class, () -> manager.getOrCreateLog(SLOW, Optional.empty()));
+        assertThrows(ApiException.class, () -> manager.getOrCreateLog(SLOW, Optional.empty(), true));
         assertFalse(manager.getLog(READY).orElseThrow().logDir().isOffline());
         manager.close();
         assertFalse(Files.exists(root.resolve(".kafka_cleanshutdown")));

@@ -70,7 +70,7 @@ class LogManagerTest {
         int[] batches = {2, 9, 0};
         for (int i = 0; i < dirs.length; i++) {
             try (LogManager alone = started(dirs[i])) {
-                append(alone.getOrCreateLog(TP, Optional.empty()), batches[i]);
+                append(alone.getOrCreateLog(TP, Optional.empty(), true), batches[i]);
             }
         }
 
@@ -78,7 +78,7 @@ class LogManagerTest {
         try (LogManager manager = started(dirs)) {
             // Then
             assertEquals(9, manager.getLog(TP).orElseThrow().logEndOffset());
-            assertEquals(2, manager.upkeep().strays().size());
+            assertEquals(2, manager.strays().all().size());
         }
     }
 
@@ -88,7 +88,7 @@ class LogManagerTest {
         Path clean = root.resolve("clean");
         Path added = root.resolve("added");
         LogManager first = started(clean);
-        first.getOrCreateLog(TP, Optional.empty());
+        first.getOrCreateLog(TP, Optional.empty(), true);
         first.shutdown(5L);
         var expected = List.of(
                 new LogDirAtStart(clean.toString(), false, 5, Set.of(TP), Set.of(TP)),
@@ -115,8 +115,8 @@ class LogManagerTest {
     void shouldReportLogsThatWereDeletedAfterACleanStop() throws IOException {
         TopicPartition other = new TopicPartition("other", 0);
         LogManager first = started();
-        first.getOrCreateLog(TP, Optional.empty());
-        first.getOrCreateLog(other, Optional.empty());
+        first.getOrCreateLog(TP, Optional.empty(), true);
+        first.getOrCreateLog(other, Optional.empty(), true);
         first.shutdown(5L);
 
         LocalLog.deleteTree(root.resolve("other-0"));
@@ -138,7 +138,7 @@ class LogManagerTest {
     void shouldLeaveNothingToRecoverAfterACleanStop() throws IOException {
         // Given
         LogManager manager = started();
-        UnifiedLog log = manager.getOrCreateLog(TP, Optional.of(Uuid.randomUuid()));
+        UnifiedLog log = manager.getOrCreateLog(TP, Optional.of(Uuid.randomUuid()), true);
         append(log, 30);
         log.maybeIncrementLogStartOffset(10L);
 
@@ -165,7 +165,7 @@ class LogManagerTest {
     void shouldRecoverWhatWasNotCheckpointed() throws IOException {
         // Given
         LogManager killed = started();
-        UnifiedLog log = killed.getOrCreateLog(TP, Optional.empty());
+        UnifiedLog log = killed.getOrCreateLog(TP, Optional.empty(), true);
         append(log, 30);
         log.closeHandlers();
         killed.logDirs().forEach(dir -> assertFalse(dir.isOffline()));
@@ -201,7 +201,7 @@ class LogManagerTest {
     void shouldDeleteALogAndLetItsNameBeUsedAgainAtOnce() throws IOException {
         // Given
         LogManager manager = started();
-        UnifiedLog old = manager.getOrCreateLog(TP, Optional.of(Uuid.randomUuid()));
+        UnifiedLog old = manager.getOrCreateLog(TP, Optional.of(Uuid.randomUuid()), true);
         append(old, 30);
         old.maybeIncrementLogStartOffset(15L);
         manager.checkpointLogRecoveryOffsets();
@@ -215,7 +215,7 @@ class LogManagerTest {
         assertEquals(Optional.empty(), manager.getLog(TP));
         assertTrue(
                 names().stream().anyMatch(name -> name.matches("a\\.b-c-3\\.[0-9a-f]{32}-delete")), names().toString());
-        UnifiedLog fresh = manager.getOrCreateLog(TP, Optional.of(Uuid.randomUuid()));
+        UnifiedLog fresh = manager.getOrCreateLog(TP, Optional.of(Uuid.randomUuid()), true);
         assertEquals(0L, fresh.logStartOffset());
         assertEquals(0L, fresh.logEndOffset());
         assertEquals("0\n0\n", Files.readString(root.resolve("log-start-offset-checkpoint")));
@@ -250,15 +250,15 @@ class LogManagerTest {
     void shouldRefuseTheDirectoryOfAnotherTopicOfThisName() throws IOException {
         // Given
         LogManager manager = started();
-        UnifiedLog log = manager.getOrCreateLog(TP, Optional.of(Uuid.randomUuid()));
+        UnifiedLog log = manager.getOrCreateLog(TP, Optional.of(Uuid.randomUuid()), true);
 
         // When
-        ApiException refused =
-                assertThrows(ApiException.class, () -> manager.getOrCreateLog(TP, Optional.of(Uuid.randomUuid())));
+        ApiException refused = assertThrows(
+                ApiException.class, () -> manager.getOrCreateLog(TP, Optional.of(Uuid.randomUuid()), true));
 
         // Then
         assertEquals(Errors.INCONSISTENT_TOPIC_ID, refused.error());
-        assertSame(log, manager.getOrCreateLog(TP, log.topicId()));
+        assertSame(log, manager.getOrCreateLog(TP, log.topicId(), true));
         manager.close();
     }
 
@@ -271,7 +271,7 @@ class LogManagerTest {
 
         // When
         for (int i = 0; i < 6; i++) {
-            manager.getOrCreateLog(new TopicPartition("t", i), Optional.empty());
+            manager.getOrCreateLog(new TopicPartition("t", i), Optional.empty(), true);
         }
         manager.updateTopicConfig("t", Map.of("retention.ms", "77"));
 
@@ -293,16 +293,16 @@ class LogManagerTest {
         Path two = root.resolve("two");
         LogManager first = started(one, two);
         for (int i = 0; i < 4; i++) {
-            first.getOrCreateLog(new TopicPartition("t", i), Optional.empty());
+            first.getOrCreateLog(new TopicPartition("t", i), Optional.empty(), true);
         }
         first.asyncDelete(new TopicPartition("t", 1));
         first.asyncDelete(new TopicPartition("t", 3));
 
         // When / Then
-        assertTrue(first.getOrCreateLog(TP, Optional.empty()).directory().startsWith(two));
+        assertTrue(first.getOrCreateLog(TP, Optional.empty(), true).directory().startsWith(two));
         first.close();
         try (LogManager second = started(one, two)) {
-            UnifiedLog log = second.getOrCreateLog(new TopicPartition("u", 0), Optional.empty());
+            UnifiedLog log = second.getOrCreateLog(new TopicPartition("u", 0), Optional.empty(), true);
             assertTrue(log.directory().startsWith(two));
         }
     }
@@ -311,7 +311,7 @@ class LogManagerTest {
     void shouldNotifyWhenRetentionMovesTheLogStart() throws IOException {
         try (LogManager manager = started()) {
             // Given
-            UnifiedLog log = manager.getOrCreateLog(TP, Optional.empty());
+            UnifiedLog log = manager.getOrCreateLog(TP, Optional.empty(), true);
             List<Long> starts = new ArrayList<>();
             log.setRetentionListener(() -> starts.add(log.logStartOffset()));
             append(log, 3);
@@ -331,7 +331,8 @@ class LogManagerTest {
     void shouldLeaveTheRetentionOfShareStatesToTheirCoordinator() throws IOException {
         try (LogManager manager = started()) {
             // Given
-            UnifiedLog log = manager.getOrCreateLog(new TopicPartition("__share_group_state", 0), Optional.empty());
+            UnifiedLog log =
+                    manager.getOrCreateLog(new TopicPartition("__share_group_state", 0), Optional.empty(), true);
             append(log, 3);
             log.updateHighWatermark(3);
             manager.updateTopicConfig("__share_group_state", Map.of("retention.bytes", "0"));
@@ -348,7 +349,7 @@ class LogManagerTest {
     void shouldStartWithDamagedCheckpoints() throws IOException {
         // Given
         LogManager manager = started();
-        append(manager.getOrCreateLog(TP, Optional.empty()), 5);
+        append(manager.getOrCreateLog(TP, Optional.empty(), true), 5);
         manager.close();
         Files.writeString(root.resolve("recovery-point-offset-checkpoint"), "0\n5\nnonsense");
         Files.writeString(root.resolve("replication-offset-checkpoint"), "");
@@ -369,7 +370,7 @@ class LogManagerTest {
         List<LogDir> failed = new ArrayList<>();
         manager.setLogDirFailureListener(failed::add);
         for (int i = 0; i < 4; i++) {
-            manager.getOrCreateLog(new TopicPartition("t", i), Optional.empty());
+            manager.getOrCreateLog(new TopicPartition("t", i), Optional.empty(), true);
         }
         UnifiedLog lost = manager.allLogs().stream()
                 .filter(log -> log.directory().startsWith(bad))
@@ -391,7 +392,9 @@ class LogManagerTest {
         assertEquals(2, manager.allLogs().size());
         assertEquals(
                 Errors.KAFKA_STORAGE_ERROR,
-                assertThrows(ApiException.class, () -> manager.getOrCreateLog(lost.topicPartition(), Optional.empty()))
+                assertThrows(
+                                ApiException.class,
+                                () -> manager.getOrCreateLog(lost.topicPartition(), Optional.empty(), true))
                         .error());
         assertThrows(ApiException.class, () -> fixture.append(lost, 1, 1));
         manager.close();
@@ -404,7 +407,7 @@ class LogManagerTest {
         // Given
         LogManager manager = manager();
         manager.startup(topic -> Map.of("flush.ms", "1000", "segment.bytes", "1000", "retention.bytes", "3000"));
-        UnifiedLog log = manager.getOrCreateLog(TP, Optional.empty());
+        UnifiedLog log = manager.getOrCreateLog(TP, Optional.empty(), true);
         append(log, 30);
         long before = log.recoveryPoint();
 
@@ -429,7 +432,7 @@ class LogManagerTest {
     void shouldCheckpointTheRecoveryPointThatATruncationHasLowered() throws IOException {
         try (LogManager manager = started()) {
             // Given
-            UnifiedLog log = manager.getOrCreateLog(TP, Optional.empty());
+            UnifiedLog log = manager.getOrCreateLog(TP, Optional.empty(), true);
             append(log, 30);
             log.flush();
             manager.checkpointLogRecoveryOffsets();
@@ -446,7 +449,7 @@ class LogManagerTest {
     void shouldCheckpointTheRecoveryPointOfALogThatEndsBelowIt() throws IOException {
         // Given
         try (LogManager before = started()) {
-            append(before.getOrCreateLog(TP, Optional.empty()), 12);
+            append(before.getOrCreateLog(TP, Optional.empty(), true), 12);
         }
         Path checkpoint = root.resolve("recovery-point-offset-checkpoint");
         Files.writeString(checkpoint, "0\n1\na.b-c 3 30\n");

@@ -60,7 +60,7 @@ class MissingFilesTest {
         manager = new LogManager(
                 LogManagerSettings.defaults(List.of(root)), LogConfig.defaults(), fixture.scheduler, fixture.time);
         manager.startup(topic -> Map.of("segment.bytes", "1000"));
-        log = manager.getOrCreateLog(tp, Optional.of(ID));
+        log = manager.getOrCreateLog(tp, Optional.of(ID), true);
     }
 
     private void restart() throws IOException {
@@ -115,7 +115,7 @@ class MissingFilesTest {
     void shouldKeepTheLogStartUntilItIsToldAndAlwaysForACoordinator(String topic) throws IOException {
         // Given
         tp = new TopicPartition(topic, 1);
-        log = manager.getOrCreateLog(tp, Optional.of(ID));
+        log = manager.getOrCreateLog(tp, Optional.of(ID), true);
         fill();
         remove(0, ".log");
 
@@ -206,7 +206,7 @@ class MissingFilesTest {
 
         // Then
         assertFalse(log.logDir().isOffline());
-        List<String> saved = LogFileNames.list(manager.upkeep().strays().get(0).path());
+        List<String> saved = LogFileNames.list(manager.strays().all().get(0).path());
         assertEquals(3, saved.stream().filter(name -> name.endsWith(".log")).count());
     }
 
@@ -218,7 +218,7 @@ class MissingFilesTest {
         restart();
         manager.setAside(log);
         if (replaced) {
-            manager.getOrCreateLog(tp, Optional.of(ID));
+            manager.getOrCreateLog(tp, Optional.of(ID), true);
             manager.advanceRecoveryPoints();
             manager.asyncDelete(tp);
         }

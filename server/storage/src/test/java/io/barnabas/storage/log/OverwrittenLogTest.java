@@ -118,7 +118,7 @@ class OverwrittenLogTest {
         restore();
 
         // Then
-        assertTrue(logs.manager.upkeep().postponed().get(TP).contains("is encrypted with another key"));
+        assertTrue(logs.manager.loading().postponed().get(TP).contains("is encrypted with another key"));
         assertFalse(logs.manager.areAllOffline());
     }
 

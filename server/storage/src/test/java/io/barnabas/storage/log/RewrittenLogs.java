@@ -36,6 +36,7 @@ public final class RewrittenLogs implements AutoCloseable {
             new HashMap<>(Map.of("segment.bytes", "1000", "index.interval.bytes", "100", "retention.ms", "-1"));
     LoadHook hook = LoadHook.NONE;
     public LogManager manager;
+    public Keyring ring;
 
     public RewrittenLogs(Path root) {
         this.root = root;
@@ -51,8 +52,9 @@ public final class RewrittenLogs implements AutoCloseable {
     public void prepare() {
         manager = new LogManager(
                 LogManagerSettings.defaults(List.of(root)), LogConfig.of(Map.of()), new ManualScheduler(), Time.SYSTEM);
-        manager.upkeep().keys().use(new Keyring(master, new Random(), Time.SYSTEM));
-        manager.upkeep().beforeServing(hook);
+        ring = new Keyring(master, new Random(), Time.SYSTEM);
+        manager.keys().use(ring);
+        manager.loading().setHook(hook);
     }
 
     public void load() throws IOException {
@@ -69,7 +71,7 @@ public final class RewrittenLogs implements AutoCloseable {
     }
 
     public UnifiedLog log() {
-        return manager.getOrCreateLog(TP, Optional.empty());
+        return manager.getOrCreateLog(TP, Optional.empty(), true);
     }
 
     public void encrypt(boolean on) {
@@ -114,7 +116,7 @@ public final class RewrittenLogs implements AutoCloseable {
     /** Adds a version to the master key, and takes it into use. */
     public void rotate() {
         master.rotate();
-        manager.upkeep().keys().ring().rotate();
+        ring.rotate();
     }
 
     public void append(int batches, String... keys) {

@@ -307,6 +307,7 @@ public final class SimBroker {
                         startAgainLater("could not open its log directories: " + e.getMessage());
                         return;
                     }
+                    logServices.rewrites().start();
                     logServices.encryption().start();
                     quotas.thenRun(this::register);
                 }));

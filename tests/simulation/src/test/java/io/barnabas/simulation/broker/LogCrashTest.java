@@ -203,7 +203,7 @@ class LogCrashTest {
                 volume.makeRoom();
                 pass(1_500);
                 // As a broker does every few seconds. A transaction index that is built again needs room.
-                storage.manager().upkeep().retry(false);
+                storage.manager().loading().retryPostponed();
                 if (!isServed(() -> logs.getOrCreate(partition, TOPIC_ID, true))) {
                     assertTrue(
                             storage.hasOfflineDirectory(), "The log is not served although its volume has room again");

@@ -45,7 +45,7 @@ class PostponedLogTest {
 
         // When
         disk.volumes().get(0).makeRoom();
-        storage.manager().upkeep().retry(false);
+        storage.manager().loading().retryPostponed();
 
         // Then
         assertEquals(
@@ -57,7 +57,7 @@ class PostponedLogTest {
         process = new SimProcess("broker", 0);
         SimStorage storage = new SimStorage(queue, process, CONFIG, disk.paths().subList(0, 1), time, () -> TOPIC_ID);
         storage.manager().lockLogDirs();
-        storage.manager().upkeep().beforeServing(hook);
+        storage.manager().loading().setHook(hook);
         storage.start();
         for (long endMs = queue.nowMs() + 1_000; queue.nowMs() < endMs; ) {
             queue.step();

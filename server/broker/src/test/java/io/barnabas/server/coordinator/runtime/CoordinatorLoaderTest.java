@@ -241,7 +241,7 @@ class CoordinatorLoaderTest {
         // Given four batches, of which the second claims to be longer than the file, or has another offset
         TopicPartition tp = new TopicPartition("__consumer_offsets", 7);
         try (LogManager manager = start(dir)) {
-            UnifiedLog written = manager.getOrCreateLog(tp, Optional.empty());
+            UnifiedLog written = manager.getOrCreateLog(tp, Optional.empty(), true);
             for (int i = 0; i < 4; i++) {
                 written.appendAsLeader(
                         with(new RecordBatchBuilder(Compression.NONE), offset("a", i))

@@ -4,13 +4,22 @@ import io.barnabas.common.Time;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.storage.log.LogManager;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /**
- * What encryption and erasure share on one broker.
+ * The thread on which a broker rewrites its logs, and loads those that were postponed. Encryption and erasure share it.
  *
  * @param thread one thread, which waits for the disk, the throttle and the master key. Its owner shuts it down
  */
 public record LogRewrites(LogManager logs, SegmentRewriter rewriter, ScheduledExecutorService thread, Time time) {
+    private static final long RETRY_MS = 5_000;
+
+    /** Starts to retry the postponed logs. A retry may have to rewrite its log. Call once, when the logs are being loaded. */
+    public void start() {
+        var unused = thread.scheduleWithFixedDelay(
+                () -> runAlone(logs.loading()::retryPostponed), RETRY_MS, RETRY_MS, TimeUnit.MILLISECONDS);
+    }
+
     /**
      * Queues work, which may interrupt that on a larger log. When the broker stops, the work is left to its next start.
      *

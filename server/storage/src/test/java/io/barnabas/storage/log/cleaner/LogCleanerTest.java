@@ -90,7 +90,7 @@ class LogCleanerTest {
     }
 
     private UnifiedLog log(TopicPartition tp) {
-        return manager.getOrCreateLog(tp, Optional.empty());
+        return manager.getOrCreateLog(tp, Optional.empty(), true);
     }
 
     private void append(UnifiedLog log, String... keys) {
