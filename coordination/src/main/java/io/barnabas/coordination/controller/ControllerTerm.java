@@ -4,6 +4,7 @@ import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.controller.ClusterCounts;
@@ -61,8 +62,7 @@ final class ControllerTerm {
     /** The writes and decisions of one event, before everything is read again. */
     private static final int MAX_ATTEMPTS = 5;
 
-    private static final long MIN_RELOAD_PAUSE_MS = 250;
-    private static final long MAX_RELOAD_PAUSE_MS = 30_000;
+    private static final Backoff RELOAD_BACKOFF = new Backoff(250, 30_000);
     /** A new controller gives brokers time to connect to each other before it rebalances leaders. */
     private static final long FIRST_REBALANCE_MS = 5_000;
     /** Counting looks at all partitions, so it follows a change after this time, and then only once. */
@@ -99,8 +99,8 @@ final class ControllerTerm {
     private boolean countScheduled;
     /** Incremented with every load of the cluster's state. Callbacks of an older load are ignored. */
     private int generation;
-    /** Doubles while reading everything again does not help, for example because a znode has invalid data. */
-    private long reloadPauseMs = MIN_RELOAD_PAUSE_MS;
+    /** Grows while reading everything again does not help, for example because a znode has invalid data. */
+    private int reloads;
 
     private record Task(
             ControllerEvent event,
@@ -394,7 +394,7 @@ final class ControllerTerm {
         }
         await(task, writer.write(records, kafka.context().trust().tracked()), (nothing, thrown) -> {
             if (thrown == null) {
-                reloadPauseMs = MIN_RELOAD_PAUSE_MS;
+                reloads = 0;
                 apply(decision, answer, task);
             } else {
                 onFailedWrite(task, decision, answer, thrown);
@@ -493,8 +493,9 @@ final class ControllerTerm {
         busy = true;
         generation++;
         new LoadedTerm(generation)
-                .executeLater(() -> load(new TopicsMirror(dependencies.store(), events::put)), reloadPauseMs);
-        reloadPauseMs = Math.min(2 * reloadPauseMs, MAX_RELOAD_PAUSE_MS);
+                .executeLater(
+                        () -> load(new TopicsMirror(dependencies.store(), events::put)),
+                        RELOAD_BACKOFF.afterFailures(++reloads));
     }
 
     /** Carries out the effects of decisions. */

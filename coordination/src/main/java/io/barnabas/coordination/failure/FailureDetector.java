@@ -1,5 +1,6 @@
 package io.barnabas.coordination.failure;
 
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.coordination.BrokerProbe;
@@ -53,8 +54,7 @@ public final class FailureDetector {
     private static final int PATIENCE = 4;
 
     private static final long HOLD_AGAIN_MS = 1_000;
-    private static final long MIN_FIRST_CONTACT_MS = 100;
-    private static final long MAX_FIRST_CONTACT_MS = 5_000;
+    private static final Backoff FIRST_CONTACT_BACKOFF = new Backoff(100, 5_000);
 
     private final CoordinationEnvironment environment;
     private final Loop loop;
@@ -169,7 +169,7 @@ public final class FailureDetector {
                 endPoint(broker).ifPresent(endPoint -> {
                     Peer peer = new Peer(broker, endPoint);
                     peers.put(broker.id(), peer);
-                    awaitFirstContact(peer, MIN_FIRST_CONTACT_MS);
+                    awaitFirstContact(peer, 1);
                 });
             }
         }
@@ -181,7 +181,7 @@ public final class FailureDetector {
         return !endPoint(now).equals(Optional.of(peer.endPoint));
     }
 
-    private void awaitFirstContact(Peer peer, long pauseMs) {
+    private void awaitFirstContact(Peer peer, int attempt) {
         probe(peer, finding -> {
             if (finding == Finding.ANSWERS) {
                 peer.answered = true;
@@ -191,10 +191,10 @@ public final class FailureDetector {
                 loop.schedule(
                         () -> {
                             if (isCurrent(peer)) {
-                                awaitFirstContact(peer, Math.min(2 * pauseMs, MAX_FIRST_CONTACT_MS));
+                                awaitFirstContact(peer, attempt + 1);
                             }
                         },
-                        pauseMs);
+                        FIRST_CONTACT_BACKOFF.afterFailures(attempt));
             }
         });
     }

@@ -1,6 +1,7 @@
 package io.barnabas.coordination.store;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
@@ -24,8 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ChangeFollower {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.common.ZkNodeChangeNotificationListener");
-    private static final long MIN_RETRY_PAUSE_MS = 1_000;
-    private static final long MAX_RETRY_PAUSE_MS = 30_000;
+    private static final Backoff BACKOFF = new Backoff(1_000, 30_000);
 
     /** An asynchronous step that does not block. */
     @FunctionalInterface
@@ -54,7 +54,7 @@ public final class ChangeFollower {
     private boolean failed;
 
     private boolean retryScheduled;
-    private long retryPauseMs = MIN_RETRY_PAUSE_MS;
+    private int retries;
     /** The load of the next update. */
     private @Nullable Task nextLoad;
     /** The monotonic time since which an update waits in the queue. At most one waits. */
@@ -138,7 +138,7 @@ public final class ChangeFollower {
     private synchronized void onUpdated(boolean loaded) {
         if (loaded) {
             failed = false;
-            retryPauseMs = MIN_RETRY_PAUSE_MS;
+            retries = 0;
         }
         if (connected && !failed && nextLoad == null) {
             outdatedNs = queuedNs;
@@ -151,11 +151,11 @@ public final class ChangeFollower {
                 "Could not update the {} from ZooKeeper. The last known ones stay in effect. Reading all of them again"
                         + " within {} ms",
                 state.name(),
-                retryPauseMs,
+                BACKOFF.afterFailures(retries + 1),
                 failure);
         if (!retryScheduled) {
             retryScheduled = true;
-            timer.schedule(this::retry, retryPauseMs, TimeUnit.MILLISECONDS);
+            timer.schedule(this::retry, BACKOFF.afterFailures(retries + 1), TimeUnit.MILLISECONDS);
         }
     }
 
@@ -165,7 +165,7 @@ public final class ChangeFollower {
             if (!failed) {
                 return;
             }
-            retryPauseMs = Math.min(2 * retryPauseMs, MAX_RETRY_PAUSE_MS);
+            retries++;
         }
         requestUpdate(state.load());
     }

@@ -1,5 +1,6 @@
 package io.barnabas.connect.elasticsearch;
 
+import io.barnabas.common.concurrent.Backoff;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -9,10 +10,9 @@ import org.apache.kafka.connect.sink.SinkTaskContext;
 /** Tells Connect when to pass the same records again. The time between two attempts doubles. */
 final class Retries {
     private static final long LONGEST_BACKOFF_MS = 60_000;
-    private static final int MOST_DOUBLINGS = 16;
 
     private final int maxRetries;
-    private final long firstBackoffMs;
+    private final Backoff backoff;
     private final SinkTaskContext context;
     private final LongSupplier nanoTime;
     private int retries;
@@ -21,7 +21,8 @@ final class Retries {
 
     Retries(ElasticsearchSinkConfig config, SinkTaskContext context, LongSupplier nanoTime) {
         maxRetries = config.getInt(ElasticsearchSinkConfig.MAX_RETRIES);
-        firstBackoffMs = Math.min(LONGEST_BACKOFF_MS, config.getLong(ElasticsearchSinkConfig.RETRY_BACKOFF));
+        long firstBackoffMs = Math.min(LONGEST_BACKOFF_MS, config.getLong(ElasticsearchSinkConfig.RETRY_BACKOFF));
+        backoff = new Backoff(firstBackoffMs, LONGEST_BACKOFF_MS);
         this.context = context;
         this.nanoTime = nanoTime;
     }
@@ -56,8 +57,7 @@ final class Retries {
                             + ElasticsearchSinkConfig.MAX_RETRIES + "). Restart it when the server is available.",
                     failure);
         }
-        long backoffMs = Math.min(LONGEST_BACKOFF_MS, firstBackoffMs << Math.min(retries, MOST_DOUBLINGS));
-        retries++;
+        long backoffMs = backoff.afterFailures(++retries);
         nextAttemptNanos = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(backoffMs);
         cause = failure;
         return passAgainIn(backoffMs);

@@ -3,6 +3,7 @@ package io.barnabas.schema.client;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.rest.RestClient;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -21,8 +22,7 @@ final class RegistryConnection {
     private static final String ACCEPT = CONTENT_TYPE + ", application/json";
     private static final Map<String, String> GET_HEADERS = Map.of("Accept", ACCEPT);
     private static final Map<String, String> POST_HEADERS = Map.of("Accept", ACCEPT, "Content-Type", CONTENT_TYPE);
-    private static final long FIRST_BACKOFF_MS = 100;
-    private static final long MAX_BACKOFF_MS = 2_000;
+    private static final Backoff BACKOFF = new Backoff(100, 2_000);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final List<RegistrySettings.Address> addresses;
@@ -47,11 +47,10 @@ final class RegistryConnection {
      */
     JsonNode request(String path, JsonNode body) {
         long deadline = System.nanoTime() + patience.toNanos();
-        boolean hasWaited = false;
-        for (long backoffMs = FIRST_BACKOFF_MS; ; backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS)) {
+        for (int attempt = 1; ; attempt++) {
             try {
                 JsonNode answer = requestOnce(path, body);
-                if (hasWaited) {
+                if (attempt > 1) {
                     notices.accept("The schema registry answers again.");
                 }
                 return answer;
@@ -59,11 +58,10 @@ final class RegistryConnection {
                 if (!e.isRetriable() || System.nanoTime() - deadline >= 0) {
                     throw e;
                 }
-                if (!hasWaited) {
+                if (attempt == 1) {
                     notices.accept(e.getMessage() + " Retrying for up to " + patience.toSeconds() + " s.");
                 }
-                hasWaited = true;
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(backoffMs));
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(BACKOFF.afterFailures(attempt)));
                 if (Thread.currentThread().isInterrupted()) {
                     throw e;
                 }

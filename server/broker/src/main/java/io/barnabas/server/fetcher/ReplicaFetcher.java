@@ -2,6 +2,7 @@ package io.barnabas.server.fetcher;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchResponseData;
@@ -490,7 +491,7 @@ final class ReplicaFetcher {
         session.remove(partition);
         questions.remove(partition);
         partition.delayed = true;
-        after(pauseMs(failuresInARow), () -> {
+        afterBackoff(failuresInARow, () -> {
             partition.delayed = false;
             if (!partition.isReleased() && activity != Activity.CLOSED) {
                 schedule(partition);
@@ -518,7 +519,7 @@ final class ReplicaFetcher {
     private void pause() {
         activity = Activity.PAUSED;
         int pause = ++pauses;
-        after(pauseMs(failures), () -> {
+        afterBackoff(failures, () -> {
             if (activity == Activity.PAUSED && pause == pauses) {
                 activity = Activity.IDLE;
                 proceed();
@@ -526,12 +527,9 @@ final class ReplicaFetcher {
         });
     }
 
-    private long pauseMs(int failuresInARow) {
-        int doublings = Math.min(failuresInARow - 1, 16);
-        return Math.min(config.replication().fetchBackoffMs(), (long) FIRST_PAUSE_MS << doublings);
-    }
-
-    private void after(long delayMs, Runnable task) {
-        Loop.trySchedule(link.loop(), task, delayMs);
+    private void afterBackoff(int failuresInARow, Runnable task) {
+        long maxMs = config.replication().fetchBackoffMs();
+        Backoff backoff = new Backoff(Math.min(FIRST_PAUSE_MS, maxMs), maxMs);
+        Loop.trySchedule(link.loop(), task, backoff.afterFailures(failuresInARow));
     }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.feature.share.delivery;
 
 import io.barnabas.common.LogText;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.Meter;
@@ -41,7 +42,7 @@ public final class SharePartition {
     static final long RETRY_MS = 500;
 
     private static final int MAX_DEAD_LETTERS_PER_WRITE = 500;
-    private static final long MAX_DEAD_LETTER_PAUSE_MS = 10_000;
+    private static final Backoff DEAD_LETTER_BACKOFF = new Backoff(RETRY_MS, 10_000);
     private static final Logger LOG = LoggerFactory.getLogger(SharePartition.class);
 
     private final ShareKey key;
@@ -68,7 +69,7 @@ public final class SharePartition {
     /** Whether dead letters are being written, or their next attempt is scheduled. */
     private boolean archiving;
 
-    private long deadLetterPauseMs = RETRY_MS;
+    private int deadLetterFailures;
     private Future<?> alarm = CompletableFuture.completedFuture(null);
     private long alarmMs = InFlightRecords.NONE;
     private long usedMs;
@@ -311,17 +312,17 @@ public final class SharePartition {
         if (failure == null) {
             records.archive(givenUp.subList(0, written));
             archiving = false;
-            deadLetterPauseMs = RETRY_MS;
+            deadLetterFailures = 0;
             afterChange(limits());
         } else if (isOpen()) {
+            long backoffMs = DEAD_LETTER_BACKOFF.afterFailures(++deadLetterFailures);
             LOG.warn(
                     "Could not write the dead letter of {} at offset {}. The record stays in flight. Trying again in {} ms: {}",
                     this,
                     givenUp.get(0).offset(),
-                    deadLetterPauseMs,
+                    backoffMs,
                     Futures.cause(failure).toString());
-            services.schedule(this::writeDeadLetters, deadLetterPauseMs);
-            deadLetterPauseMs = Math.min(2 * deadLetterPauseMs, MAX_DEAD_LETTER_PAUSE_MS);
+            services.schedule(this::writeDeadLetters, backoffMs);
         }
     }
 

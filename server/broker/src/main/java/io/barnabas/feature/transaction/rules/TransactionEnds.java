@@ -3,6 +3,7 @@ package io.barnabas.feature.transaction.rules;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.CoordinatorTimer;
@@ -17,8 +18,7 @@ import java.util.function.Consumer;
  * the coordinator interrupts this, and the next coordinator continues.
  */
 final class TransactionEnds {
-    private static final long FIRST_RETRY_MS = 100;
-    private static final long MAX_RETRY_MS = 10_000;
+    private static final Backoff BACKOFF = new Backoff(100, 10_000);
 
     private final int coordinatorEpoch;
     private final Transactions transactions;
@@ -111,7 +111,7 @@ final class TransactionEnds {
         TransactionEntry entry = requireNonNull(transactions.find(transactionalId));
         if (entry.unmarked().isEmpty()) {
             // It never touched a partition.
-            completeLater(transactionalId, 0, FIRST_RETRY_MS);
+            completeLater(transactionalId, 0, 1);
             return;
         }
         TransactionMetadata metadata = entry.metadata();
@@ -132,10 +132,10 @@ final class TransactionEnds {
             return CoordinatorResult.nothing();
         }
         entry.onMarked(partitions);
-        return maybeComplete(nowMs, marker.transactionalId(), FIRST_RETRY_MS);
+        return maybeComplete(nowMs, marker.transactionalId(), 1);
     }
 
-    private CoordinatorResult maybeComplete(long nowMs, String transactionalId, long retryMs) {
+    private CoordinatorResult maybeComplete(long nowMs, String transactionalId, int attempt) {
         TransactionEntry entry = transactions.find(transactionalId);
         if (entry == null
                 || entry.isUncommitted()
@@ -147,13 +147,13 @@ final class TransactionEnds {
             // No retry: when this broker stops leading, the term cancels its timers.
             if (error != Errors.NONE && !entry.isUncommitted()) {
                 log.debug("Completion of {} is written again: {}", transactionalId, error);
-                completeLater(transactionalId, retryMs, Math.min(2 * retryMs, MAX_RETRY_MS));
+                completeLater(transactionalId, BACKOFF.afterFailures(attempt), attempt + 1);
             }
         });
     }
 
-    private void completeLater(String transactionalId, long delayMs, long retryMs) {
-        timer.schedule("complete " + transactionalId, delayMs, nowMs -> maybeComplete(nowMs, transactionalId, retryMs));
+    private void completeLater(String transactionalId, long delayMs, int attempt) {
+        timer.schedule("complete " + transactionalId, delayMs, nowMs -> maybeComplete(nowMs, transactionalId, attempt));
     }
 
     List<String> timedOut(long nowMs) {

@@ -1,6 +1,7 @@
 package io.barnabas.server.coordinator.runtime;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorPartition;
@@ -24,8 +25,7 @@ import java.util.function.Function;
  * blocks.
  */
 public final class CoordinatorShards<S extends CoordinatorShard> implements PartitionListener {
-    private static final long FIRST_RETRY_MS = 1_000;
-    private static final long MAX_RETRY_MS = 60_000;
+    private static final Backoff BACKOFF = new Backoff(1_000, 60_000);
 
     /** Creates an empty shard of a partition for a term. */
     @FunctionalInterface
@@ -39,10 +39,9 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
     /**
      * An attempt to load a partition.
      *
-     * @param retryMs how long after its failure the next one follows
+     * @param attempt counts from 1
      */
-    private record Load<S extends CoordinatorShard>(
-            Hosted<S> target, S shard, int epoch, long retryMs, long orderedNs) {
+    private record Load<S extends CoordinatorShard>(Hosted<S> target, S shard, int epoch, int attempt, long orderedNs) {
         TopicPartition topicPartition() {
             return target.owned().partition().topicPartition();
         }
@@ -163,11 +162,11 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
             return;
         }
         settings.reporter().onScheduled(partition.partition().topicPartition(), sinceEpoch);
-        scheduleLoad(target, shard, sinceEpoch, FIRST_RETRY_MS);
+        scheduleLoad(target, shard, sinceEpoch, 1);
     }
 
-    private void scheduleLoad(Hosted<S> target, S shard, int epoch, long retryMs) {
-        Load<S> load = new Load<>(target, shard, epoch, retryMs, threads.time().nanoseconds());
+    private void scheduleLoad(Hosted<S> target, S shard, int epoch, int attempt) {
+        Load<S> load = new Load<>(target, shard, epoch, attempt, threads.time().nanoseconds());
         Loop.tryExecute(threads.loader(), () -> load(load));
     }
 
@@ -289,16 +288,17 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
 
     /** The disk may be full or slow only for a moment, so the load is retried as long as this broker leads. */
     private void onLoadFailed(Load<S> load, Exception why) {
-        settings.reporter().onFailed(load.topicPartition(), load.retryMs(), why);
+        long backoffMs = BACKOFF.afterFailures(load.attempt());
+        settings.reporter().onFailed(load.topicPartition(), backoffMs, why);
         OwnedPartition owned = load.target().owned();
         owned.executeAlways(() -> load.target().machine().onLoadFailed(load.epoch()));
-        Loop.trySchedule(threads.timers(), () -> owned.executeAlways(() -> loadAgain(load)), load.retryMs());
+        Loop.trySchedule(threads.timers(), () -> owned.executeAlways(() -> loadAgain(load)), backoffMs);
     }
 
     private void loadAgain(Load<S> failed) {
         S shard = failed.target().machine().beginLoadAgain(failed.epoch());
         if (shard != null) {
-            scheduleLoad(failed.target(), shard, failed.epoch(), Math.min(2 * failed.retryMs(), MAX_RETRY_MS));
+            scheduleLoad(failed.target(), shard, failed.epoch(), failed.attempt() + 1);
         }
     }
 
