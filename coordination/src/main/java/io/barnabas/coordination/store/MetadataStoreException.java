@@ -1,5 +1,6 @@
 package io.barnabas.coordination.store;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.CoordinationException;
 
 /**
@@ -58,11 +59,6 @@ public final class MetadataStoreException extends CoordinationException {
 
     /** The code of a failed future's cause; OTHER for anything that is no answer of the store. */
     public static Code codeOf(Throwable thrown) {
-        Throwable cause = thrown;
-        while (cause instanceof java.util.concurrent.CompletionException
-                || cause instanceof java.util.concurrent.ExecutionException) {
-            cause = cause.getCause();
-        }
-        return cause instanceof MetadataStoreException e ? e.code : Code.OTHER;
+        return Futures.cause(thrown) instanceof MetadataStoreException e ? e.code : Code.OTHER;
     }
 }

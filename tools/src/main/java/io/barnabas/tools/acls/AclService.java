@@ -3,6 +3,7 @@ package io.barnabas.tools.acls;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.common.acl.AclBinding;
 import io.barnabas.common.acl.AclBindingFilter;
+import io.barnabas.common.concurrent.Futures;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +50,6 @@ interface AclService extends AutoCloseable {
     /** Waits for all of them, and fails if one has failed. */
     static void await(Collection<? extends CompletableFuture<?>> futures)
             throws ExecutionException, InterruptedException {
-        CompletableFuture.allOf(futures.toArray(new CompletableFuture<?>[0])).get();
+        Futures.all(futures).get();
     }
 }

@@ -5,6 +5,7 @@ import io.barnabas.clients.producer.transaction.ProducerIdentity;
 import io.barnabas.clients.producer.transaction.TransactionManager;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.record.Compression;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -353,8 +354,7 @@ final class RecordAccumulator {
         flushes.incrementAndGet();
         List<CompletableFuture<Void>> pending = new ArrayList<>();
         incomplete.forEach(batch -> pending.add(batch.settled()));
-        return CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new))
-                .whenComplete((nothing, failure) -> flushes.decrementAndGet());
+        return Futures.all(pending).whenComplete((nothing, failure) -> flushes.decrementAndGet());
     }
 
     /** Accepts no more records. Threads that wait for memory fail. */

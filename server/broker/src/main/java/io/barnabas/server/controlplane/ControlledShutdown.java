@@ -1,6 +1,7 @@
 package io.barnabas.server.controlplane;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.ControlledShutdownRequestData;
 import io.barnabas.common.message.ControlledShutdownResponseData;
 import io.barnabas.common.protocol.ApiMessage;
@@ -126,7 +127,7 @@ public final class ControlledShutdown {
         try {
             return (ControlledShutdownResponseData) answer.get(2 * patienceMs, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            Throwable cause = e instanceof ExecutionException ? e.getCause() : e;
+            Throwable cause = Futures.cause(e);
             LOG.warn(
                     "{} Error during controlled shutdown: {}. If the controller needs more time to move the leaders,"
                             + " raise controller.socket.timeout.ms.",

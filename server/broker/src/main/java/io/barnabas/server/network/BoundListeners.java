@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.concurrent.Futures;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -70,7 +71,7 @@ final class BoundListeners {
     /** Begins to accept connections, also on listeners that are opened later. */
     synchronized void accept(Map<String, CompletableFuture<?>> ready) {
         accepting = true;
-        CompletableFuture<?> all = CompletableFuture.allOf(ready.values().toArray(CompletableFuture<?>[]::new));
+        CompletableFuture<?> all = Futures.all(ready.values());
         for (BoundListener listener : listeners) {
             ready.getOrDefault(listener.endpoint().listenerName(), all).thenRun(() -> startAccepting(listener));
         }

@@ -1,5 +1,6 @@
 package io.barnabas.server.quota;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.metadata.ConfigEntity;
 import java.util.ArrayList;
@@ -52,11 +53,10 @@ public final class QuotaReader {
 
     private static CompletableFuture<Map<ConfigEntity, Map<String, String>>> union(
             List<CompletableFuture<Map<ConfigEntity, Map<String, String>>>> parts) {
-        return CompletableFuture.allOf(parts.toArray(new CompletableFuture<?>[0]))
-                .thenApply(nothing -> {
-                    Map<ConfigEntity, Map<String, String>> union = new HashMap<>();
-                    parts.forEach(part -> union.putAll(part.join()));
-                    return union;
-                });
+        return Futures.all(parts).thenApply(nothing -> {
+            Map<ConfigEntity, Map<String, String>> union = new HashMap<>();
+            parts.forEach(part -> union.putAll(part.join()));
+            return union;
+        });
     }
 }

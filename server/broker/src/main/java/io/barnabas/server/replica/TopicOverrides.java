@@ -1,5 +1,6 @@
 package io.barnabas.server.replica;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ConfigStore;
@@ -99,7 +100,7 @@ public final class TopicOverrides implements Function<String, Map<String, String
                     synced.thenCompose(nothing -> store.read(ConfigEntity.topic(topic)))
                             .thenAccept(configs -> onRead(topic, configs)));
         }
-        CompletableFuture<Void> all = CompletableFuture.allOf(reads.values().toArray(CompletableFuture[]::new));
+        CompletableFuture<Void> all = Futures.all(reads.values());
         try {
             await(all);
         } catch (ApiException e) {

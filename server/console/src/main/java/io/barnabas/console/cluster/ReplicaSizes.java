@@ -1,6 +1,7 @@
 package io.barnabas.console.cluster;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.DescribeLogDirsRequestData;
 import io.barnabas.common.message.DescribeLogDirsRequestData.DescribableLogDirTopic;
 import io.barnabas.common.message.DescribeLogDirsResponseData;
@@ -70,8 +71,7 @@ public final class ReplicaSizes {
                     add(broker, response, sizes);
                     return null;
                 })));
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-                .handle((nothing, failure) -> sizes);
+        return Futures.all(answers).handle((nothing, failure) -> sizes);
     }
 
     private static void add(int broker, DescribeLogDirsResponseData response, Queue<ReplicaSize> sizes) {

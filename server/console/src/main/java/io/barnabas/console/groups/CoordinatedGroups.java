@@ -1,6 +1,7 @@
 package io.barnabas.console.groups;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.ListGroupsRequestData;
 import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
 import io.barnabas.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
@@ -85,7 +86,7 @@ public final class CoordinatedGroups implements Supplier<List<ConsumerGroup>> {
     private List<ConsumerGroup> read(List<ListedGroup> listed, long deadlineMs) {
         List<CompletableFuture<ConsumerGroup>> answers =
                 listed.stream().map(this::read).toList();
-        await(CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new)), deadlineMs);
+        await(Futures.all(answers), deadlineMs);
         return answers.stream()
                 .map(answer -> answer.getNow(null))
                 .filter(group -> group != null)

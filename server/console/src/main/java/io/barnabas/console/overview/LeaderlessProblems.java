@@ -1,6 +1,7 @@
 package io.barnabas.console.overview;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.OffsetForLeaderEpochResponseData;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Problem;
@@ -59,7 +60,7 @@ final class LeaderlessProblems {
                 .apply(partition)
                 .exceptionally(failure -> Optional.empty())
                 .completeOnTimeout(Optional.empty(), ZOOKEEPER_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                .thenCombine(CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new)), (stored, answered) -> {
+                .thenCombine(Futures.all(ends), (stored, answered) -> {
                     ElectionAdvice advice = ElectionAdvice.of(
                             partition,
                             stored.orElse(null),

@@ -1,10 +1,10 @@
 package io.barnabas.plugins.login;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.security.sasl.AbstractSaslClient;
 import io.barnabas.common.security.sasl.SaslLogin;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletionException;
 import javax.security.auth.login.LoginException;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
@@ -79,7 +79,7 @@ final class PluginLogin implements SaslLogin {
         try {
             return SecurityManagerCompatibility.get().callAs(manager.subject(), step);
         } catch (RuntimeException | LinkageError e) {
-            Throwable cause = e instanceof CompletionException ? e.getCause() : e;
+            Throwable cause = Futures.cause(e);
             throw new SaslException("The login with the plugin " + className + " failed: " + cause, cause);
         }
     }

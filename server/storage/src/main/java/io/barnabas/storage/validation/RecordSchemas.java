@@ -1,5 +1,6 @@
 package io.barnabas.storage.validation;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.BatchRewriter;
 import io.barnabas.common.record.CorruptRecordException;
@@ -182,18 +183,17 @@ public final class RecordSchemas {
     public CompletableFuture<RecordValidationException> verdict() {
         Map<SchemaId, CompletableFuture<Answer>> answers = new LinkedHashMap<>();
         unknown.keySet().forEach(id -> answers.put(id, schemaIds.ask(id)));
-        return CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new))
-                .thenApply(nothing -> {
-                    boolean isAnswered = !hasTooManyIds;
-                    for (Map.Entry<SchemaId, CompletableFuture<Answer>> answer : answers.entrySet()) {
-                        switch (answer.getValue().join()) {
-                            case EXISTS -> {}
-                            case UNKNOWN -> errors.addAll(unknown.get(answer.getKey()));
-                            case NONE -> isAnswered = false;
-                        }
-                    }
-                    return !errors.isEmpty() ? refusal() : isAnswered ? null : noAnswer();
-                });
+        return Futures.all(answers.values()).thenApply(nothing -> {
+            boolean isAnswered = !hasTooManyIds;
+            for (Map.Entry<SchemaId, CompletableFuture<Answer>> answer : answers.entrySet()) {
+                switch (answer.getValue().join()) {
+                    case EXISTS -> {}
+                    case UNKNOWN -> errors.addAll(unknown.get(answer.getKey()));
+                    case NONE -> isAnswered = false;
+                }
+            }
+            return !errors.isEmpty() ? refusal() : isAnswered ? null : noAnswer();
+        });
     }
 
     private RecordValidationException refusal() {

@@ -1,6 +1,7 @@
 package io.barnabas.feature.share.coordinator;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorResult;
@@ -75,7 +76,7 @@ public final class ShareProgress {
             }
         }
         // The ends come second, so that none is older than its state.
-        return CompletableFuture.allOf(summaries.values().toArray(new CompletableFuture<?>[0]))
+        return Futures.all(summaries.values())
                 .exceptionally(ofOne -> null)
                 .thenCompose(nothing -> highWatermarks.highWatermarks(summaries.keySet()))
                 .thenApply(ends -> {

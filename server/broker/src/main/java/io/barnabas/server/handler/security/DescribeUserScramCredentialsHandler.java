@@ -101,7 +101,7 @@ public final class DescribeUserScramCredentialsHandler
                 results.add(configStore.read(ConfigEntity.user(name)).thenApply(settings -> describe(name, settings)));
             }
         }
-        return CompletableFuture.allOf(results.toArray(new CompletableFuture<?>[0]))
+        return Futures.all(results)
                 .thenApply(
                         nothing -> results.stream().map(CompletableFuture::join).toList());
     }

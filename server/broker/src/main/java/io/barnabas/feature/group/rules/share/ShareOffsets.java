@@ -3,6 +3,7 @@ package io.barnabas.feature.group.rules.share;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorRecord;
@@ -262,13 +263,12 @@ public final class ShareOffsets {
                 partition,
                 call.apply(new ShareKey(groupId, partition))
                         .handle((nothing, thrown) -> thrown == null ? Errors.NONE : Errors.forException(thrown))));
-        return CompletableFuture.allOf(calls.values().toArray(new CompletableFuture<?>[0]))
-                .thenApply(nothing -> {
-                    Map<PartitionId, Errors> failed = new TreeMap<>();
-                    calls.forEach((partition, outcome) -> failed.put(partition, outcome.getNow(Errors.NONE)));
-                    failed.values().removeIf(error -> error == Errors.NONE);
-                    return failed;
-                });
+        return Futures.all(calls.values()).thenApply(nothing -> {
+            Map<PartitionId, Errors> failed = new TreeMap<>();
+            calls.forEach((partition, outcome) -> failed.put(partition, outcome.getNow(Errors.NONE)));
+            failed.values().removeIf(error -> error == Errors.NONE);
+            return failed;
+        });
     }
 
     private void finish(GroupDecision decision, ModernGroup group, Operation operation, Failures failures) {
