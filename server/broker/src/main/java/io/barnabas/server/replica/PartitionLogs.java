@@ -72,30 +72,28 @@ public interface PartitionLogs {
     PartitionLog getOrCreate(TopicPartition topicPartition, Uuid topicId, boolean isNew);
 
     /** Whether the partition has a log that is not recovered yet: then {@link #getOrCreate} has to wait for it. */
-    default boolean isLoading(TopicPartition topicPartition) {
-        return false;
-    }
+    boolean isLoading(TopicPartition topicPartition);
 
     /** Asks to recover this partition's log before others. */
-    default void want(TopicPartition topicPartition) {}
+    void want(TopicPartition topicPartition);
 
     /**
      * Sets the listener for logs that have finished loading. It is called on any thread. Call once, before the first
      * role.
      */
-    default void setSettledListener(Consumer<TopicPartition> listener) {}
+    void setSettledListener(Consumer<TopicPartition> listener);
 
     /** Sets the listener for the moment when logs that were refused can be created. It is called on any thread. Call once. */
-    default void setRoomListener(Runnable listener) {}
+    void setRoomListener(Runnable listener);
 
     /** Calls that listener, because a log that was refused can be created now. */
-    default void askForRoles() {}
+    void askForRoles();
 
     /** Renames the log's directory at once and deletes its files later. Does nothing if there is no log. */
     void delete(TopicPartition topicPartition);
 
     /** Makes the renames of {@link #delete} durable, with one fsync for each log directory that had any. */
-    default void flushDeletions() {}
+    void flushDeletions();
 
     /**
      * Closes a loaded log that has no role, and keeps it as a stray directory. Does nothing if there is no log.
@@ -106,45 +104,41 @@ public interface PartitionLogs {
     void setAside(TopicPartition topicPartition, String reason);
 
     /** While this is false, a shutdown counts as a crash, so that the controller does not rely on these logs afterwards. */
-    default void allowCleanShutdown(boolean allowed) {}
+    void allowCleanShutdown(boolean allowed);
 
     /**
      * A move adds this broker to a partition that has a leader. Deletes a log from earlier times that may bring erased records back.
      *
      * @param inSync the number of in-sync replicas, which this broker is not among
      */
-    default void deleteIfOutdated(TopicPartition topicPartition, Uuid topicId, int inSync) {}
+    void deleteIfOutdated(TopicPartition topicPartition, Uuid topicId, int inSync);
 
     /**
      * Decides whether the partition's log is {@link LogRepair#isWithheld withheld}. Call it before a new log gets records.
      *
      * @throws io.barnabas.common.protocol.ApiException KAFKA_STORAGE_ERROR
      */
-    default void withholdIfOutdated(TopicPartition topicPartition) {}
+    void withholdIfOutdated(TopicPartition topicPartition);
 
     /**
      * The withheld log that was set aside, while the partition's log is only a shorter copy of it.
      *
      * @throws io.barnabas.common.protocol.ApiException KAFKA_STORAGE_ERROR
      */
-    default Optional<KeptLog> kept(TopicPartition topicPartition) {
-        return Optional.empty();
-    }
+    Optional<KeptLog> kept(TopicPartition topicPartition);
 
     /**
      * Sets the copy aside, and makes the kept log the partition's log again.
      *
      * @throws io.barnabas.common.protocol.ApiException KAFKA_STORAGE_ERROR
      */
-    default void putBack(KeptLog kept) {}
+    void putBack(KeptLog kept);
 
     /** Deletes the withheld logs that were set aside, if their new copies are in sync and have their records. */
-    default void deleteReplaced(Predicate<TopicPartition> isInSync) {}
+    void deleteReplaced(Predicate<TopicPartition> isInSync);
 
     /** Tells which records the partition's log lacks. Empty if there is no log. It does not access the disk. */
-    default Optional<LogRepair> repair(TopicPartition topicPartition) {
-        return Optional.empty();
-    }
+    Optional<LogRepair> repair(TopicPartition topicPartition);
 
     /** The topic was deleted: data that {@link #prepare} has read for it is invalid. */
     void forget(String topic);
@@ -165,12 +159,10 @@ public interface PartitionLogs {
     boolean isIn(PartitionLog log, String directory);
 
     /** Whether a log may be moved to the directory of that path: NONE, LOG_DIR_NOT_FOUND or KAFKA_STORAGE_ERROR. */
-    default Errors checkDirectory(String directory) {
-        return Errors.LOG_DIR_NOT_FOUND;
-    }
+    Errors checkDirectory(String directory);
 
     /** Sets the directory in which to create the log of a partition that has no log yet. */
-    default void prefer(TopicPartition topicPartition, String directory) {}
+    void prefer(TopicPartition topicPartition, String directory);
 
     /**
      * Begins a copy of a log in another directory. It replaces an earlier copy.
@@ -178,9 +170,7 @@ public interface PartitionLogs {
      * @param onMoved receives the copy when it takes the place of the log, in an event of the partition's owner
      * @throws io.barnabas.common.protocol.ApiException KAFKA_STORAGE_ERROR, LOG_DIR_NOT_FOUND
      */
-    default LogMove beginMove(PartitionLog log, String directory, Consumer<PartitionLog> onMoved) {
-        throw Errors.LOG_DIR_NOT_FOUND.exception();
-    }
+    LogMove beginMove(PartitionLog log, String directory, Consumer<PartitionLog> onMoved);
 
     /** Writes the high watermarks of all logs to the checkpoint files (replication-offset-checkpoint). */
     void checkpointHighWatermarks();

@@ -5,7 +5,9 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.InMemoryLog;
+import io.barnabas.storage.log.KeptLog;
 import io.barnabas.storage.log.LogDirAtStart;
+import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Logs in memory. */
 final class FakeLogs implements PartitionLogs {
@@ -119,5 +123,49 @@ final class FakeLogs implements PartitionLogs {
     @Override
     public void checkpointHighWatermarks() {
         checkpoints++;
+    }
+
+    @Override
+    public void setSettledListener(Consumer<TopicPartition> listener) {}
+
+    @Override
+    public void setRoomListener(Runnable listener) {}
+
+    @Override
+    public void allowCleanShutdown(boolean allowed) {}
+
+    @Override
+    public void deleteIfOutdated(TopicPartition topicPartition, Uuid topicId, int inSync) {}
+
+    @Override
+    public void withholdIfOutdated(TopicPartition topicPartition) {}
+
+    @Override
+    public Optional<KeptLog> kept(TopicPartition topicPartition) {
+        return Optional.empty();
+    }
+
+    @Override
+    public void putBack(KeptLog kept) {}
+
+    @Override
+    public void deleteReplaced(Predicate<TopicPartition> isInSync) {}
+
+    @Override
+    public Optional<LogRepair> repair(TopicPartition topicPartition) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Errors checkDirectory(String directory) {
+        return Errors.LOG_DIR_NOT_FOUND;
+    }
+
+    @Override
+    public void prefer(TopicPartition topicPartition, String directory) {}
+
+    @Override
+    public LogMove beginMove(PartitionLog log, String directory, Consumer<PartitionLog> onMoved) {
+        throw Errors.LOG_DIR_NOT_FOUND.exception();
     }
 }
