@@ -1,6 +1,7 @@
 package io.barnabas.server;
 
 import io.barnabas.common.GuardedScheduler;
+import io.barnabas.server.threads.BrokerExecutors;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;

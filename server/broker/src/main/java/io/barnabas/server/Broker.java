@@ -57,6 +57,7 @@ import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.ReplicaManagerConfig;
 import io.barnabas.server.replica.ReplicaPeers;
 import io.barnabas.server.replica.RequestTimer;
+import io.barnabas.server.threads.BrokerExecutors;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.ArrayList;
 import java.util.HashSet;

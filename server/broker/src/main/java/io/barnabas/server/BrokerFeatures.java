@@ -60,6 +60,7 @@ import io.barnabas.server.replica.BrokerProblems;
 import io.barnabas.server.replica.OtherReplicas;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.StrayLogs;
+import io.barnabas.server.threads.BrokerExecutors;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

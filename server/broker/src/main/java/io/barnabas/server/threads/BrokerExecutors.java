@@ -1,4 +1,4 @@
-package io.barnabas.server;
+package io.barnabas.server.threads;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
