@@ -45,7 +45,7 @@ import io.barnabas.server.handler.AutoTopicCreation;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.levels.ClusterFeature;
-import io.barnabas.server.link.BrokerLink;
+import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import io.barnabas.server.metrics.PurgatoryMetrics;
@@ -423,14 +423,9 @@ public final class Broker {
         return features.shareProgress();
     }
 
-    /**
-     * A new link to another broker, or null if the broker is not known to be alive. The caller closes it.
-     *
-     * @param clientId how this broker names itself in the requests
-     */
-    public BrokerLink openLink(int otherId, String clientId) {
-        EndPoint endPoint = endPointOf(otherId);
-        return endPoint == null ? null : ports.links().open(otherId, endPoint, clientId);
+    /** Returns a new client for the brokers of the cluster. The caller closes it. */
+    public BrokerClient newClient(String clientId, int timeoutMs) {
+        return new BrokerClient(ports.links(), this::endPointOf, clientId, timeoutMs);
     }
 
     /** Has the controller move leaderships away from this broker. Blocks: see {@link ControlledShutdown}. */

@@ -424,10 +424,7 @@ public final class BrokerFeatures {
     }
 
     private BrokerClient brokerClient(IntFunction<EndPoint> endPoints, String clientId) {
-        return new BrokerClient(id -> {
-            EndPoint endPoint = endPoints.apply(id);
-            return endPoint == null ? null : ports.links().open(id, endPoint, clientId);
-        });
+        return new BrokerClient(ports.links(), endPoints, clientId, BrokerClient.DEFAULT_TIMEOUT_MS);
     }
 
     /** Creates the handlers of all features. Call once. */

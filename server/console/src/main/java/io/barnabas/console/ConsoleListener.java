@@ -77,7 +77,7 @@ public final class ConsoleListener implements HttpListener {
                         new PasswordLogins(security, new PeerLogger(broker.brokerId(), broker.time()), broker.time()))
                 : null;
         Access access = new Access(listener, authorizer(broker), logins);
-        BrokerClient brokers = closeLater(new BrokerClient(id -> broker.broker().openLink(id, "console")));
+        BrokerClient brokers = closeLater(broker.broker().newClient("console", BrokerClient.DEFAULT_TIMEOUT_MS));
         PartitionOffsets offsets = new PartitionOffsets(brokers, broker.broker().metadataCache()::image);
         addMonitoring(broker, offsets, access);
         addConsole(broker, brokers, offsets, closeLater(new PageThreads(access)));

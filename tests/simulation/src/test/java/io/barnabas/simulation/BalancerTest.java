@@ -11,7 +11,9 @@ import io.barnabas.common.message.DescribeBalancerRequestData;
 import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.BrokerLink;
@@ -145,8 +147,11 @@ class BalancerTest {
     /** Returns the response of the broker that runs the balancer. */
     private static DescribeBalancerResponseData dryRun(SimulatedCluster cluster, DescribeBalancerRequestData request) {
         SimProcess operator = new SimProcess("operator", 11);
-        BrokerClient brokers =
-                new BrokerClient(id -> new SimLink(cluster.network(), operator, id, "operator", () -> {}));
+        BrokerClient brokers = new BrokerClient(
+                (id, endPoint, clientId) -> new SimLink(cluster.network(), operator, id, clientId, () -> {}),
+                id -> new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "broker-" + id, 9092),
+                "operator",
+                BrokerClient.DEFAULT_TIMEOUT_MS);
         request.setPlan(true).setDryRun(true).setMaxMoves(100);
         for (int id = 0; id < cluster.brokers().size(); id++) {
             CompletableFuture<DescribeBalancerResponseData> response =

@@ -1,45 +1,53 @@
 package io.barnabas.server.link;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.concurrent.Futures;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
 import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.metadata.EndPoint;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Sends requests to any broker of the cluster, this one included, with the permissions of a broker. Callers check those of the
  * user first. Thread-safe.
+ *
+ * <p>A client has its own link to each broker, and replaces it when the broker's address changes. Responses on a link come in
+ * order, so requests that must not wait for each other need separate clients.
  */
 public final class BrokerClient implements AutoCloseable {
+    public static final int DEFAULT_TIMEOUT_MS = 5_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(BrokerClient.class);
-    private static final int DEFAULT_TIMEOUT_MS = 5_000;
     /** A broker that has not answered in time is not asked again for this long. */
     private static final long PAUSE_MS = 10_000;
 
-    private final IntFunction<BrokerLink> links;
+    private final BrokerLinks links;
+    private final IntFunction<EndPoint> endPoints;
+    private final String clientId;
     private final int timeoutMs;
-    private final Map<Integer, Peer> peers = new ConcurrentHashMap<>();
+    private final Map<Integer, Peer> peers = new TreeMap<>();
+    private boolean closed;
 
-    /** A broker, and the newest version of each API that it knows. */
-    private record Peer(BrokerLink link, CompletableFuture<Map<Short, Short>> versions) {}
-
-    /** @param links opens a link to the broker with that id, or returns null if it is not known to be alive */
-    public BrokerClient(IntFunction<BrokerLink> links) {
-        this(links, DEFAULT_TIMEOUT_MS);
-    }
-
-    /** @param timeoutMs the time for each answer, instead of five seconds */
-    public BrokerClient(IntFunction<BrokerLink> links, int timeoutMs) {
+    /**
+     * @param endPoints the address of a broker's inter-broker listener, null if the broker is not known to be alive
+     * @param timeoutMs the time for each response
+     */
+    public BrokerClient(BrokerLinks links, IntFunction<EndPoint> endPoints, String clientId, int timeoutMs) {
         this.links = links;
+        this.endPoints = endPoints;
+        this.clientId = clientId;
         this.timeoutMs = timeoutMs;
     }
 
@@ -61,93 +69,187 @@ public final class BrokerClient implements AutoCloseable {
      * @param reader makes the result from the response. It must not keep records of the response, and must not block
      * @return fails with a {@link LinkException} if there is no answer in time
      */
-    @SuppressWarnings("unchecked")
     public <T extends ApiMessage, R> CompletableFuture<R> send(
             int brokerId, ApiMessage request, int maxVersion, Function<T, R> reader) {
-        Peer peer = peers.computeIfAbsent(brokerId, this::connect);
+        Peer peer = peer(brokerId);
         if (peer == null) {
-            return CompletableFuture.failedFuture(
-                    new LinkException(LinkException.Cause.UNREACHABLE, "Broker " + brokerId + " is not running"));
+            return notRunning(brokerId);
         }
         return peer.versions()
                 .thenCompose(versions -> {
                     int known = versions.getOrDefault(request.apiKey(), (short) 0);
-                    return send(
-                            peer.link(),
-                            request,
-                            (short) Math.min(known, maxVersion),
-                            response -> reader.apply((T) response));
+                    return peer.call(request, (short) Math.min(known, maxVersion), reader);
                 })
                 .whenComplete((result, thrown) -> {
                     if (thrown != null) {
-                        onFailure(brokerId, peer, thrown);
+                        onFailure(peer, thrown);
                     }
                 });
+    }
+
+    /**
+     * Sends a request in a version that the broker is known to support, without ApiVersions. A failure does not delay later
+     * requests.
+     *
+     * @return the response, whose records must not be used. Fails with a {@link LinkException} if there is none in time
+     */
+    public <T extends ApiMessage> CompletableFuture<T> sendInVersion(int brokerId, ApiMessage request, short version) {
+        Peer peer = peer(brokerId);
+        return peer == null ? notRunning(brokerId) : peer.call(request, version, Function.<T>identity());
+    }
+
+    private static <R> CompletableFuture<R> notRunning(int brokerId) {
+        return CompletableFuture.failedFuture(
+                new LinkException(LinkException.Cause.UNREACHABLE, "Broker " + brokerId + " is not running"));
+    }
+
+    /** Whether the broker is known to be alive. */
+    public boolean isAlive(int brokerId) {
+        return endPoints.apply(brokerId) != null;
     }
 
     /**
      * Whether the broker is known not to serve an API. Such a request would make it close the connection. Does not block: the
      * answer is false until the broker has answered any request.
      */
-    public boolean lacks(int brokerId, short apiKey) {
+    public synchronized boolean lacks(int brokerId, short apiKey) {
         Peer peer = peers.get(brokerId);
-        Map<Short, Short> versions = peer == null
+        Map<Short, Short> versions = peer == null || peer.versions == null
                 ? null
-                : peer.versions().exceptionally(failure -> null).getNow(null);
+                : peer.versions.exceptionally(failure -> null).getNow(null);
         return versions != null && !versions.containsKey(apiKey);
     }
 
-    /** The broker may have another address or version when it is asked again. */
-    private void onFailure(int brokerId, Peer peer, Throwable thrown) {
-        Throwable reason = thrown instanceof CompletionException ? thrown.getCause() : thrown;
-        LinkException.Cause cause = reason instanceof LinkException failure ? failure.why() : null;
+    /** The broker may have another version when it is asked again. */
+    private void onFailure(Peer peer, Throwable thrown) {
+        LinkException.Cause cause = Futures.cause(thrown) instanceof LinkException failure ? failure.why() : null;
         if (cause == LinkException.Cause.TIMED_OUT || cause == LinkException.Cause.UNREACHABLE) {
             // Requests on a closed link fail at once. Otherwise each caller would wait for a broker that hangs.
-            peer.link().loop().schedule(() -> peers.remove(brokerId, peer), PAUSE_MS, TimeUnit.MILLISECONDS);
+            Loop.trySchedule(peer.link.loop(), () -> remove(peer), PAUSE_MS);
         } else if (cause != LinkException.Cause.CLOSED) {
-            peers.remove(brokerId, peer);
+            remove(peer);
         }
-        peer.link().close();
+        peer.close();
     }
 
-    private Peer connect(int brokerId) {
-        BrokerLink link = links.apply(brokerId);
-        if (link == null) {
-            return null;
+    private synchronized void remove(Peer peer) {
+        peers.remove(peer.brokerId, peer);
+    }
+
+    /** Returns the link to the broker's present address; null if it has none, or after {@link #close}. */
+    Peer peer(int brokerId) {
+        EndPoint endPoint = endPoints.apply(brokerId);
+        Peer known;
+        Peer opened;
+        synchronized (this) {
+            if (closed || endPoint == null) {
+                return null;
+            }
+            known = peers.get(brokerId);
+            if (known != null && known.endPoint.equals(endPoint)) {
+                return known;
+            }
+            opened = new Peer(brokerId, endPoint);
+            peers.put(brokerId, opened);
         }
-        return new Peer(link, send(link, new ApiVersionsRequestData(), (short) 0, response -> {
-            Map<Short, Short> versions = new HashMap<>();
-            ((ApiVersionsResponseData) response).apiKeys().forEach(api -> versions.put(api.apiKey(), api.maxVersion()));
-            return versions;
-        }));
+        if (known != null) {
+            known.close();
+        }
+        return opened;
     }
 
-    private <R> CompletableFuture<R> send(
-            BrokerLink link, ApiMessage request, short version, Function<ApiMessage, R> reader) {
-        CompletableFuture<R> result = new CompletableFuture<>();
-        link.send(request, version, timeoutMs, new ResponseHandler() {
-            @Override
-            public void onResponse(ApiMessage response, Runnable release) {
-                try {
-                    result.complete(reader.apply(response));
-                } catch (RuntimeException | Error e) {
-                    result.completeExceptionally(Failures.triage(e));
-                } finally {
-                    release.run();
-                }
-            }
-
-            @Override
-            public void onFailure(LinkException failure) {
-                result.completeExceptionally(failure);
-            }
-        });
-        return result;
+    /** Closes the links to brokers that have died or moved, so that their requests need not wait for a time-out. */
+    public void closeOutdated() {
+        closeIf(peer -> !peer.endPoint.equals(endPoints.apply(peer.brokerId)));
     }
 
-    /** Closes the connections. */
+    /** Closes the links. Open and later requests fail. */
     @Override
     public void close() {
-        peers.values().forEach(peer -> peer.link().close());
+        synchronized (this) {
+            closed = true;
+        }
+        closeIf(peer -> true);
+    }
+
+    private void closeIf(Predicate<Peer> condition) {
+        List<Peer> ended;
+        synchronized (this) {
+            ended = peers.values().stream().filter(condition).toList();
+            ended.forEach(this::remove);
+        }
+        ended.forEach(Peer::close);
+    }
+
+    /** The link to one address of a broker. */
+    final class Peer {
+        final int brokerId;
+        final BrokerLink link;
+        private final EndPoint endPoint;
+        /** Null until a request needs them. */
+        private volatile CompletableFuture<Map<Short, Short>> versions;
+
+        private Peer(int brokerId, EndPoint endPoint) {
+            this.brokerId = brokerId;
+            this.endPoint = endPoint;
+            this.link = links.open(brokerId, endPoint, clientId);
+        }
+
+        private synchronized CompletableFuture<Map<Short, Short>> versions() {
+            if (versions == null) {
+                versions = call(new ApiVersionsRequestData(), (short) 0, Peer::maxVersions);
+            }
+            return versions;
+        }
+
+        /** Reads the newest version of each API from a response to ApiVersions. */
+        static Map<Short, Short> maxVersions(ApiMessage response) {
+            Map<Short, Short> newest = new HashMap<>();
+            ((ApiVersionsResponseData) response).apiKeys().forEach(api -> newest.put(api.apiKey(), api.maxVersion()));
+            return newest;
+        }
+
+        @SuppressWarnings("unchecked")
+        private <T extends ApiMessage, R> CompletableFuture<R> call(
+                ApiMessage request, short version, Function<T, R> reader) {
+            CompletableFuture<R> result = new CompletableFuture<>();
+            Consumer<ApiMessage> onResponse = response -> {
+                try {
+                    result.complete(reader.apply((T) response));
+                } catch (RuntimeException | Error e) {
+                    result.completeExceptionally(Failures.triage(e));
+                }
+            };
+            try {
+                send(request, version, onResponse, result::completeExceptionally);
+            } catch (IllegalStateException tooManyRequests) {
+                result.completeExceptionally(tooManyRequests);
+            }
+            return result;
+        }
+
+        /** Calls one of the two callbacks on the link's loop. The bytes of the response are released afterwards. */
+        void send(
+                ApiMessage request, short version, Consumer<ApiMessage> onResponse, Consumer<LinkException> onFailure) {
+            link.send(request, version, timeoutMs, new ResponseHandler() {
+                @Override
+                public void onResponse(ApiMessage response, Runnable release) {
+                    try {
+                        onResponse.accept(response);
+                    } finally {
+                        release.run();
+                    }
+                }
+
+                @Override
+                public void onFailure(LinkException failure) {
+                    onFailure.accept(failure);
+                }
+            });
+        }
+
+        void close() {
+            link.close();
+        }
     }
 }

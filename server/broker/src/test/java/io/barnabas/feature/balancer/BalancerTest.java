@@ -63,7 +63,8 @@ class BalancerTest {
                 1,
                 KafkaConfig.of(Map.of("zookeeper.connect", "localhost:2181")),
                 metadata,
-                new BrokerClient(id -> null),
+                new BrokerClient(
+                        (id, endPoint, clientId) -> null, id -> null, "balancer", BrokerClient.DEFAULT_TIMEOUT_MS),
                 fake(ClusterCoordination.class, Map.of("balancerStore", store, "configStore", configs)),
                 executor,
                 Time.SYSTEM,

@@ -3,6 +3,7 @@ package io.barnabas.server.link;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
@@ -10,6 +11,8 @@ import io.barnabas.common.message.ApiVersionsResponseData.ApiVersion;
 import io.barnabas.common.message.ListGroupsRequestData;
 import io.barnabas.common.message.ListGroupsResponseData;
 import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.metadata.EndPoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
@@ -23,11 +26,12 @@ class BrokerClientTest {
 
     private final ScheduledThreadPoolExecutor loop = new ScheduledThreadPoolExecutor(1);
     private final List<Link> links = new ArrayList<>();
-    private final BrokerClient client = new BrokerClient(this::open);
+    private final BrokerClient client = client(BrokerClient.DEFAULT_TIMEOUT_MS);
     /** Why the broker does not answer; null if it does. */
     private LinkException.Cause failure;
 
     private short knownVersion = 3;
+    private int port = 9092;
     private int lastVersion;
     private int lastTimeoutMs;
 
@@ -36,10 +40,15 @@ class BrokerClientTest {
         loop.shutdownNow();
     }
 
-    private BrokerLink open(int brokerId) {
-        if (brokerId == NO_BROKER) {
-            return null;
-        }
+    private BrokerClient client(int timeoutMs) {
+        return new BrokerClient(
+                this::open,
+                id -> id == NO_BROKER ? null : new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "host", port),
+                "test",
+                timeoutMs);
+    }
+
+    private BrokerLink open(int brokerId, EndPoint endPoint, String clientId) {
         Link link = new Link();
         links.add(link);
         return link;
@@ -95,7 +104,7 @@ class BrokerClientTest {
     void shouldWaitAsLongAsItsOwnerAllows() {
         ask(BROKER);
         assertEquals(5_000, lastTimeoutMs);
-        BrokerClient.await(new BrokerClient(this::open, 25_000).send(BROKER, new ListGroupsRequestData(), 4, r -> r));
+        BrokerClient.await(client(25_000).send(BROKER, new ListGroupsRequestData(), 4, r -> r));
         assertEquals(25_000, lastTimeoutMs);
     }
 
@@ -110,6 +119,27 @@ class BrokerClientTest {
         assertNull(ask(BROKER));
         failure = null;
         assertNotNull(ask(BROKER));
+    }
+
+    @Test
+    void shouldFollowABrokerToItsNewAddress() {
+        ask(BROKER);
+        port++;
+        knownVersion = 2;
+
+        assertNotNull(ask(BROKER));
+        assertTrue(links.get(0).closed);
+        assertEquals(2, lastVersion);
+    }
+
+    @Test
+    void shouldSendAFixedVersionAtOnceAfterATimeOut() {
+        failure = LinkException.Cause.TIMED_OUT;
+        assertNull(BrokerClient.await(client.sendInVersion(BROKER, new ListGroupsRequestData(), (short) 4)));
+        failure = null;
+
+        assertNotNull(BrokerClient.await(client.sendInVersion(BROKER, new ListGroupsRequestData(), (short) 4)));
+        assertEquals(4, lastVersion);
     }
 
     @Test

@@ -7,7 +7,6 @@ import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.link.BrokerClient;
-import io.barnabas.server.link.BrokerLink;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.IntFunction;
@@ -30,11 +29,14 @@ public final class BalancerClient implements AutoCloseable {
     /** Leaves threads for the other pages while the balancer is slow. */
     private final Semaphore plans = new Semaphore(2);
 
-    /** @param self this broker. It knows where the balancer runs, and Apache's brokers do not */
-    public BalancerClient(IntFunction<BrokerLink> links, int self) {
-        this.forStatus = new BrokerClient(links);
-        this.forPlans = new BrokerClient(links, PLAN_TIMEOUT_MS);
-        this.forChanges = new BrokerClient(links, PLAN_TIMEOUT_MS);
+    /**
+     * @param clients creates a client with that time-out
+     * @param self this broker. It knows where the balancer runs, and Apache's brokers do not
+     */
+    public BalancerClient(IntFunction<BrokerClient> clients, int self) {
+        this.forStatus = clients.apply(BrokerClient.DEFAULT_TIMEOUT_MS);
+        this.forPlans = clients.apply(PLAN_TIMEOUT_MS);
+        this.forChanges = clients.apply(PLAN_TIMEOUT_MS);
         this.self = self;
     }
 

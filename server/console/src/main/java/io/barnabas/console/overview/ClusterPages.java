@@ -42,8 +42,9 @@ public final class ClusterPages implements AutoCloseable {
         Disks disks = new Disks(brokers);
         ReplicaSizes sizes = new ReplicaSizes(brokers, broker.broker().metadataCache()::image);
         TopicSettings settings = new TopicSettings(brokers, broker.brokerId());
-        this.balancer = new BalancerClient(id -> broker.broker().openLink(id, "console"), broker.brokerId());
-        this.forErasures = new BrokerClient(id -> broker.broker().openLink(id, "console"));
+        this.balancer =
+                new BalancerClient(timeoutMs -> broker.broker().newClient("console", timeoutMs), broker.brokerId());
+        this.forErasures = broker.broker().newClient("console", BrokerClient.DEFAULT_TIMEOUT_MS);
         Supplier<Commands> commands = () -> Commands.of(
                 broker.config().listeners(),
                 broker.broker().metadataCache().image().brokers().get(broker.brokerId()));

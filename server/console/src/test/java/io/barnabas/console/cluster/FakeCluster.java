@@ -38,7 +38,9 @@ import io.barnabas.common.protocol.MessageWriter;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.console.groups.ClusterGroups;
+import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
@@ -63,14 +65,14 @@ import java.util.function.IntFunction;
  * Brokers with topics and consumer groups, which answer at once. Requests and responses pass through their binary form, as between
  * real brokers.
  */
-public final class FakeCluster implements IntFunction<BrokerLink> {
+public final class FakeCluster implements IntFunction<BrokerClient> {
     private static final long EARLIEST = -2;
     private static final Set<ApiKeys> KAFKA_4 =
             Set.of(ApiKeys.CONSUMER_GROUP_DESCRIBE, ApiKeys.SHARE_GROUP_DESCRIBE, ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS);
 
     public final ManualTime time = new ManualTime();
     public final MetadataCache metadata = new MetadataCache();
-    public final BrokerClient brokers = new BrokerClient(this);
+    public final BrokerClient brokers = apply(BrokerClient.DEFAULT_TIMEOUT_MS);
     public final PartitionOffsets offsets = new PartitionOffsets(brokers, metadata::image);
     public final ClusterGroups groups = new ClusterGroups(brokers, metadata::image, this::partitionOf, time);
     /** Brokers that never answer. */
@@ -153,8 +155,13 @@ public final class FakeCluster implements IntFunction<BrokerLink> {
     }
 
     @Override
-    public BrokerLink apply(int brokerId) {
-        return metadata.image().brokers().containsKey(brokerId) ? new Link(brokerId) : null;
+    public BrokerClient apply(int timeoutMs) {
+        EndPoint address = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "host", 9092);
+        return new BrokerClient(
+                (id, endPoint, clientId) -> new Link(id),
+                id -> metadata.image().brokers().containsKey(id) ? address : null,
+                "console",
+                timeoutMs);
     }
 
     private final class Link implements BrokerLink {
