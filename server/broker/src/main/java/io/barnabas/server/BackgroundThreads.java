@@ -1,11 +1,18 @@
 package io.barnabas.server;
 
+import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.GuardedScheduler;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.threads.BrokerExecutors;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,6 +21,10 @@ import org.slf4j.LoggerFactory;
 final class BackgroundThreads {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundThreads.class);
     private static final long STOP_LIMIT_S = 10;
+    /** One AlterConfigs request may queue a task for each of its topics. */
+    static final int MAX_SLOW_TASKS = 10_000;
+
+    private static final long IDLE_S = 10;
 
     private final ScheduledThreadPoolExecutor scheduler = named("kafka-scheduler");
     private final ScheduledThreadPoolExecutor logScheduler = named("log-scheduler");
@@ -29,6 +40,8 @@ final class BackgroundThreads {
     /** At least two, because each user gets one. */
     private final ScheduledThreadPoolExecutor unpackers = new GuardedScheduler(
             "record-unpacker", Math.max(2, Runtime.getRuntime().availableProcessors() / 2));
+
+    private final List<ExecutorService> slowWork = new CopyOnWriteArrayList<>();
 
     /** An executor for one cleaner thread. The caller must stop it. */
     static ScheduledExecutorService cleaner(int number) {
@@ -49,10 +62,24 @@ final class BackgroundThreads {
                 groupLoader,
                 transactionLoader,
                 conversions,
+                this::newSlowWork,
                 unpackers,
                 assignors,
                 balancer,
                 networkThreads);
+    }
+
+    /** See {@link BrokerExecutors#slowWork}. */
+    private Executor newSlowWork(String kind) {
+        ThreadPoolExecutor thread = DaemonThreads.pool("slow-work-" + kind, 1, MAX_SLOW_TASKS, IDLE_S);
+        thread.setRejectedExecutionHandler((task, rejecting) -> {
+            throw rejecting.isShutdown()
+                    ? new RejectedExecutionException("The broker stops")
+                    : new ApiException(
+                            Errors.REQUEST_TIMED_OUT, "Too many requests of this kind wait. Try again later.");
+        });
+        slowWork.add(thread);
+        return thread;
     }
 
     /** See {@link BrokerExecutors#scheduler}. */
@@ -75,6 +102,7 @@ final class BackgroundThreads {
         // The controller's requests hand work to the other threads, and would fail half done if one of those refused
         // it.
         stop(List.of(stateChanges));
+        stop(slowWork);
         stop(List.of(
                 scheduler,
                 logScheduler,
@@ -88,11 +116,11 @@ final class BackgroundThreads {
                 logRewriter));
     }
 
-    private static void stop(List<ScheduledThreadPoolExecutor> all) {
-        all.forEach(ScheduledThreadPoolExecutor::shutdown);
+    private static void stop(List<ExecutorService> all) {
+        all.forEach(ExecutorService::shutdown);
         try {
             boolean done = true;
-            for (ScheduledThreadPoolExecutor each : all) {
+            for (ExecutorService each : all) {
                 done &= each.awaitTermination(STOP_LIMIT_S, TimeUnit.SECONDS);
             }
             if (!done) {

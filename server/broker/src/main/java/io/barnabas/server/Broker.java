@@ -260,6 +260,7 @@ public final class Broker {
                 dynamicConfig::current,
                 transactionVerifier,
                 ports.executors().conversions(),
+                ports.executors().slowWork(),
                 ports.executors().unpackers(),
                 plugins.configPolicy(),
                 plugins.brokerConfigPolicy(dynamicConfig::current));

@@ -219,7 +219,7 @@ public final class BrokerFeatures {
                         DeadLetterWriter.CLIENT_ID,
                         (broker, link) -> link,
                         BrokerLink::close),
-                executors.conversions(),
+                executors.slowWork().apply("dead-letters"),
                 ports.time());
         DeliveryMetrics metrics = new DeliveryMetrics(ports.metrics());
         DeliveryServices delivery = new DeliveryServices(
@@ -396,7 +396,8 @@ public final class BrokerFeatures {
         Encryption encryption = ports.logServices().encryption();
         return new Feature(
                 "the encryption",
-                services -> EncryptionHandlers.of(encryption, services.conversions()),
+                services ->
+                        EncryptionHandlers.of(encryption, services.slowWork().apply("master-key")),
                 services -> {
                     encryption.follow(metadataCache::image);
                     // A cluster without master keys is spared these reads.
@@ -416,7 +417,7 @@ public final class BrokerFeatures {
                 services -> ErasureHandlers.of(
                         new ErasureRequests(erasures, ports.logServices().rewrites()),
                         metadataCache,
-                        services.conversions(),
+                        services.slowWork().apply("erasure"),
                         new Loop(ports.executors().scheduler(), ports.time())),
                 services -> erasures.start(metadataCache, brokerClient(endPoints, "erasure"), ports.coordination()),
                 NOTHING_TO_LOAD,

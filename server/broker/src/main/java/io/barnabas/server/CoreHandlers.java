@@ -117,7 +117,7 @@ public final class CoreHandlers {
                 store,
                 metadata,
                 new BrokerSecrets(services.config()),
-                services.conversions(),
+                services.slowWork().apply("configs"),
                 new ConfigAlteration.Checks(
                         services.topicConfigPolicy(),
                         services.brokerConfigPolicy(),
@@ -128,7 +128,7 @@ public final class CoreHandlers {
                 new AlterConfigsHandler(alteration, services.brokerConfigs()),
                 new IncrementalAlterConfigsHandler(alteration, services.brokerConfigs()),
                 new DescribeClientQuotasHandler(store),
-                new AlterClientQuotasHandler(store, services.conversions()));
+                new AlterClientQuotasHandler(store, services.slowWork().apply("host-lookup")));
     }
 
     private static List<RequestHandler<?>> security(ApiServices services) {

@@ -12,6 +12,7 @@ import io.barnabas.server.metadata.MetadataWaits;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.TransactionVerifier;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -30,8 +31,8 @@ import java.util.function.Supplier;
  * @param controller this broker's part in the controllership; null while it is starting
  * @param brokerConfigs the configuration in force
  * @param transactionVerifier asks coordinators about transactions
- * @param conversions does what may take long: it rewrites records for old consumers, looks up host names and encrypts
- *     secrets
+ * @param conversions rewrites records for old consumers
+ * @param slowWork creates an executor for one named kind of work that may block for long. It runs one task at a time, in order
  * @param unpackers unpacks the batches that are too large for a network thread
  * @param topicConfigPolicy may veto changes of the settings of topics and groups; null if there is none
  * @param brokerConfigPolicy the same for brokers
@@ -50,6 +51,7 @@ public record ApiServices(
         Supplier<BrokerConfigs> brokerConfigs,
         TransactionVerifier transactionVerifier,
         Executor conversions,
+        Function<String, Executor> slowWork,
         Executor unpackers,
         ConfigPolicy topicConfigPolicy,
         ConfigPolicy brokerConfigPolicy) {

@@ -2,9 +2,10 @@ package io.barnabas.server.threads;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
 
 /**
- * The executors for background work. Each one except the network threads runs one task at a time, in order.
+ * The executors for background work. Unless stated otherwise, each one runs one task at a time, in order.
  *
  * @param scheduler time-outs, the check for lagging followers, changes of settings: nothing on it waits for a log directory
  * @param logScheduler flush, retention, deletion, checkpoints: may wait for the disk
@@ -12,7 +13,9 @@ import java.util.concurrent.ScheduledExecutorService;
  * @param coordinatorTimers timers of the coordinators; nothing on it waits for the disk, so that they are on time
  * @param groupLoader loads partitions of groups and expires offsets: may wait for the disk
  * @param transactionLoader loads partitions of transactions and ends those that take too long: may wait for the disk
- * @param conversions rewrites records for old consumers, and looks up host names: may take long
+ * @param conversions rewrites records for old consumers: may take long
+ * @param slowWork creates an executor for one named kind of work that may block for long, such as calls of Vault or DNS. So
+ *     one kind does not delay another. If its queue is full, it throws an {@code ApiException} with REQUEST_TIMED_OUT
  * @param unpackers unpacks batches that are too large for a network thread: may take long. Several tasks at a time
  * @param assignors computes the assignments of groups, and matches regular expressions: may take long. Two tasks at a time
  * @param balancer measures the cluster and plans moves: may compute for seconds
@@ -27,6 +30,7 @@ public record BrokerExecutors(
         ScheduledExecutorService groupLoader,
         ScheduledExecutorService transactionLoader,
         Executor conversions,
+        Function<String, Executor> slowWork,
         Executor unpackers,
         Executor assignors,
         ScheduledExecutorService balancer,

@@ -342,6 +342,7 @@ public final class SimBroker {
                 thread("group-metadata-manager"),
                 thread("transaction-log-manager"),
                 thread("fetch-down-conversion"),
+                kind -> thread("slow-work-" + kind),
                 thread("record-unpacker"),
                 thread("group-assignor"),
                 thread("balancer"),
