@@ -185,6 +185,7 @@ public final class BrokerClient implements AutoCloseable {
     final class Peer {
         final int brokerId;
         final BrokerLink link;
+        final CompletableFuture<Void> closed = new CompletableFuture<>();
         private final EndPoint endPoint;
         /** Null until a request needs them. */
         private volatile CompletableFuture<Map<Short, Short>> versions;
@@ -249,6 +250,7 @@ public final class BrokerClient implements AutoCloseable {
         }
 
         void close() {
+            closed.complete(null);
             link.close();
         }
     }

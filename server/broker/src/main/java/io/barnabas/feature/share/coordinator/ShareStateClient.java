@@ -14,8 +14,9 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.coordinator.runtime.ShardThreads;
+import io.barnabas.server.link.BatchingSender;
+import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.BrokerLinks;
-import io.barnabas.server.link.LinksByBroker;
 import io.barnabas.server.metadata.MetadataCache;
 import java.util.EnumSet;
 import java.util.Set;
@@ -63,7 +64,8 @@ public final class ShareStateClient implements ShareStateStore {
     private final ShareCoordinator local;
     private final MetadataCache metadataCache;
     private final ShardThreads threads;
-    private final LinksByBroker<StateQueue> queues;
+    private final BrokerClient client;
+    private final BatchingSender<StateBatcher.Lane, StateBatcher.Attempt> sender;
     private final AtomicLong openBytes = new AtomicLong();
     private final AtomicLong nextLogNs;
     private final AtomicBoolean creating = new AtomicBoolean();
@@ -88,15 +90,11 @@ public final class ShareStateClient implements ShareStateStore {
         this.threads = threads;
         this.nextLogNs = new AtomicLong(threads.time().nanoseconds());
         int timeoutMs = (int) Math.min(Integer.MAX_VALUE, (long) writeTimeoutMs + NETWORK_MS);
-        this.queues = new LinksByBroker<>(
-                links,
-                endPoints,
-                "share-state-" + brokerId,
-                (broker, link) -> new StateQueue(broker, link, timeoutMs),
-                StateQueue::close);
+        this.client = new BrokerClient(links, endPoints, "share-state-" + brokerId, timeoutMs);
+        this.sender = new BatchingSender<>(client, StateBatcher.SETTINGS, new StateBatcher());
         metadataCache.addListener((image, delta) -> {
             if (delta.hasBrokerChanges()) {
-                queues.closeOutdated();
+                client.closeOutdated();
             }
         });
     }
@@ -172,11 +170,11 @@ public final class ShareStateClient implements ShareStateStore {
     /** Fails the open calls and all later ones. */
     public void close() {
         closed = true;
-        queues.close();
+        client.close();
     }
 
     /** One call with its attempts, of which one runs at a time. */
-    private final class Call<T> implements StateQueue.Attempt {
+    private final class Call<T> implements StateBatcher.Attempt {
         private final CompletableFuture<T> future = new CompletableFuture<>();
         private final long deadlineNs = threads.time().nanoseconds() + TimeUnit.MILLISECONDS.toNanos(RETRY_MS);
         private final long newStartOffset;
@@ -224,13 +222,8 @@ public final class ShareStateClient implements ShareStateStore {
             coordinator = partition == null ? -1 : partition.leader();
             if (coordinator == brokerId) {
                 local.run(index, operation, this);
-                return;
-            }
-            StateQueue queue = queues.get(coordinator);
-            if (queue == null) {
+            } else if (!sender.add(coordinator, StateBatcher.Lane.of(this), this)) {
                 retry(Errors.COORDINATOR_NOT_AVAILABLE);
-            } else {
-                queue.add(this);
             }
         }
 

@@ -10,16 +10,18 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.coordinator.common.GroupPartitioner;
+import io.barnabas.feature.transaction.coordinator.VerificationBatcher.Producer;
+import io.barnabas.feature.transaction.coordinator.VerificationBatcher.Verification;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.TopicImage;
+import io.barnabas.server.link.BatchingSender;
+import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.BrokerLinks;
-import io.barnabas.server.link.LinksByBroker;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.TransactionVerifier;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -36,7 +38,8 @@ public final class CoordinatorVerifier implements TransactionVerifier, AutoClose
     private final Time time;
     private final Histogram durations;
     private final Meter failures;
-    private final LinksByBroker<CoordinatorQueue> queues;
+    private final BrokerClient client;
+    private final BatchingSender<Producer, Verification> sender;
 
     /**
      * @param brokerId this broker
@@ -56,12 +59,9 @@ public final class CoordinatorVerifier implements TransactionVerifier, AutoClose
             Time time,
             Metrics metrics) {
         this.metadataCache = metadataCache;
-        this.queues = new LinksByBroker<>(
-                links,
-                endPoints,
-                "AddPartitionsToTxnSender-" + brokerId,
-                (coordinator, link) -> new CoordinatorQueue(coordinator, link, protocol, requestTimeoutMs),
-                CoordinatorQueue::close);
+        this.client = new BrokerClient(links, endPoints, "AddPartitionsToTxnSender-" + brokerId, requestTimeoutMs);
+        VerificationBatcher batcher = new VerificationBatcher(protocol);
+        this.sender = new BatchingSender<>(client, batcher.settings(), batcher);
         this.time = time;
         this.durations = metrics.histogram(name("VerificationTimeMs"), MILLISECONDS_PER_MICROSECOND);
         this.failures = metrics.meter(name("VerificationFailureRate"), "failures");
@@ -78,16 +78,18 @@ public final class CoordinatorVerifier implements TransactionVerifier, AutoClose
             short producerEpoch,
             Collection<TopicPartition> partitions,
             Consumer<Map<TopicPartition, Errors>> done) {
-        CoordinatorQueue queue = queueOf(transactionalId);
-        if (queue == null) {
-            done.accept(forEach(partitions, Errors.COORDINATOR_NOT_AVAILABLE));
-            return;
-        }
+        Producer producer = new Producer(transactionalId, producerId, producerEpoch);
+        int coordinator = coordinatorOf(transactionalId);
         long beginNs = time.nanoseconds();
-        queue.ask(new Question.Producer(transactionalId, producerId, producerEpoch), partitions, outcomes -> {
+        Verification counted = new Verification(producer, partitions, outcomes -> {
             count(outcomes, time.nanoseconds() - beginNs);
             done.accept(outcomes);
         });
+        if (!sender.add(coordinator, producer, counted)) {
+            // The metrics leave out verifications that have no coordinator.
+            Verification refused = client.isAlive(coordinator) ? counted : new Verification(producer, partitions, done);
+            refused.complete(partition -> Errors.COORDINATOR_NOT_AVAILABLE);
+        }
     }
 
     private void count(Map<TopicPartition, Errors> outcomes, long durationNs) {
@@ -99,26 +101,20 @@ public final class CoordinatorVerifier implements TransactionVerifier, AutoClose
         }
     }
 
-    /** The queue of the transactional id's coordinator; null when it is unknown. */
-    private CoordinatorQueue queueOf(String transactionalId) {
+    /** The id of the transactional id's coordinator; -1 when it is unknown. */
+    private int coordinatorOf(String transactionalId) {
         MetadataImage image = metadataCache.image();
         TopicImage topic = image.topic(InternalTopics.TRANSACTION_STATE);
         if (topic == null || topic.partitionCount() == 0) {
-            return null;
+            return -1;
         }
         PartitionImage state = topic.partition(GroupPartitioner.partitionFor(transactionalId, topic.indexLimit()));
-        return state == null ? null : queues.get(state.leader());
-    }
-
-    static Map<TopicPartition, Errors> forEach(Collection<TopicPartition> partitions, Errors outcome) {
-        Map<TopicPartition, Errors> outcomes = new LinkedHashMap<>();
-        partitions.forEach(partition -> outcomes.put(partition, outcome));
-        return outcomes;
+        return state == null ? -1 : state.leader();
     }
 
     /** Nothing is asked any more; open questions end with an error that producers retry after. */
     @Override
     public void close() {
-        queues.close();
+        client.close();
     }
 }
