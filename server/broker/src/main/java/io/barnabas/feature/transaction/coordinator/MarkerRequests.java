@@ -9,16 +9,50 @@ import io.barnabas.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerP
 import io.barnabas.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerResult;
 import io.barnabas.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerTopicResult;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.feature.transaction.rules.TransactionMarker;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 
 /** Converts markers to WriteTxnMarkers requests, and reads the responses. */
 final class MarkerRequests {
+    /** Partitions in one request, unless a single marker has more. */
+    private static final int MAX_PARTITIONS = 5_000;
+
+    /** Identical markers, which are sent as one. */
+    record Lane(MarkerTerm term, TransactionMarker marker) {}
+
     private MarkerRequests() {}
+
+    /**
+     * Removes the markers of the next request, and drops those of ended terms. The response identifies markers by producer id
+     * only, so a request contains each id once.
+     */
+    static List<OutgoingMarker> take(Map<Lane, Queue<OutgoingMarker>> lanes) {
+        Map<Long, OutgoingMarker> batch = new LinkedHashMap<>();
+        int partitions = 0;
+        Iterator<Queue<OutgoingMarker>> waiting = lanes.values().iterator();
+        while (waiting.hasNext() && partitions < MAX_PARTITIONS) {
+            Queue<OutgoingMarker> lane = waiting.next();
+            OutgoingMarker first = lane.element();
+            long producerId = first.marker().producer().producerId();
+            if (first.term().isOver()) {
+                waiting.remove();
+            } else if (!batch.containsKey(producerId)) {
+                waiting.remove();
+                List<TopicPartition> joined = new ArrayList<>();
+                lane.forEach(each -> joined.addAll(each.partitions()));
+                batch.put(producerId, first.to(joined));
+                partitions += joined.size();
+            }
+        }
+        return new ArrayList<>(batch.values());
+    }
 
     static WriteTxnMarkersRequestData request(Collection<OutgoingMarker> batch) {
         List<WritableTxnMarker> markers = new ArrayList<>(batch.size());

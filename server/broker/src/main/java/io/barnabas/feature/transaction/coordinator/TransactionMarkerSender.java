@@ -7,22 +7,26 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.feature.transaction.coordinator.MarkerRequests.Lane;
 import io.barnabas.feature.transaction.rules.TransactionMarker;
 import io.barnabas.feature.transaction.rules.TransactionMarkers;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
+import io.barnabas.server.link.BatchingSender;
+import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.metadata.MetadataCache;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * is written, the partition is deleted, or the coordinator's term ends. Each transactional id ends one transaction at a time,
  * which limits the number of waiting markers.
  *
- * <p>One executor owns all state. It must run one task at a time. Nothing blocks.
+ * <p>One executor routes the markers and reads the responses. Each broker has one request in flight. Nothing blocks.
  */
 public final class TransactionMarkerSender {
     private static final Logger LOG =
@@ -49,12 +53,11 @@ public final class TransactionMarkerSender {
 
     private final Settings settings;
     private final String prefix;
-    private final BrokerLinks links;
-    private final IntFunction<EndPoint> endPoints;
+    private final BrokerClient client;
+    private final BatchingSender<Lane, OutgoingMarker> sender;
     private final MetadataCache metadataCache;
     private final ScheduledExecutorService executor;
 
-    private final Map<Integer, MarkerDestination> destinations = new TreeMap<>();
     /** Markers without a reachable leader. They are tried again after a pause, or when the cluster has changed. */
     private volatile List<OutgoingMarker> waiting = new ArrayList<>();
 
@@ -73,8 +76,10 @@ public final class TransactionMarkerSender {
             ScheduledExecutorService executor) {
         this.settings = settings;
         this.prefix = "[Transaction Marker Channel Manager " + settings.brokerId() + "]: ";
-        this.links = links;
-        this.endPoints = endPoints;
+        this.client = new BrokerClient(
+                links, endPoints, "broker-" + settings.brokerId() + "-txn-marker-sender", settings.requestTimeoutMs());
+        this.sender = new BatchingSender<>(
+                client, new BatchingSender.Settings(1, Integer.MAX_VALUE, Map.of(), false), new Batcher());
         this.metadataCache = metadataCache;
         this.executor = executor;
         metadataCache.addListener((image, delta) -> execute(this::onMetadataChange));
@@ -104,16 +109,12 @@ public final class TransactionMarkerSender {
         execute(() -> {
             closed = true;
             waiting.clear();
-            destinations.values().forEach(MarkerDestination::close);
-            destinations.clear();
+            client.close();
         });
     }
 
     void send(OutgoingMarker marker) {
-        execute(() -> {
-            route(marker);
-            pump();
-        });
+        execute(() -> route(marker));
     }
 
     private void execute(Runnable task) {
@@ -139,14 +140,18 @@ public final class TransactionMarkerSender {
             if (state == null) {
                 // No partition is known before the first UpdateMetadata. That does not mean it was deleted.
                 (informed ? deleted : leaderless).add(partition);
-            } else if (endPoints.apply(state.leader()) == null) {
+            } else if (!client.isAlive(state.leader())) {
                 leaderless.add(partition);
             } else {
                 byLeader.computeIfAbsent(state.leader(), id -> new ArrayList<>())
                         .add(partition);
             }
         }
-        byLeader.forEach((leader, partitions) -> destination(leader).add(marker.to(partitions)));
+        byLeader.forEach((leader, partitions) -> {
+            if (!sender.add(leader, new Lane(marker.term(), marker.marker()), marker.to(partitions))) {
+                leaderless.addAll(partitions);
+            }
+        });
         if (!leaderless.isEmpty()) {
             waitFor(marker.to(leaderless));
         }
@@ -159,21 +164,6 @@ public final class TransactionMarkerSender {
                     marker.marker().transactionalId());
             marker.term().onWritten(marker.marker(), deleted);
         }
-    }
-
-    private MarkerDestination destination(int broker) {
-        EndPoint endPoint = endPoints.apply(broker);
-        MarkerDestination known = destinations.get(broker);
-        if (known != null && known.endPoint().equals(endPoint)) {
-            return known;
-        }
-        MarkerDestination made = new MarkerDestination(
-                broker, endPoint, links.open(broker, endPoint, "broker-" + settings.brokerId() + "-txn-marker-sender"));
-        destinations.put(broker, made);
-        if (known != null) {
-            known.close().forEach(made::add);
-        }
-        return made;
     }
 
     private void waitFor(OutgoingMarker marker) {
@@ -199,7 +189,6 @@ public final class TransactionMarkerSender {
         List<OutgoingMarker> again = waiting;
         waiting = new ArrayList<>();
         again.forEach(this::route);
-        pump();
     }
 
     /** Finds another leader for the markers of a stopped broker. */
@@ -207,55 +196,56 @@ public final class TransactionMarkerSender {
         if (closed) {
             return;
         }
-        Iterator<MarkerDestination> all = destinations.values().iterator();
-        while (all.hasNext()) {
-            MarkerDestination each = all.next();
-            if (!each.endPoint().equals(endPoints.apply(each.brokerId()))) {
-                all.remove();
-                waiting.addAll(each.close());
-            }
-        }
+        client.closeOutdated();
         if (!waiting.isEmpty()) {
             wake();
         }
     }
 
-    private void pump() {
-        for (MarkerDestination each : new ArrayList<>(destinations.values())) {
-            maybeSend(each);
+    /** Hands the results of the links over to the executor. */
+    private final class Batcher implements BatchingSender.Batcher<Lane, OutgoingMarker> {
+        @Override
+        public List<OutgoingMarker> take(Map<Lane, Queue<OutgoingMarker>> lanes) {
+            return MarkerRequests.take(lanes);
         }
-    }
 
-    private void maybeSend(MarkerDestination destination) {
-        if (!destination.isReady()) {
-            return;
+        @Override
+        public ApiMessage request(List<OutgoingMarker> batch) {
+            return MarkerRequests.request(batch);
         }
-        List<OutgoingMarker> batch = destination.take();
-        if (batch.isEmpty()) {
-            return;
-        }
-        destination.send(
-                MarkerRequests.request(batch),
-                settings.version(),
-                settings.requestTimeoutMs(),
-                answer -> execute(() -> onAnswer(destination, batch, answer)));
-    }
 
-    private void onAnswer(MarkerDestination destination, List<OutgoingMarker> batch, ApiMessage answer) {
-        if (closed) {
-            return;
+        @Override
+        public short version(List<OutgoingMarker> batch) {
+            return settings.version();
         }
-        destination.onAnswered();
-        if (answer instanceof WriteTxnMarkersResponseData response) {
-            Map<Long, Map<TopicPartition, Errors>> answers = MarkerRequests.answers(response);
-            for (OutgoingMarker each : batch) {
-                onAnswer(each, answers.getOrDefault(each.marker().producer().producerId(), Map.of()));
+
+        @Override
+        public void onResponse(int broker, List<OutgoingMarker> batch, ApiMessage response) {
+            Map<Long, Map<TopicPartition, Errors>> answers =
+                    MarkerRequests.answers((WriteTxnMarkersResponseData) response);
+            forEach(
+                    batch,
+                    each -> onAnswer(
+                            each, answers.getOrDefault(each.marker().producer().producerId(), Map.of())));
+        }
+
+        @Override
+        public void onFailure(int broker, List<OutgoingMarker> markers, Errors error, String reason) {
+            if (error == Errors.NETWORK_EXCEPTION) {
+                LOG.debug("{}Broker {} did not answer; its markers are sent again", prefix, broker);
+                forEach(markers, TransactionMarkerSender.this::waitFor);
+            } else {
+                forEach(markers, TransactionMarkerSender.this::route);
             }
-        } else {
-            LOG.debug("{}Broker {} did not answer; its markers are sent again", prefix, destination.brokerId());
-            batch.forEach(this::waitFor);
         }
-        pump();
+
+        private void forEach(List<OutgoingMarker> markers, Consumer<OutgoingMarker> action) {
+            execute(() -> {
+                if (!closed) {
+                    markers.forEach(action);
+                }
+            });
+        }
     }
 
     private void onAnswer(OutgoingMarker sent, Map<TopicPartition, Errors> errors) {
