@@ -83,6 +83,13 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-coordination</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- The distribution has it. Only changes of log levels at run time need it here. -->
     <dependency>
       <groupId>org.slf4j</groupId>

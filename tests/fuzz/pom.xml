@@ -46,6 +46,13 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-coordination</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- The fuzzer. It changes inputs at random, and keeps those that reach new code. -->
     <dependency>
       <groupId>com.code-intelligence</groupId>

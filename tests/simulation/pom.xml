@@ -25,6 +25,13 @@
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-broker</artifactId>
     </dependency>
+    <!-- The store in memory, which stands for ZooKeeper. -->
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-coordination</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-reload4j</artifactId>

@@ -27,16 +27,13 @@ import org.junit.jupiter.api.Test;
 class DeadCodeTest {
     private static final Pattern GENERATED = Pattern.compile("\\.common\\.message\\.|\\.Jte");
     private static final Pattern FOR_APPLICATIONS = Pattern.compile("\\.(clients|testkit)\\.");
-    /** The fake of ZooKeeper is test code, although it is not in a test jar. */
-    private static final Pattern TEST_CODE = Pattern.compile("^tests/|/coordination/memory/");
 
     @Test
     void shouldUseEveryMember() throws IOException {
         // Given
         Path top = Sources.top();
         List<Path> product = Sources.mainJava().stream()
-                .filter(file ->
-                        !TEST_CODE.matcher(top.relativize(file).toString()).find())
+                .filter(file -> !top.relativize(file).startsWith("tests"))
                 .toList();
         Names names = new Names();
         names.scan(Sources.parser(product).parse(), null);
