@@ -11,6 +11,7 @@ import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.storage.encryption.FakeMasterKey;
 import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.log.cleaner.SegmentRewriter;
+import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -155,6 +156,17 @@ public final class RewrittenLogs implements AutoCloseable {
             }
         }
         return records;
+    }
+
+    /** The base offsets of the batches in stray directories. */
+    public List<Long> strayOffsets() throws IOException {
+        List<Long> offsets = new ArrayList<>();
+        manager.copies().sweep(TP.topic(), stray -> {
+            for (LogSegment segment : stray.logSegments()) {
+                segment.records().toMemory().batches().forEach(batch -> offsets.add(batch.baseOffset()));
+            }
+        });
+        return offsets;
     }
 
     /** The content of all files below a directory. */

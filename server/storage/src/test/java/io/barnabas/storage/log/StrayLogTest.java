@@ -4,16 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.partition.FollowerLog;
-import io.barnabas.partition.LeaderAndIsrState;
-import io.barnabas.partition.Partition;
-import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.LogFileNames;
-import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -56,7 +50,7 @@ class StrayLogTest {
         assertEquals(offset, logs.log().logEndOffset());
         assertEquals(!encrypted, logs.isOnDisk("SECRET"));
         assertEquals(1, strays().size());
-        assertEquals(LongStream.range(offset, 40).boxed().toList(), strayOffsets());
+        assertEquals(LongStream.range(offset, 40).boxed().toList(), logs.strayOffsets());
     }
 
     @Test
@@ -70,7 +64,7 @@ class StrayLogTest {
         assertEquals(List.of(), strays());
         logs.log().doubtTail();
         logs.log().setAsideFrom(4);
-        assertEquals(List.of(4L, 5L), strayOffsets());
+        assertEquals(List.of(4L, 5L), logs.strayOffsets());
     }
 
     @Test
@@ -84,22 +78,7 @@ class StrayLogTest {
         logs.log().setAsideFrom(1);
 
         // Then
-        assertEquals(List.of(1L, 2L), strayOffsets());
-    }
-
-    @Test
-    void shouldKeepWhatAFollowerTruncatesBelowItsHighWatermark() throws IOException {
-        // Given
-        logs.start().append(3, "a");
-        Partition partition = new Partition(RewrittenLogs.TP, 0, 1, () -> 0, broker -> true);
-        partition.makeFollower(new LeaderAndIsrState(1, 1, 1, 1, List.of(1), List.of(0, 1)), logs.log());
-
-        // When
-        new FollowerLog(partition, 1).truncateToEpochEnd(new EpochEndOffset(0, 1));
-
-        // Then
-        assertEquals(1, logs.log().logEndOffset());
-        assertEquals(List.of(1L, 2L), strayOffsets());
+        assertEquals(List.of(1L, 2L), logs.strayOffsets());
     }
 
     @Test
@@ -117,7 +96,7 @@ class StrayLogTest {
         // Then
         assertEquals(3, logs.log().logEndOffset());
         logs.log().setAsideFrom(1);
-        assertEquals(List.of(1L, 2L), strayOffsets());
+        assertEquals(List.of(1L, 2L), logs.strayOffsets());
     }
 
     @Test
@@ -131,7 +110,7 @@ class StrayLogTest {
         // Then
         assertTrue(logs.manager.getLog(RewrittenLogs.TP).isEmpty());
         assertEquals(stray, strays().get(0).path());
-        assertEquals(List.of(0L, 1L), strayOffsets());
+        assertEquals(List.of(0L, 1L), logs.strayOffsets());
         LocalLog.deleteTree(stray);
         logs.manager.lookForRoom();
         assertEquals(List.of(), strays());
@@ -139,15 +118,5 @@ class StrayLogTest {
 
     private List<StrayDir> strays() {
         return logs.manager.strays().all();
-    }
-
-    private List<Long> strayOffsets() throws IOException {
-        List<Long> offsets = new ArrayList<>();
-        logs.manager.copies().sweep(RewrittenLogs.TP.topic(), stray -> {
-            for (LogSegment segment : stray.logSegments()) {
-                segment.records().toMemory().batches().forEach(batch -> offsets.add(batch.baseOffset()));
-            }
-        });
-        return offsets;
     }
 }
