@@ -13,9 +13,13 @@ import io.barnabas.coordination.ControllerConfig;
 import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.SessionListener;
 import io.barnabas.coordination.TopicAdmin;
+import io.barnabas.feature.FeatureContext;
+import io.barnabas.feature.group.GroupFeature;
 import io.barnabas.feature.group.coordinator.GroupCoordinator;
+import io.barnabas.feature.share.ShareGroupFeature;
 import io.barnabas.feature.share.coordinator.ShareProgress;
 import io.barnabas.feature.token.DelegationTokens;
+import io.barnabas.feature.token.TokenFeature;
 import io.barnabas.feature.transaction.coordinator.CoordinatorVerifier;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
@@ -147,17 +151,33 @@ public final class Broker {
             }
         });
         this.localBroker = new LocalBroker(replicaManager, executors.stateChanges());
-        this.features = new BrokerFeatures(brokerId, config, metadataCache, replicaManager, this::endPointOf, ports);
+        FeatureContext context = featureContext();
+        this.features = BrokerFeatures.of(context, ports);
         ClientQuotas limits = clientLimits();
         this.clientQuotas = new StoredClientQuotas(ports.coordination().configStore(), limits, executors.scheduler());
-        this.services = services(clusterId);
+        this.services = services(clusterId, context);
         this.handlers = new RequestHandlers(
                 allHandlers(),
                 ports.authorizer(),
                 ports.observer(),
                 limits,
                 ports.plugins().host(),
-                features::featureLevels);
+                features.get(CoreFeatures.Levels.class).levels()::levels);
+    }
+
+    private FeatureContext featureContext() {
+        return new FeatureContext(
+                brokerId,
+                () -> dynamicConfig.current().effective(),
+                metadataCache,
+                replicaManager,
+                ports.coordination(),
+                ports.links(),
+                this::endPointOf,
+                ports.executors(),
+                ports.time(),
+                ports.uuids(),
+                ports.metrics());
     }
 
     private ClientQuotas clientLimits() {
@@ -234,7 +254,7 @@ public final class Broker {
         return new QuotaWindows(config.get(count), TimeUnit.SECONDS.toMillis(config.get(seconds)));
     }
 
-    private ApiServices services(String clusterId) {
+    private ApiServices services(String clusterId, FeatureContext context) {
         MetadataWaits waits = new MetadataWaits(metadataCache, ports.executors().scheduler());
         PurgatoryMetrics.register(ports.metrics(), "topic", waits::size);
         ports.metrics()
@@ -256,6 +276,7 @@ public final class Broker {
                 new AutoTopicCreation(topicAdmin, config),
                 coordination.configStore(),
                 coordination.encryptionRules(),
+                context::brokerClient,
                 () -> controller,
                 dynamicConfig::current,
                 transactionVerifier,
@@ -338,7 +359,7 @@ public final class Broker {
                                 ports.links(),
                                 ports.time(),
                                 ports.metrics()));
-        features.start(services);
+        features.all().forEach(feature -> feature.start(services));
         replicaManager.start(ports.executors().scheduler(), logScheduler);
         ports.coordination().startFailureDetection(config.failureDetection());
         long checkpointMs = config.replication().highWatermarkCheckpointIntervalMs();
@@ -405,7 +426,7 @@ public final class Broker {
 
     /** The delegation tokens, null if they are disabled. Logins with tokens must wait until these are loaded. */
     public DelegationTokens delegationTokens() {
-        return features.delegationTokens();
+        return features.get(TokenFeature.class).tokens().orElse(null);
     }
 
     public ReplicaManager replicaManager() {
@@ -417,11 +438,11 @@ public final class Broker {
     }
 
     public GroupCoordinator groupCoordinator() {
-        return features.groupCoordinator();
+        return features.get(GroupFeature.class).coordinator();
     }
 
     public ShareProgress shareProgress() {
-        return features.shareProgress();
+        return features.get(ShareGroupFeature.class).progress();
     }
 
     /** Returns a new client for the brokers of the cluster. The caller closes it. */

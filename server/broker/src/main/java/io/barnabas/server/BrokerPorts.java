@@ -9,6 +9,7 @@ import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.replica.PartitionLogs;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.threads.BrokerExecutors;
+import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.validation.SchemaIds;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -19,7 +20,8 @@ import java.util.function.Supplier;
  * @param coordination its access to the cluster's metadata and controller
  * @param links its connections to other brokers
  * @param logs its disks
- * @param logServices encrypt and erase what is on them
+ * @param logManager the logs behind {@code logs}
+ * @param logFeatures the result of {@link BrokerFeatures#ofLogs}
  * @param executors its threads
  * @param time its clock
  * @param uuids fresh random ids
@@ -34,7 +36,8 @@ public record BrokerPorts(
         ClusterCoordination coordination,
         BrokerLinks links,
         PartitionLogs logs,
-        LogServices logServices,
+        LogManager logManager,
+        BrokerFeatures logFeatures,
         BrokerExecutors executors,
         Time time,
         Supplier<Uuid> uuids,

@@ -8,6 +8,8 @@ import io.barnabas.common.record.RecordLimits;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.TopicAdmin;
+import io.barnabas.feature.Feature;
+import io.barnabas.feature.StorageContext;
 import io.barnabas.feature.encryption.MasterKeys;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
@@ -26,6 +28,7 @@ import io.barnabas.server.replica.TopicOverrides;
 import io.barnabas.server.schema.SchemaRegistry;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.listener.BrokerSecurity;
+import io.barnabas.server.threads.BrokerExecutors;
 import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.encryption.MasterKey;
 import io.barnabas.storage.log.LogConfig;
@@ -47,6 +50,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,7 +82,8 @@ public final class KafkaServer {
     private volatile boolean endsWithCluster;
     private ClusterCoordination coordination;
     private LogManager logManager;
-    private LogServices logServices;
+    private LogRewrites rewrites;
+    private BrokerFeatures logFeatures;
     /** Null if log.cleaner.enable is false. */
     private LogCleaner cleaner;
 
@@ -182,16 +187,12 @@ public final class KafkaServer {
         identity.remember(brokerId, clusterId, logManager.logDirs());
         logManager.register(monitoring.metrics());
         logManager.setLogDirFailureListener(this::onLogDirFailure);
-        logServices = logServices(brokerId);
-        readErasures();
-        BrokerCoordination.await(
-                "the cluster's master key",
-                logServices.encryption().load(coordination.encryptionRules()),
-                config.zooKeeper().connectionTimeoutMs());
+        logFeatures = BrokerFeatures.ofLogs(storageContext(brokerId));
+        await(logFeatures.reversed(), Feature::beforeLogsLoad);
         // Recovery continues while the broker registers. Each partition is available as soon as its own log is ready.
         logManager.startLoading(overrides);
-        logServices.rewrites().start();
-        logServices.encryption().start();
+        rewrites.start();
+        logFeatures.all().forEach(Feature::onLogsLoading);
         if (config.get(LogCleanerConfigs.LOG_CLEANER_ENABLE)) {
             cleaner = new LogCleaner(LogSettings.cleaner(config), logManager, BackgroundThreads::cleaner, time);
             logManager.useCleaning(cleaner);
@@ -201,24 +202,30 @@ public final class KafkaServer {
         return overrides;
     }
 
-    private void readErasures() {
-        BrokerCoordination.await(
-                "the open erasures",
-                logServices.erasures().load(),
-                config.zooKeeper().connectionTimeoutMs());
+    /** @throws StartupException if a feature cannot read its state in time */
+    private void await(List<Feature> features, Function<Feature, CompletableFuture<Void>> read) {
+        for (Feature feature : features) {
+            BrokerCoordination.await(
+                    feature.stateName(), read.apply(feature), config.zooKeeper().connectionTimeoutMs());
+        }
     }
 
-    private LogServices logServices(int brokerId) {
+    private StorageContext storageContext(int brokerId) {
         SegmentRewriter rewriter =
                 new SegmentRewriter(LogSettings.cleaner(config).maxIoBytesPerSecond(), time);
         MasterKey master = MasterKeys.of(config);
-        return LogServices.of(
+        rewrites = new LogRewrites(logManager, rewriter, threads.logRewriter(), time);
+        return new StorageContext(
                 brokerId,
-                new LogRewrites(logManager, rewriter, threads.logRewriter(), time),
+                coordination,
+                rewrites,
                 master == null ? Keyring.WITHOUT_MASTER_KEY : new Keyring(master, new SecureRandom(), time),
-                coordination.erasureStore(),
-                threads.scheduler(),
+                executors(),
                 monitoring.metrics());
+    }
+
+    private BrokerExecutors executors() {
+        return threads.executors(task -> socketServer.execute(task));
     }
 
     private void serve(int brokerId, String clusterId, TopicOverrides overrides) {
@@ -240,8 +247,9 @@ public final class KafkaServer {
                         coordination,
                         links,
                         new LogManagerLogs(logManager, overrides),
-                        logServices,
-                        threads.executors(task -> socketServer.execute(task)),
+                        logManager,
+                        logFeatures,
+                        executors(),
                         time,
                         Uuid::randomUuid,
                         () -> ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE),
@@ -257,9 +265,7 @@ public final class KafkaServer {
         broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.logs(logManager));
         broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.producers(logManager));
         ifMade(cleaner, made -> broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.cleaner(made)));
-        broker.dynamicConfig().addListener(configs -> logServices
-                .rewrites()
-                .rewriter()
+        broker.dynamicConfig().addListener(configs -> rewrites.rewriter()
                 .updateRate(LogSettings.cleaner(configs.effective()).maxIoBytesPerSecond()));
         broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.connections(socketServer));
         broker.dynamicConfig().addListener(configs -> plugins.reconfigure(configs.effective()));
@@ -275,7 +281,7 @@ public final class KafkaServer {
         broker.start();
         overrides.forEach(broker::onTopicConfig);
         started = broker;
-        broker.features().awaitLoaded(config.zooKeeper().connectionTimeoutMs());
+        await(broker.features().all(), Feature::loaded);
         socketServer.enableRequestProcessing(ready);
         ready.values().forEach(plugins::awaitStart);
         monitoring.start(view(brokerId, clusterId, security), clusterId, socketServer, threads.scheduler());
@@ -345,8 +351,7 @@ public final class KafkaServer {
             Thread.currentThread().interrupt();
             throw new StartupException("interrupted while registering", e);
         }
-        // Erasures did not wait for this broker until now. Its first roles must know those that have finished.
-        readErasures();
+        await(broker.features().all(), Feature::onRegistered);
     }
 
     /**
@@ -405,9 +410,7 @@ public final class KafkaServer {
                         new Step("plugins", () -> ifMade(plugins, PluginHost::close)),
                         new Step(
                                 "log rewriter",
-                                () -> ifMade(
-                                        logServices,
-                                        made -> made.rewrites().rewriter().close())),
+                                () -> ifMade(rewrites, made -> made.rewriter().close())),
                         new Step("background threads", threads::stop),
                         new Step("metrics", monitoring::close),
                         new Step("log cleaner", () -> ifMade(cleaner, LogCleaner::close)),

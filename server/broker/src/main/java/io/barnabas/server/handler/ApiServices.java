@@ -7,6 +7,7 @@ import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.TransactionConfigs;
+import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import io.barnabas.server.replica.ReplicaManager;
@@ -28,6 +29,7 @@ import java.util.function.Supplier;
  * @param autoCreation creates the missing topics that requests need
  * @param configStore overrides of topics and brokers
  * @param encryptionRules says whether encryption can be turned on
+ * @param brokerClients creates a client for other brokers, with this client id
  * @param controller this broker's part in the controllership; null while it is starting
  * @param brokerConfigs the configuration in force
  * @param transactionVerifier asks coordinators about transactions
@@ -47,6 +49,7 @@ public record ApiServices(
         AutoTopicCreation autoCreation,
         ConfigStore configStore,
         EncryptionRules encryptionRules,
+        Function<String, BrokerClient> brokerClients,
         Supplier<Controller> controller,
         Supplier<BrokerConfigs> brokerConfigs,
         TransactionVerifier transactionVerifier,

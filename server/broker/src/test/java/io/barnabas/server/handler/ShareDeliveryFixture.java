@@ -124,7 +124,7 @@ abstract class ShareDeliveryFixture {
                         "group.share.min.record.lock.duration.ms", "1000"));
         topicId = broker.cluster.create("t", 2);
         key = new ShareKey("g", new PartitionId(topicId, 0));
-        store = broker.features.shareStates();
+        store = broker.shareStates;
         store.reset(key, 0).join();
         ShareStateStore holding = (ShareStateStore) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {ShareStateStore.class}, (proxy, method, args) -> {
@@ -141,8 +141,8 @@ abstract class ShareDeliveryFixture {
                         () -> KafkaConfig.of(Map.of("zookeeper.connect", "localhost:2181")),
                         broker.metadataCache,
                         broker.cluster),
-                broker.features.groupConfigs(),
-                broker.features::featureLevels,
+                broker.groupConfigs,
+                broker.levels::levels,
                 broker.metadataCache,
                 new LinksByBroker<>(
                         (id, endPoint, clientId) -> new LinkToHandlers(clientId),
@@ -152,10 +152,10 @@ abstract class ShareDeliveryFixture {
                         BrokerLink::close),
                 loop,
                 Time.SYSTEM);
-        DeliveryServices services = new DeliveryServices(
-                holding, broker.features.groupConfigs(), Time.SYSTEM, loop, loop, deadLetterWriter, counters);
+        DeliveryServices services =
+                new DeliveryServices(holding, broker.groupConfigs, Time.SYSTEM, loop, loop, deadLetterWriter, counters);
         DeliveryRequests requests = new DeliveryRequests(
-                broker.features.clusterFeatures(),
+                broker.levels,
                 broker.replicaManager,
                 broker.metadataCache,
                 new ShareSessions(3, counters),

@@ -91,7 +91,7 @@ class ShareStateTest {
                         "share.coordinator.cold.partition.snapshot.interval.ms", "20"));
         broker.cluster.create("__consumer_offsets", 1);
         key = new ShareKey("g", new PartitionId(broker.cluster.create("t", 1), 0));
-        local = broker.features.shareStates();
+        local = broker.shareStates;
         Time time = new Time() {
             @Override
             public long milliseconds() {

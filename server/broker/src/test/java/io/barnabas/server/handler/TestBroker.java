@@ -11,20 +11,27 @@ import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.broker.StoreErasureStore;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
+import io.barnabas.feature.FeatureContext;
+import io.barnabas.feature.StorageContext;
+import io.barnabas.feature.group.GroupFeature;
 import io.barnabas.feature.group.coordinator.GroupCoordinator;
+import io.barnabas.feature.share.ShareStateFeature;
+import io.barnabas.feature.share.rules.state.ShareStateStore;
 import io.barnabas.feature.token.FakeDelegationTokenStore;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.BrokerFeatures;
 import io.barnabas.server.BrokerPlugins;
 import io.barnabas.server.BrokerPorts;
+import io.barnabas.server.CoreFeatures;
 import io.barnabas.server.CoreHandlers;
-import io.barnabas.server.LogServices;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.config.keys.QuotaConfigs;
 import io.barnabas.server.controlplane.LocalBroker;
 import io.barnabas.server.fetch.FetchSessionCache;
 import io.barnabas.server.fetch.FetchSessions;
+import io.barnabas.server.levels.ClusterFeatures;
 import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
@@ -114,7 +121,10 @@ public final class TestBroker implements AutoCloseable {
     private final TransactionVerifier verifier = (transactionalId, producerId, epoch, partitions, done) ->
             verifierInUse.verify(transactionalId, producerId, epoch, partitions, done);
     private final ScheduledExecutorService scheduler = Executors.newScheduledThreadPool(1);
-    final BrokerFeatures features;
+    private final BrokerFeatures features;
+    final ClusterFeatures levels;
+    final StoredGroupConfigs groupConfigs;
+    final ShareStateStore shareStates;
     private final ExecutorService controllerThread = Executors.newSingleThreadExecutor();
     final LogManager logManager;
     private final LogManagerLogs logs;
@@ -145,9 +155,25 @@ public final class TestBroker implements AutoCloseable {
         // Only the features see the key, so that the broker's described settings stay those of the test.
         all.put("delegation.token.secret.key", "key");
         all.put("delegation.token.max.lifetime.ms", "86400000");
-        features = new BrokerFeatures(
-                FakeCluster.BROKER_ID, KafkaConfig.of(all), metadataCache, replicaManager, this::endPoint, ports());
-        groupCoordinator = features.groupCoordinator();
+        KafkaConfig withTokens = KafkaConfig.of(all);
+        BrokerPorts ports = ports();
+        FeatureContext context = new FeatureContext(
+                FakeCluster.BROKER_ID,
+                () -> withTokens,
+                metadataCache,
+                replicaManager,
+                ports.coordination(),
+                ports.links(),
+                this::endPoint,
+                ports.executors(),
+                ports.time(),
+                ports.uuids(),
+                ports.metrics());
+        features = BrokerFeatures.of(context, ports);
+        groupCoordinator = features.get(GroupFeature.class).coordinator();
+        levels = features.get(CoreFeatures.Levels.class).levels();
+        groupConfigs = features.get(CoreFeatures.GroupSettings.class).configs();
+        shareStates = features.get(ShareStateFeature.class).store();
         logManager.setLogDirFailureListener(
                 dir -> replicaManager.onLogDirFailure(dir.path().toString()));
         Random random = new Random(17);
@@ -155,16 +181,16 @@ public final class TestBroker implements AutoCloseable {
         ClientQuotas quotas = new ClientQuotas(
                 new QuotaWindows(config.get(QuotaConfigs.QUOTA_WINDOW_NUM), 1_000), QuotaWindows.DEFAULT, Time.SYSTEM);
         new StoredClientQuotas(cluster, quotas, Runnable::run).start().join();
-        ApiServices services = services(config);
+        ApiServices services = services(config, context);
         List<RequestHandler<?>> served = new ArrayList<>(features.handlers(services));
         served.addAll(CoreHandlers.of(
                 services,
                 new FetchSessions(sessionCache, replicaManager::topicName, Time.SYSTEM::milliseconds),
                 schemaIds,
                 new LocalBroker(replicaManager, controllerThread)));
-        features.start(services);
-        handlers = new RequestHandlers(
-                served, Authorizer.ALLOW_ALL, RequestObserver.NONE, quotas, null, features::featureLevels);
+        features.all().forEach(feature -> feature.start(services));
+        handlers =
+                new RequestHandlers(served, Authorizer.ALLOW_ALL, RequestObserver.NONE, quotas, null, levels::levels);
         socketServer = new SocketServer(
                 new SocketServerConfig(
                         0,
@@ -180,7 +206,7 @@ public final class TestBroker implements AutoCloseable {
         socketServer.enableRequestProcessing();
     }
 
-    private ApiServices services(KafkaConfig config) {
+    private ApiServices services(KafkaConfig config, FeatureContext context) {
         BrokerConfigs configs = BrokerConfigs.of(config);
         return new ApiServices(
                 FakeCluster.BROKER_ID,
@@ -192,6 +218,7 @@ public final class TestBroker implements AutoCloseable {
                 new AutoTopicCreation(cluster, config),
                 cluster,
                 null,
+                context::brokerClient,
                 () -> controller,
                 () -> configs,
                 verifier,
@@ -208,31 +235,33 @@ public final class TestBroker implements AutoCloseable {
 
     /** Has only the ports that features use. */
     private BrokerPorts ports() {
+        BrokerExecutors executors = new BrokerExecutors(
+                scheduler,
+                scheduler,
+                scheduler,
+                scheduler,
+                scheduler,
+                scheduler,
+                scheduler,
+                kind -> scheduler,
+                scheduler,
+                scheduler,
+                scheduler,
+                scheduler);
         return new BrokerPorts(
                 coordination(),
                 (broker, endPoint, clientId) -> linksInUse.open(broker, endPoint, clientId),
                 logs,
-                LogServices.of(
+                logManager,
+                BrokerFeatures.ofLogs(new StorageContext(
                         FakeCluster.BROKER_ID,
+                        coordination(),
                         new LogRewrites(
                                 logManager, new SegmentRewriter(Double.MAX_VALUE, Time.SYSTEM), scheduler, Time.SYSTEM),
                         Keyring.WITHOUT_MASTER_KEY,
-                        new StoreErasureStore(erasureServer.connect()),
-                        scheduler,
-                        new Metrics()),
-                new BrokerExecutors(
-                        scheduler,
-                        scheduler,
-                        scheduler,
-                        scheduler,
-                        scheduler,
-                        scheduler,
-                        scheduler,
-                        kind -> scheduler,
-                        scheduler,
-                        scheduler,
-                        scheduler,
-                        scheduler),
+                        executors,
+                        new Metrics())),
+                executors,
                 Time.SYSTEM,
                 Uuid::randomUuid,
                 null,
@@ -251,6 +280,7 @@ public final class TestBroker implements AutoCloseable {
                 (BalancerStore) term -> CompletableFuture.completedFuture(new BalancerStore.Election(99, null));
             case "addSessionListener", "encryptionRules" -> null;
             case "connectionProblem" -> Optional.empty();
+            case "erasureStore" -> new StoreErasureStore(erasureServer.connect());
             case "consumerOffsets" -> new FakeConsumerOffsets();
             case "delegationTokenStore" -> new FakeDelegationTokenStore();
             default -> throw new UnsupportedOperationException("no fake for " + method.getName());

@@ -11,12 +11,14 @@ import io.barnabas.coordination.CoordinationThreads;
 import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.broker.StoreClusterCoordination;
 import io.barnabas.coordination.controller.StoreController;
+import io.barnabas.feature.Feature;
+import io.barnabas.feature.StorageContext;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.Broker;
+import io.barnabas.server.BrokerFeatures;
 import io.barnabas.server.BrokerPlugins;
 import io.barnabas.server.BrokerPorts;
-import io.barnabas.server.LogServices;
 import io.barnabas.server.config.AuthorizerConfig;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
@@ -74,7 +76,8 @@ public final class SimBroker {
     private Optional<String> rack = Optional.empty();
     private final Map<String, Boolean> encrypted = new TreeMap<>();
     private MasterKey masterKey;
-    private LogServices logServices;
+    private LogRewrites rewrites;
+    private BrokerFeatures logFeatures;
     private int lives;
     private SimProcess process;
     private SimSession session;
@@ -291,26 +294,25 @@ public final class SimBroker {
     /** In the order of {@code KafkaServer}: a replica that was away erases while it is loaded. */
     private void loadLogs(CompletableFuture<Void> quotas) {
         SimExecutor main = thread("main");
-        logServices
-                .erasures()
-                .load()
-                .thenCompose(nothing -> logServices.encryption().load(coordination.encryptionRules()))
-                .whenComplete((nothing, thrown) -> main.execute(() -> {
-                    if (thrown != null) {
-                        startAgainLater(
-                                "could not read the open erasures or the master key's name: " + thrown.getMessage());
-                        return;
-                    }
-                    try {
-                        storage.start();
-                    } catch (IOException e) {
-                        startAgainLater("could not open its log directories: " + e.getMessage());
-                        return;
-                    }
-                    logServices.rewrites().start();
-                    logServices.encryption().start();
-                    quotas.thenRun(this::register);
-                }));
+        CompletableFuture<Void> read = CompletableFuture.completedFuture(null);
+        for (Feature feature : logFeatures.reversed()) {
+            read = read.thenCompose(nothing -> feature.beforeLogsLoad());
+        }
+        read.whenComplete((nothing, thrown) -> main.execute(() -> {
+            if (thrown != null) {
+                startAgainLater("could not read the open erasures or the master key's name: " + thrown.getMessage());
+                return;
+            }
+            try {
+                storage.start();
+            } catch (IOException e) {
+                startAgainLater("could not open its log directories: " + e.getMessage());
+                return;
+            }
+            rewrites.start();
+            logFeatures.all().forEach(Feature::onLogsLoading);
+            quotas.thenRun(this::register);
+        }));
     }
 
     private void startAgainLater(String reason) {
@@ -348,12 +350,13 @@ public final class SimBroker {
                 thread("balancer"),
                 // Run directly: a role change waits for the partition's events, and here both share one thread.
                 Runnable::run);
-        logServices = logServices(executors);
+        logFeatures = BrokerFeatures.ofLogs(storageContext(executors));
         return new BrokerPorts(
                 coordination,
                 links(),
                 logs,
-                logServices,
+                storage.manager(),
+                logFeatures,
                 executors,
                 time,
                 this::uuid,
@@ -365,16 +368,17 @@ public final class SimBroker {
                 BrokerPlugins.NONE);
     }
 
-    private LogServices logServices(BrokerExecutors executors) {
+    private StorageContext storageContext(BrokerExecutors executors) {
         SegmentRewriter rewriter = new SegmentRewriter(Double.MAX_VALUE, time);
-        return LogServices.of(
+        rewrites = new LogRewrites(storage.manager(), rewriter, thread("log-rewriter"), time);
+        return new StorageContext(
                 id,
-                new LogRewrites(storage.manager(), rewriter, thread("log-rewriter"), time),
+                coordination,
+                rewrites,
                 masterKey == null
                         ? Keyring.WITHOUT_MASTER_KEY
                         : new Keyring(masterKey, new Random(queue.random().nextLong()), time),
-                coordination.erasureStore(),
-                executors.scheduler(),
+                executors,
                 new Metrics());
     }
 

@@ -1,0 +1,44 @@
+package io.barnabas.feature;
+
+import io.barnabas.server.handler.ApiServices;
+import io.barnabas.server.handler.RequestHandler;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A service that a broker runs on top of its partitions. The broker calls each method at most once, in the order in which they are
+ * declared here. None of them may block.
+ */
+public interface Feature {
+    /** Names the state that the feature reads at the start, for the error message if it cannot. */
+    default String stateName() {
+        return "the state of " + getClass().getSimpleName();
+    }
+
+    /** Reads the state that logs need while they load. Only a feature that is created before the logs load gets this call. */
+    default CompletableFuture<Void> beforeLogsLoad() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** Follows {@link #beforeLogsLoad}, when the logs have begun to load. */
+    default void onLogsLoading() {}
+
+    /** Creates the handlers of the feature's APIs. */
+    List<RequestHandler<?>> handlers(ApiServices services);
+
+    /** Reads what has changed until the broker was registered. The broker takes no role before the result is complete. */
+    default CompletableFuture<Void> onRegistered() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** Starts the feature. The broker is registered and takes part in controller elections. */
+    default void start(ApiServices services) {}
+
+    /** Completes when the feature has read its state. The broker serves no request before that. */
+    default CompletableFuture<Void> loaded() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** Stops the feature, even if it has not started. The fetchers have stopped, and logs and links are still open. */
+    default void stop() {}
+}

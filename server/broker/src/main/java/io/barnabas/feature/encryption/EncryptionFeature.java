@@ -1,0 +1,50 @@
+package io.barnabas.feature.encryption;
+
+import io.barnabas.feature.Feature;
+import io.barnabas.feature.StorageContext;
+import io.barnabas.server.config.MasterKeyConfig;
+import io.barnabas.server.handler.ApiServices;
+import io.barnabas.server.handler.RequestHandler;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Encryption at rest. It is created before the logs load, because a log needs its keys then. */
+public final class EncryptionFeature implements Feature {
+    private final StorageContext context;
+    private final Encryption encryption;
+
+    public EncryptionFeature(StorageContext context) {
+        this.context = context;
+        this.encryption = new Encryption(context.keys(), context.rewrites(), context.metrics());
+    }
+
+    @Override
+    public String stateName() {
+        return "the cluster's master key";
+    }
+
+    @Override
+    public CompletableFuture<Void> beforeLogsLoad() {
+        return encryption.load(context.coordination().encryptionRules());
+    }
+
+    @Override
+    public void onLogsLoading() {
+        encryption.start();
+    }
+
+    @Override
+    public List<RequestHandler<?>> handlers(ApiServices services) {
+        return EncryptionHandlers.of(encryption, services.slowWork().apply("master-key"));
+    }
+
+    @Override
+    public void start(ApiServices services) {
+        encryption.follow(services.metadataCache()::image);
+        // A cluster without master keys is spared these reads.
+        if (MasterKeyConfig.of(services.config()).encrypts()) {
+            new ExposedReplicas(context.coordination().encryptionRules(), services.metadataCache())
+                    .start(services.configStore(), context.executors().scheduler(), context.metrics());
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.barnabas.feature.group;
+
+import io.barnabas.feature.Feature;
+import io.barnabas.feature.FeatureContext;
+import io.barnabas.feature.group.coordinator.GroupCoordinator;
+import io.barnabas.feature.group.coordinator.ModernServices;
+import io.barnabas.feature.group.handler.GroupHandlers;
+import io.barnabas.feature.share.rules.state.ShareStateStore;
+import io.barnabas.server.config.StoredGroupConfigs;
+import io.barnabas.server.handler.ApiServices;
+import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.levels.ClusterFeatures;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The group coordinator, with classic groups, consumer groups (KIP-848) and committed offsets. */
+public final class GroupFeature implements Feature {
+    private final FeatureContext context;
+    private final ClusterFeatures levels;
+    private final GroupCoordinator coordinator;
+
+    /** The coordinator follows its partitions at once, so that it misses no leadership. */
+    public GroupFeature(
+            FeatureContext context,
+            ClusterFeatures levels,
+            StoredGroupConfigs groupConfigs,
+            ShareStateStore shareStates) {
+        this.context = context;
+        this.levels = levels;
+        this.coordinator = new GroupCoordinator(
+                context.brokerId(),
+                context.config(),
+                context.metadataCache(),
+                new ModernServices(
+                        groupConfigs,
+                        shareStates,
+                        context.executors().assignors(),
+                        context.replicaManager().coordinatorMemory()),
+                context.shardThreads(context.executors().groupLoader()),
+                context.uuids(),
+                context.metrics());
+        coordinator.start(context.replicaManager());
+    }
+
+    @Override
+    public List<RequestHandler<?>> handlers(ApiServices services) {
+        List<RequestHandler<?>> handlers = new ArrayList<>(
+                GroupHandlers.of(services, coordinator, context.coordination().consumerOffsets()));
+        handlers.addAll(GroupHandlers.ofConsumerGroups(
+                services, coordinator, levels, context.executors().assignors(), context.time()));
+        return handlers;
+    }
+
+    @Override
+    public void stop() {
+        coordinator.shutdown();
+    }
+
+    public GroupCoordinator coordinator() {
+        return coordinator;
+    }
+}

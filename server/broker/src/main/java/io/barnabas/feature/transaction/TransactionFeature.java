@@ -1,0 +1,63 @@
+package io.barnabas.feature.transaction;
+
+import io.barnabas.controller.InterBrokerProtocol;
+import io.barnabas.coordination.ProducerIdAllocator;
+import io.barnabas.feature.Feature;
+import io.barnabas.feature.FeatureContext;
+import io.barnabas.feature.group.coordinator.GroupCoordinator;
+import io.barnabas.feature.transaction.coordinator.TransactionCoordinator;
+import io.barnabas.feature.transaction.coordinator.TransactionMarkerSender;
+import io.barnabas.feature.transaction.handler.TransactionHandlers;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.ServerConfigs;
+import io.barnabas.server.handler.ApiServices;
+import io.barnabas.server.handler.RequestHandler;
+import java.util.List;
+
+/** Transactions and producer ids. */
+public final class TransactionFeature implements Feature {
+    private final GroupCoordinator groups;
+    private final ProducerIdAllocator producerIds;
+    private final TransactionCoordinator coordinator;
+
+    /** The coordinator follows its partitions at once, so that it misses no leadership. */
+    public TransactionFeature(FeatureContext context, GroupCoordinator groups) {
+        KafkaConfig config = context.config();
+        InterBrokerProtocol protocol =
+                InterBrokerProtocol.parse(config.interBrokerProtocolVersion().toString());
+        this.groups = groups;
+        this.producerIds = context.coordination().producerIdAllocator(context.brokerId());
+        this.coordinator = new TransactionCoordinator(
+                context.brokerId(),
+                config,
+                context.metadataCache(),
+                context.shardThreads(context.executors().transactionLoader()),
+                producerIds,
+                new TransactionMarkerSender(
+                        new TransactionMarkerSender.Settings(
+                                context.brokerId(),
+                                protocol.writeTxnMarkersVersion(),
+                                config.get(ServerConfigs.REQUEST_TIMEOUT_MS)),
+                        context.links(),
+                        context.endPoints(),
+                        context.metadataCache(),
+                        context.executors().coordinatorTimers()),
+                context.replicaManager().coordinatorMemory(),
+                context.metrics());
+        coordinator.start(context.replicaManager());
+    }
+
+    @Override
+    public List<RequestHandler<?>> handlers(ApiServices services) {
+        return TransactionHandlers.of(services, coordinator, groups, producerIds);
+    }
+
+    @Override
+    public void stop() {
+        coordinator.shutdown();
+    }
+
+    public TransactionCoordinator coordinator() {
+        return coordinator;
+    }
+}

@@ -1,0 +1,115 @@
+package io.barnabas.server;
+
+import io.barnabas.feature.Feature;
+import io.barnabas.feature.FeatureContext;
+import io.barnabas.server.config.StoredGroupConfigs;
+import io.barnabas.server.handler.ApiServices;
+import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.handler.admin.DescribeProblemsHandler;
+import io.barnabas.server.handler.admin.UpdateFeaturesHandler;
+import io.barnabas.server.handler.config.ListConfigResourcesHandler;
+import io.barnabas.server.levels.ClusterFeatures;
+import io.barnabas.server.link.BrokerClient;
+import io.barnabas.server.replica.BrokerProblems;
+import io.barnabas.server.replica.OtherReplicas;
+import io.barnabas.server.replica.PartitionLogs;
+import io.barnabas.server.replica.ReplicaManager;
+import io.barnabas.server.replica.StrayLogs;
+import io.barnabas.storage.log.LogManager;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The services of the core that start and stop among the features. */
+public final class CoreFeatures {
+    private CoreFeatures() {}
+
+    /** The levels of {@code kafka-features.sh}. */
+    public record Levels(ClusterFeatures levels, ClusterFeatures.Groups groups) implements Feature {
+        @Override
+        public String stateName() {
+            return "the levels of the features";
+        }
+
+        @Override
+        public List<RequestHandler<?>> handlers(ApiServices services) {
+            return List.of(new UpdateFeaturesHandler(services::isController, levels));
+        }
+
+        @Override
+        public void start(ApiServices services) {
+            levels.start(groups);
+        }
+
+        @Override
+        public CompletableFuture<Void> loaded() {
+            return levels.loaded();
+        }
+    }
+
+    /** The settings of single groups. */
+    public record GroupSettings(StoredGroupConfigs configs) implements Feature {
+        @Override
+        public String stateName() {
+            return "the settings of the groups";
+        }
+
+        @Override
+        public List<RequestHandler<?>> handlers(ApiServices services) {
+            return List.of(new ListConfigResourcesHandler(services.metadataCache(), configs));
+        }
+
+        @Override
+        public void start(ApiServices services) {
+            configs.start();
+        }
+
+        @Override
+        public CompletableFuture<Void> loaded() {
+            return configs.loaded();
+        }
+    }
+
+    /** The search for stray logs, and the report of this broker's problems. */
+    static final class ReplicaChecks implements Feature {
+        private final FeatureContext context;
+        private final BrokerClient leaders;
+        private final StrayLogs strays;
+        private final BrokerProblems problems;
+
+        ReplicaChecks(FeatureContext context, PartitionLogs logs, LogManager logManager) {
+            ReplicaManager replicas = context.replicaManager();
+            this.context = context;
+            this.leaders = context.brokerClient("stray-logs");
+            replicas.setOtherReplicas(new OtherReplicas(leaders));
+            this.strays = new StrayLogs(
+                    context.brokerId(),
+                    logs,
+                    context.metadataCache(),
+                    replicas,
+                    context.coordination()::storedPartitions,
+                    leaders::send,
+                    context.executors().stateChanges());
+            this.problems = new BrokerProblems(
+                    replicas,
+                    logManager,
+                    context.metadataCache(),
+                    context.coordination()::connectionProblem,
+                    context.metrics());
+        }
+
+        @Override
+        public List<RequestHandler<?>> handlers(ApiServices services) {
+            return List.of(DescribeProblemsHandler.of(problems));
+        }
+
+        @Override
+        public void start(ApiServices services) {
+            strays.start(context.executors().logScheduler());
+        }
+
+        @Override
+        public void stop() {
+            leaders.close();
+        }
+    }
+}
