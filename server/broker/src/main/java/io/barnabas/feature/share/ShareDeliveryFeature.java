@@ -17,8 +17,6 @@ import io.barnabas.server.config.keys.ShareGroupConfigs;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.levels.ClusterFeatures;
-import io.barnabas.server.link.BrokerLink;
-import io.barnabas.server.link.LinksByBroker;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.threads.BrokerExecutors;
 import java.util.List;
@@ -41,12 +39,8 @@ public final class ShareDeliveryFeature implements Feature {
                 groupConfigs,
                 levels::levels,
                 metadataCache,
-                new LinksByBroker<>(
-                        context.links(),
-                        context.endPoints(),
-                        DeadLetterWriter.CLIENT_ID,
-                        (broker, link) -> link,
-                        BrokerLink::close),
+                context.links(),
+                context.endPoints(),
                 executors.slowWork().apply("dead-letters"),
                 context.time());
         DeliveryMetrics metrics = new DeliveryMetrics(context.metrics());

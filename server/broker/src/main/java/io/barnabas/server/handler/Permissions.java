@@ -16,6 +16,12 @@ import java.util.function.Predicate;
 
 /** Permission checks that several handlers need. Without an authorizer they neither loop nor allocate. */
 public final class Permissions {
+    /** The client id of a broker's own ListOffsets. Brokers of other builds expect this text. See {@link #isBroker}. */
+    public static final String BROKER_LIST_OFFSETS_ID = "share-group-lag";
+
+    /** The same for Produce. */
+    public static final String BROKER_PRODUCE_ID = "share-group-dead-letters";
+
     private static final Predicate<String> EVERY_NAME = name -> true;
 
     private Permissions() {}
@@ -67,6 +73,16 @@ public final class Permissions {
     /** The same without a log line, for permissions that another permission can replace. */
     public static boolean isClusterAllowed(RequestContext context, AclOperation operation) {
         return context.isAllowed(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+    }
+
+    /**
+     * Whether a broker sends a client's request on its own behalf. ClusterAction may be its only permission, and then replaces
+     * the permission on topics.
+     *
+     * @param clientId the id that brokers use for the API of the request
+     */
+    public static boolean isBroker(RequestContext context, String clientId) {
+        return clientId.equals(context.clientId()) && isClusterAllowed(context, AclOperation.CLUSTER_ACTION);
     }
 
     /**

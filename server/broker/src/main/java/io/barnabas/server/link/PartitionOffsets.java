@@ -1,6 +1,7 @@
 package io.barnabas.server.link;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.ListOffsetsRequestData;
 import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsTopic;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -36,11 +38,20 @@ public final class PartitionOffsets {
     private static final int DEBUGGING_CONSUMER = -2;
     private static final int ANY_EPOCH = -1;
 
-    private final BrokerClient brokers;
+    private final BiFunction<Integer, ListOffsetsRequestData, CompletableFuture<ListOffsetsResponseData>> sender;
     private final Supplier<MetadataImage> metadata;
 
     public PartitionOffsets(BrokerClient brokers, Supplier<MetadataImage> metadata) {
-        this.brokers = brokers;
+        this(
+                (leader, request) -> brokers.send(leader, request, MAX_VERSION, (ListOffsetsResponseData read) -> read),
+                metadata);
+    }
+
+    /** @param sender sends a request to the broker with that id */
+    public PartitionOffsets(
+            BiFunction<Integer, ListOffsetsRequestData, CompletableFuture<ListOffsetsResponseData>> sender,
+            Supplier<MetadataImage> metadata) {
+        this.sender = sender;
         this.metadata = metadata;
     }
 
@@ -98,18 +109,11 @@ public final class PartitionOffsets {
         byLeader.forEach((leader, led) -> {
             for (int from = 0; from < led.size(); from += MAX_IN_REQUEST) {
                 int to = Math.min(led.size(), from + MAX_IN_REQUEST);
-                answers.add(brokers.send(
-                        leader,
-                        request(led.subList(from, to), replicaId, asked),
-                        MAX_VERSION,
-                        (ListOffsetsResponseData response) -> {
-                            add(response, offsets);
-                            return null;
-                        }));
+                answers.add(sender.apply(leader, request(led.subList(from, to), replicaId, asked))
+                        .thenAccept(response -> add(response, offsets)));
             }
         });
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-                .handle((nothing, failure) -> offsets);
+        return Futures.allSettled(answers).thenApply(nothing -> offsets);
     }
 
     private static ListOffsetsRequestData request(

@@ -23,7 +23,6 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.RecordBatchBuilder;
-import io.barnabas.feature.share.deadletter.DeadLetterWriter;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.network.SocketServerTest;
 import java.io.IOException;
@@ -244,7 +243,7 @@ class Kafka4GroupHandlersTest {
                                     List.of(new ProduceRequestData.PartitionProduceData().setRecords(batch.build()))));
             FakeContext context =
                     new FakeContext(ApiKeys.PRODUCE, 9).authorizedBy(new NamedClient("cluster_ClusterAction"));
-            context.clientId(DeadLetterWriter.CLIENT_ID);
+            context.clientId("share-group-dead-letters");
             ApiMessage response = context.handledBy(broker.handlers.forId(ApiKeys.PRODUCE.id), request)
                     .awaited()
                     .response();

@@ -41,7 +41,6 @@ import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.link.BrokerLink;
-import io.barnabas.server.link.LinksByBroker;
 import io.barnabas.server.link.ResponseHandler;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -144,12 +143,8 @@ abstract class ShareDeliveryFixture {
                 broker.groupConfigs,
                 broker.levels::levels,
                 broker.metadataCache,
-                new LinksByBroker<>(
-                        (id, endPoint, clientId) -> new LinkToHandlers(clientId),
-                        id -> new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "host", 9092),
-                        DeadLetterWriter.CLIENT_ID,
-                        (id, link) -> link,
-                        BrokerLink::close),
+                (id, endPoint, clientId) -> new LinkToHandlers(clientId),
+                id -> new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "host", 9092),
                 loop,
                 Time.SYSTEM);
         DeliveryServices services =

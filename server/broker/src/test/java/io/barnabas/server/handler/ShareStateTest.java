@@ -25,7 +25,7 @@ import io.barnabas.common.protocol.MessageReader;
 import io.barnabas.common.protocol.MessageWriter;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordinator.common.PartitionId;
-import io.barnabas.feature.share.coordinator.HighWatermarks;
+import io.barnabas.feature.share.coordinator.ShareProgress;
 import io.barnabas.feature.share.coordinator.ShareStateClient;
 import io.barnabas.feature.share.rules.state.DeliveryState;
 import io.barnabas.feature.share.rules.state.ShareKey;
@@ -35,6 +35,7 @@ import io.barnabas.feature.share.rules.state.StateBatch;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.coordinator.runtime.ShardThreads;
+import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.ResponseHandler;
@@ -379,8 +380,9 @@ class ShareStateTest {
         asked.add(new TopicPartition(
                 SHARE_GROUP_STATE, Math.floorMod(key.toString().hashCode(), 2)));
         Map<TopicPartition, Long> expected = Map.of(asked.get(0), 0L, asked.get(2), 1L);
-        try (HighWatermarks here = highWatermarks(FakeCluster.BROKER_ID);
-                HighWatermarks elsewhere = highWatermarks(OTHER_BROKER)) {
+        try (BrokerClient leaders = new BrokerClient(this::open, id -> END_POINT, "share-group-lag", 5_000)) {
+            ShareProgress here = progress(FakeCluster.BROKER_ID, leaders);
+            ShareProgress elsewhere = progress(OTHER_BROKER, leaders);
             assertEquals(expected, await(here.highWatermarks(asked)));
             assertEquals(List.of(), sent);
             assertEquals(expected, await(elsewhere.highWatermarks(asked)));
@@ -392,7 +394,7 @@ class ShareStateTest {
         }
     }
 
-    private HighWatermarks highWatermarks(int brokerId) {
-        return new HighWatermarks(brokerId, broker.metadataCache, broker.replicaManager, this::open, id -> END_POINT);
+    private ShareProgress progress(int brokerId, BrokerClient leaders) {
+        return new ShareProgress(brokerId, null, local, broker.replicaManager, leaders, broker.metadataCache);
     }
 }

@@ -11,17 +11,34 @@ import io.barnabas.feature.share.rules.state.ShareKey;
 import io.barnabas.feature.share.rules.state.ShareState;
 import io.barnabas.feature.share.rules.state.ShareStateStore;
 import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
+import io.barnabas.server.link.BrokerClient;
+import io.barnabas.server.link.PartitionOffsets;
 import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.server.replica.ReplicaManager;
+import io.barnabas.storage.log.FetchIsolation;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds out how far share groups have come. Any thread may call it. */
 public final class ShareProgress {
+    private static final Logger LOG = LoggerFactory.getLogger(ShareProgress.class);
+    private static final short LIST_OFFSETS_VERSION = 5;
+    private static final int ANY_EPOCH = -1;
+
+    private final int brokerId;
     private final GroupCoordinator coordinator;
     private final ShareStateStore states;
-    private final HighWatermarks highWatermarks;
+    private final ReplicaManager replicaManager;
+    private final PartitionOffsets offsets;
     private final MetadataCache metadata;
 
     /**
@@ -37,14 +54,20 @@ public final class ShareProgress {
         }
     }
 
+    /** @param leaders its client id must let ClusterAction suffice for ListOffsets */
     public ShareProgress(
+            int brokerId,
             GroupCoordinator coordinator,
             ShareStateStore states,
-            HighWatermarks highWatermarks,
+            ReplicaManager replicaManager,
+            BrokerClient leaders,
             MetadataCache metadata) {
+        this.brokerId = brokerId;
         this.coordinator = coordinator;
         this.states = states;
-        this.highWatermarks = highWatermarks;
+        this.replicaManager = replicaManager;
+        this.offsets = new PartitionOffsets(
+                (leader, request) -> leaders.sendInVersion(leader, request, LIST_OFFSETS_VERSION), metadata::image);
         this.metadata = metadata;
     }
 
@@ -78,7 +101,7 @@ public final class ShareProgress {
         // The ends come second, so that none is older than its state.
         return Futures.all(summaries.values())
                 .exceptionally(ofOne -> null)
-                .thenCompose(nothing -> highWatermarks.highWatermarks(summaries.keySet()))
+                .thenCompose(nothing -> highWatermarks(summaries.keySet()))
                 .thenApply(ends -> {
                     Map<TopicPartition, Position> positions = new LinkedHashMap<>();
                     summaries.forEach((partition, summary) -> positions.put(
@@ -87,6 +110,33 @@ public final class ShareProgress {
                                     .join()));
                     return positions;
                 });
+    }
+
+    /** Reads the high watermarks, those of this broker without a request. Never fails: unknown ones are left out. */
+    public CompletableFuture<Map<TopicPartition, Long>> highWatermarks(Collection<TopicPartition> partitions) {
+        MetadataImage image = metadata.image();
+        Map<TopicPartition, Long> found = new HashMap<>();
+        List<TopicPartition> remote = new ArrayList<>();
+        for (TopicPartition partition : partitions) {
+            PartitionImage state = image.partition(partition);
+            if (state == null || state.leader() != brokerId) {
+                remote.add(partition);
+                continue;
+            }
+            try {
+                var local = replicaManager.partition(partition.topic(), partition.partition());
+                found.put(
+                        partition,
+                        local.latestOffset(FetchIsolation.HIGH_WATERMARK, ANY_EPOCH, true)
+                                .offset());
+            } catch (ApiException e) {
+                LOG.debug("The high watermark of {} is unknown: {}", partition, e.getMessage());
+            }
+        }
+        return offsets.ask(remote, PartitionOffsets.LATEST).thenApply(others -> {
+            found.putAll(others);
+            return found;
+        });
     }
 
     private static Position position(ShareState state, Throwable thrown, Long end) {

@@ -6,20 +6,19 @@ import io.barnabas.common.message.ProduceRequestData.PartitionProduceData;
 import io.barnabas.common.message.ProduceRequestData.TopicProduceData;
 import io.barnabas.common.message.ProduceResponseData;
 import io.barnabas.common.protocol.ApiException;
-import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.feature.share.rules.delivery.GivenUp;
+import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.partition.Partition;
 import io.barnabas.server.config.GroupConfigKey;
 import io.barnabas.server.config.StoredGroupConfigs;
+import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.levels.FeatureLevels;
-import io.barnabas.server.link.BrokerLink;
-import io.barnabas.server.link.LinkException;
-import io.barnabas.server.link.LinksByBroker;
-import io.barnabas.server.link.ResponseHandler;
+import io.barnabas.server.link.BrokerClient;
+import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.metadata.MetadataCache;
 import java.io.IOException;
 import java.util.HashMap;
@@ -27,13 +26,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** Produces dead letters with acks=all, to this broker or another one. A repeated write can make duplicates. Thread-safe. */
 public final class DeadLetterWriter implements AutoCloseable {
-    /** For this client id, our Produce also accepts ClusterAction, which may be the only permission of a broker. */
-    public static final String CLIENT_ID = "share-group-dead-letters";
-
     private static final short PRODUCE_VERSION = 9;
     private static final int TIMEOUT_MS = 10_000;
 
@@ -44,7 +41,7 @@ public final class DeadLetterWriter implements AutoCloseable {
     private final StoredGroupConfigs groupConfigs;
     private final Supplier<FeatureLevels> levels;
     private final MetadataCache metadata;
-    private final LinksByBroker<BrokerLink> leaders;
+    private final BrokerClient leaders;
     private final Executor background;
     private final Time time;
 
@@ -52,7 +49,7 @@ public final class DeadLetterWriter implements AutoCloseable {
     private final Map<Integer, CompletableFuture<?>> lanes = new HashMap<>();
 
     /**
-     * @param leaders with {@link #CLIENT_ID}
+     * @param endPoints the address of a broker's inter-broker listener, null if the broker is not known to be alive
      * @param background reads and decompresses records
      */
     public DeadLetterWriter(
@@ -60,14 +57,15 @@ public final class DeadLetterWriter implements AutoCloseable {
             StoredGroupConfigs groupConfigs,
             Supplier<FeatureLevels> levels,
             MetadataCache metadata,
-            LinksByBroker<BrokerLink> leaders,
+            BrokerLinks links,
+            IntFunction<EndPoint> endPoints,
             Executor background,
             Time time) {
         this.topics = topics;
         this.groupConfigs = groupConfigs;
         this.levels = levels;
         this.metadata = metadata;
-        this.leaders = leaders;
+        this.leaders = new BrokerClient(links, endPoints, Permissions.BROKER_PRODUCE_ID, 2 * TIMEOUT_MS);
         this.background = background;
         this.time = time;
     }
@@ -120,43 +118,28 @@ public final class DeadLetterWriter implements AutoCloseable {
         List<PartitionImage> partitions = image == null ? List.of() : image.partitions();
         for (int i = 0; i < partitions.size(); i++) {
             PartitionImage partition = partitions.get((sourceIndex + i) % partitions.size());
-            BrokerLink link = leaders.get(partition.leader());
-            if (link != null) {
+            if (leaders.isAlive(partition.leader())) {
                 PartitionProduceData data = new PartitionProduceData()
                         .setIndex(partition.partitionIndex())
                         .setRecords(letters);
                 ProduceRequestData request =
                         new ProduceRequestData().setAcks(Partition.ACKS_ALL).setTimeoutMs(TIMEOUT_MS);
                 request.topicData().add(new TopicProduceData().setName(topic).setPartitionData(List.of(data)));
-                Answer answer = new Answer(topic + "-" + partition.partitionIndex(), new CompletableFuture<>());
-                link.send(request, PRODUCE_VERSION, 2 * TIMEOUT_MS, answer);
-                return answer.outcome();
+                return leaders.<ProduceResponseData>sendInVersion(partition.leader(), request, PRODUCE_VERSION)
+                        .thenAccept(response -> check(response, topic + "-" + partition.partitionIndex()));
             }
         }
         throw new ApiException(Errors.LEADER_NOT_AVAILABLE, "No partition of " + topic + " has a leader.");
     }
 
-    private record Answer(String partition, CompletableFuture<Void> outcome) implements ResponseHandler {
-        @Override
-        public void onResponse(ApiMessage response, Runnable release) {
-            release.run();
-            Errors error = ((ProduceResponseData) response)
-                    .responses().stream()
-                            .flatMap(topic -> topic.partitionResponses().stream())
-                            .map(result -> Errors.forCode(result.errorCode()))
-                            .findFirst()
-                            .orElse(Errors.UNKNOWN_SERVER_ERROR);
-            if (error == Errors.NONE) {
-                outcome.complete(null);
-            } else {
-                outcome.completeExceptionally(
-                        new ApiException(error, "The leader of " + partition + " answers " + error + "."));
-            }
-        }
-
-        @Override
-        public void onFailure(LinkException failure) {
-            outcome.completeExceptionally(failure);
+    private static void check(ProduceResponseData response, String partition) {
+        Errors error = response.responses().stream()
+                .flatMap(topic -> topic.partitionResponses().stream())
+                .map(result -> Errors.forCode(result.errorCode()))
+                .findFirst()
+                .orElse(Errors.UNKNOWN_SERVER_ERROR);
+        if (error != Errors.NONE) {
+            throw new ApiException(error, "The leader of " + partition + " answers " + error + ".");
         }
     }
 

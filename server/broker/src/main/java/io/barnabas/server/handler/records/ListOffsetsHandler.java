@@ -16,7 +16,6 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.feature.share.coordinator.HighWatermarks;
 import io.barnabas.partition.Partition;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
@@ -72,9 +71,7 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
     @Override
     public void handle(RequestContext context, ListOffsetsRequestData request) {
         // ClusterAction already allows a broker to fetch every partition.
-        boolean fromBroker = HighWatermarks.CLIENT_ID.equals(context.clientId())
-                && Permissions.isClusterAllowed(context, AclOperation.CLUSTER_ACTION);
-        Predicate<String> allowed = fromBroker
+        Predicate<String> allowed = Permissions.isBroker(context, Permissions.BROKER_LIST_OFFSETS_ID)
                 ? topic -> true
                 : Permissions.allowed(
                         context, AclOperation.DESCRIBE, ResourceType.TOPIC, request.topics(), ListOffsetsTopic::name);

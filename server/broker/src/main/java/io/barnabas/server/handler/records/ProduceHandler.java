@@ -18,7 +18,6 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
-import io.barnabas.feature.share.deadletter.DeadLetterWriter;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
@@ -157,10 +156,9 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
 
     /** A broker may have no other permission than ClusterAction. That lets it write only to topics with the prefix. */
     private boolean hasDeadLettersOfBroker(RequestContext context, ProduceRequestData request) {
-        return DeadLetterWriter.CLIENT_ID.equals(context.clientId())
+        return Permissions.isBroker(context, Permissions.BROKER_PRODUCE_ID)
                 && request.transactionalId() == null
-                && request.topicData().stream().allMatch(topic -> topic.name().startsWith(deadLetterPrefix))
-                && Permissions.isClusterAllowed(context, AclOperation.CLUSTER_ACTION);
+                && request.topicData().stream().allMatch(topic -> topic.name().startsWith(deadLetterPrefix));
     }
 
     /** The user whose limits apply. Anonymous ones are told apart by their address. */
