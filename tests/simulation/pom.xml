@@ -36,6 +36,14 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-reload4j</artifactId>
     </dependency>
+    <!-- LogManagers. -->
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-storage</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

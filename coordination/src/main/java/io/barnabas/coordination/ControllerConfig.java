@@ -29,23 +29,6 @@ public record ControllerConfig(
         Objects.requireNonNull(rebalance, "rebalance");
     }
 
-    /** With the defaults of rebalancing and of the wait for candidates. */
-    public ControllerConfig(
-            int brokerId,
-            String interBrokerListenerName,
-            String interBrokerProtocolVersion,
-            boolean deleteTopicEnable,
-            boolean uncleanLeaderElectionEnable) {
-        this(
-                brokerId,
-                interBrokerListenerName,
-                interBrokerProtocolVersion,
-                deleteTopicEnable,
-                uncleanLeaderElectionEnable,
-                LeaderRebalance.DEFAULT,
-                DEFAULT_CANDIDATE_WAIT_MS);
-    }
-
     /**
      * Automatic rebalance of leaders.
      *
@@ -54,8 +37,6 @@ public record ControllerConfig(
      * @param imbalancePercentage leader.imbalance.per.broker.percentage, 0 or more
      */
     public record LeaderRebalance(boolean enable, long checkIntervalSeconds, int imbalancePercentage) {
-        public static final LeaderRebalance DEFAULT = new LeaderRebalance(true, 300, 10);
-
         public LeaderRebalance {
             if (checkIntervalSeconds < 1) {
                 throw new IllegalArgumentException("leader.imbalance.check.interval.seconds " + checkIntervalSeconds);

@@ -25,15 +25,4 @@ public record CoordinationEnvironment(
         BrokerProbe probe,
         RegistrationMemory memory,
         CoordinationThreads threads,
-        Metrics metrics) {
-    /** Without readers of the metrics. */
-    public CoordinationEnvironment(
-            Time time,
-            IntUnaryOperator random,
-            Supplier<Uuid> uuids,
-            BrokerProbe probe,
-            RegistrationMemory memory,
-            CoordinationThreads threads) {
-        this(time, random, uuids, probe, memory, threads, new Metrics());
-    }
-}
+        Metrics metrics) {}

@@ -18,29 +18,4 @@ public interface RegistrationMemory {
 
     /** Best effort. A number that is too low can only hide that ZooKeeper was restored. May block on the disk. */
     void rememberProgress(long count);
-
-    /** Remembers nothing. */
-    static RegistrationMemory none() {
-        return new RegistrationMemory() {
-            @Override
-            public OptionalLong lastBrokerEpoch() {
-                return OptionalLong.empty();
-            }
-
-            @Override
-            public void remember(long brokerEpoch) {
-                // There is nowhere to keep it.
-            }
-
-            @Override
-            public long progress() {
-                return 0;
-            }
-
-            @Override
-            public void rememberProgress(long count) {
-                // There is nowhere to keep it.
-            }
-        };
-    }
 }

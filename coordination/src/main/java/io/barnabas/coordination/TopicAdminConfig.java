@@ -15,11 +15,6 @@ public record TopicAdminConfig(
         short defaultReplicationFactor,
         boolean topicIds,
         TopicAdmin.TopicConfigValidator validator) {
-    /** With topic ids. */
-    public TopicAdminConfig(
-            int defaultNumPartitions, short defaultReplicationFactor, TopicAdmin.TopicConfigValidator validator) {
-        this(defaultNumPartitions, defaultReplicationFactor, true, validator);
-    }
 
     public TopicAdminConfig {
         Objects.requireNonNull(validator, "validator");

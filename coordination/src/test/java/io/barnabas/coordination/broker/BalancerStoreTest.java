@@ -20,16 +20,17 @@ import io.barnabas.balancer.Move;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.Await;
 import io.barnabas.coordination.BalancerStore;
 import io.barnabas.coordination.BalancerStore.Election;
 import io.barnabas.coordination.BalancerStore.Term;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.CoordinationEnvironment;
-import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.coordination.TopicAdmin.NewPartitions;
 import io.barnabas.coordination.TopicAdminConfig;
+import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.StoreFutures;
@@ -101,9 +102,10 @@ class BalancerStoreTest {
                         bound -> 0,
                         Uuid::randomUuid,
                         endPoint -> new CompletableFuture<>(),
-                        RegistrationMemory.none(),
-                        new SystemThreads()),
-                new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}));
+                        new NoRegistrationMemory(),
+                        new SystemThreads(),
+                        new Metrics()),
+                new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}));
         brokers.add(cluster);
         value(cluster.registerBroker(broker(id), CLEAN));
         return cluster;

@@ -10,6 +10,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.message.ControlledShutdownRequestData;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.security.SecurityProtocol;
@@ -19,7 +20,7 @@ import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.ConsumerOffsets;
 import io.barnabas.coordination.Controller;
-import io.barnabas.coordination.ControllerConfig;
+import io.barnabas.coordination.ControllerConfigs;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.FailureDetectionConfig;
 import io.barnabas.coordination.ProducerIdAllocator;
@@ -29,6 +30,7 @@ import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.coordination.TopicAdmin.NewPartitions;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.coordination.TopicAdminConfig;
+import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.StoreFutures;
@@ -100,8 +102,8 @@ abstract class ClusterCoordinationContract {
 
     ClusterCoordination join(MetadataStore store, RegistrationMemory memory) {
         CoordinationEnvironment environment = new CoordinationEnvironment(
-                Time.SYSTEM, bound -> 0, Uuid::randomUuid, this::probe, memory, new SystemThreads());
-        TopicAdminConfig admin = new TopicAdminConfig(2, (short) 1, (topic, configs) -> {
+                Time.SYSTEM, bound -> 0, Uuid::randomUuid, this::probe, memory, new SystemThreads(), new Metrics());
+        TopicAdminConfig admin = new TopicAdminConfig(2, (short) 1, true, (topic, configs) -> {
             if (configs.containsKey("no.such.config")) {
                 throw new ApiException(Errors.INVALID_CONFIG, "Unknown topic config name: no.such.config");
             }
@@ -128,7 +130,7 @@ abstract class ClusterCoordinationContract {
 
     Controller startBroker(ClusterCoordination cluster, int id) {
         Await.value(cluster.registerBroker(broker(id), CLEAN));
-        return cluster.startController(new ControllerConfig(id, "PLAINTEXT", "3.9-IV0", true, false), brokers);
+        return cluster.startController(ControllerConfigs.of(id, "3.9-IV0"), brokers);
     }
 
     static NewTopic topic(String name, int partitions, int replicas) {
@@ -154,7 +156,7 @@ abstract class ClusterCoordinationContract {
     void shouldServeATopicFromItsCreationToItsDeletion() {
         // Given
         MetadataStore store = connect();
-        ClusterCoordination cluster = join(store, RegistrationMemory.none());
+        ClusterCoordination cluster = join(store, new NoRegistrationMemory());
         Controller controller = startBroker(cluster, 0);
         Await.until("elected", controller::isActive);
         Await.until("told of itself", () -> brokers.metadata.containsKey(0));
@@ -208,7 +210,7 @@ abstract class ClusterCoordinationContract {
     @Test
     void shouldTellAllOfAThousandPartitionsInOneRequestEach() {
         // Given
-        ClusterCoordination cluster = join(connect(), RegistrationMemory.none());
+        ClusterCoordination cluster = join(connect(), new NoRegistrationMemory());
         Controller controller = startBroker(cluster, 0);
         Await.until("elected", controller::isActive);
         Await.until("told of itself", () -> brokers.metadata.containsKey(0));
@@ -234,7 +236,7 @@ abstract class ClusterCoordinationContract {
     @Test
     void shouldRefuseTopicsWithKafkasTexts() {
         // Given
-        ClusterCoordination cluster = join(connect(), RegistrationMemory.none());
+        ClusterCoordination cluster = join(connect(), new NoRegistrationMemory());
         Await.value(cluster.registerBroker(broker(0), CLEAN));
         TopicAdmin admin = cluster.topicAdmin();
         only(admin.createTopics(List.of(topic("a.b", 6, 1)), false));
@@ -283,11 +285,11 @@ abstract class ClusterCoordinationContract {
     @Test
     void shouldMoveLeadershipWhenABrokerLeavesAndWhenItFails() {
         // Given
-        ClusterCoordination first = join(connect(), RegistrationMemory.none());
+        ClusterCoordination first = join(connect(), new NoRegistrationMemory());
         Controller controller = startBroker(first, 0);
         Await.until("elected", controller::isActive);
         MetadataStore secondStore = connect();
-        ClusterCoordination second = join(secondStore, RegistrationMemory.none());
+        ClusterCoordination second = join(secondStore, new NoRegistrationMemory());
         Controller candidate = startBroker(second, 1);
         Await.until("both are known", () -> brokers.reachable.keySet().equals(Set.of(0, 1)));
         Map<Integer, List<Integer>> both = Map.of(0, List.of(1, 0));
@@ -321,7 +323,7 @@ abstract class ClusterCoordinationContract {
     void shouldTellAllBrokersOfChangedListeners() {
         // Given
         MetadataStore store = connect();
-        ClusterCoordination cluster = join(store, RegistrationMemory.none());
+        ClusterCoordination cluster = join(store, new NoRegistrationMemory());
         Controller controller = startBroker(cluster, 0);
         Await.until("elected", controller::isActive);
         Await.until("told of itself", () -> brokers.metadata.containsKey(0));
@@ -349,11 +351,11 @@ abstract class ClusterCoordinationContract {
     @Test
     void shouldElectAnotherControllerThatFinishesDeletions() {
         // Given
-        ClusterCoordination first = join(connect(), RegistrationMemory.none());
+        ClusterCoordination first = join(connect(), new NoRegistrationMemory());
         Controller old = startBroker(first, 0);
         Await.until("elected", old::isActive);
         MetadataStore store = connect();
-        ClusterCoordination second = join(store, RegistrationMemory.none());
+        ClusterCoordination second = join(store, new NoRegistrationMemory());
         Controller young = startBroker(second, 1);
         Await.until("both are known", () -> brokers.reachable.keySet().equals(Set.of(0, 1)));
         Map<Integer, List<Integer>> byHand = Map.of(0, List.of(0, 1));
@@ -371,7 +373,7 @@ abstract class ClusterCoordinationContract {
         assertTrue(Await.value(store.exists("/admin/delete_topics/t", null)).isPresent());
 
         // When
-        ClusterCoordination back = join(connect(), RegistrationMemory.none());
+        ClusterCoordination back = join(connect(), new NoRegistrationMemory());
         startBroker(back, 0);
 
         // Then
@@ -383,7 +385,7 @@ abstract class ClusterCoordinationContract {
     void shouldFenceItselfWhenItsRegistrationIsRemovedAndComeBackSpared() {
         // Given
         MetadataStore store = connect();
-        ClusterCoordination cluster = join(store, RegistrationMemory.none());
+        ClusterCoordination cluster = join(store, new NoRegistrationMemory());
         Controller controller = startBroker(cluster, 0);
         cluster.startFailureDetection(new FailureDetectionConfig(true, 3, 50, "PLAINTEXT"));
         Await.until("elected", controller::isActive);
@@ -422,7 +424,7 @@ abstract class ClusterCoordinationContract {
     void shouldNotComeBackWhenItsRegistrationIsRemovedWhileItLeaves() {
         // Given
         MetadataStore store = connect();
-        ClusterCoordination cluster = join(store, RegistrationMemory.none());
+        ClusterCoordination cluster = join(store, new NoRegistrationMemory());
         startBroker(cluster, 0);
         cluster.leave();
 
@@ -438,11 +440,11 @@ abstract class ClusterCoordinationContract {
     @Test
     void shouldMoveLeadershipAtOnceWhenABrokerIsKilled() {
         // Given
-        ClusterCoordination first = join(connect(), RegistrationMemory.none());
+        ClusterCoordination first = join(connect(), new NoRegistrationMemory());
         Controller controller = startBroker(first, 0);
         Await.until("elected", controller::isActive);
         answering.addAll(Set.of("host0:9092", "host1:9093"));
-        ClusterCoordination second = join(connect(), RegistrationMemory.none());
+        ClusterCoordination second = join(connect(), new NoRegistrationMemory());
         startBroker(second, 1);
         List.of(first, second)
                 .forEach(c -> c.startFailureDetection(new FailureDetectionConfig(true, 3, 10, "PLAINTEXT")));
@@ -476,7 +478,7 @@ abstract class ClusterCoordinationContract {
     @Test
     void shouldRefuseABrokerIdThatAnotherLiveBrokerHas() {
         // Given
-        ClusterCoordination holder = join(connect(), RegistrationMemory.none());
+        ClusterCoordination holder = join(connect(), new NoRegistrationMemory());
         Await.value(holder.registerBroker(broker(0), CLEAN));
         answering.add("host0:9092");
         EndPoint elsewhere = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "otherhost", 9093);
@@ -485,7 +487,7 @@ abstract class ClusterCoordinationContract {
 
         // When
         CompletableFuture<Long> second =
-                join(connect(), RegistrationMemory.none()).registerBroker(sameId, CLEAN);
+                join(connect(), new NoRegistrationMemory()).registerBroker(sameId, CLEAN);
 
         // Then
         Throwable thrown = assertThrows(CompletionException.class, () -> Await.value(second))
@@ -502,7 +504,7 @@ abstract class ClusterCoordinationContract {
         // Given
         Memory memory = new Memory();
         MetadataStore store = connect();
-        join(store, RegistrationMemory.none());
+        join(store, new NoRegistrationMemory());
         Await.value(store.multi(List.of(
                 MetadataStore.Write.createEphemeral(BrokerIdZNode.path(0), BrokerIdZNode.encode(broker(0))),
                 MetadataStore.Write.createEphemeral("/controller", ControllerZNode.encode(0, 1)),
@@ -543,12 +545,12 @@ abstract class ClusterCoordinationContract {
     @Test
     void shouldWaitForAnUnprovenRegistrationToExpire() {
         // Given
-        ClusterCoordination silent = join(connect(), RegistrationMemory.none());
+        ClusterCoordination silent = join(connect(), new NoRegistrationMemory());
         Await.value(silent.registerBroker(broker(0), CLEAN));
 
         // When
         CompletableFuture<Long> waiting =
-                join(connect(), RegistrationMemory.none()).registerBroker(broker(0), CLEAN);
+                join(connect(), new NoRegistrationMemory()).registerBroker(broker(0), CLEAN);
         assertFalse(waiting.isDone());
         silent.close();
 
@@ -559,9 +561,9 @@ abstract class ClusterCoordinationContract {
     @Test
     void shouldHandOutEveryProducerIdOnce() {
         // Given
-        ProducerIdAllocator one = join(connect(), RegistrationMemory.none()).producerIdAllocator(1);
+        ProducerIdAllocator one = join(connect(), new NoRegistrationMemory()).producerIdAllocator(1);
         MetadataStore store = connect();
-        ProducerIdAllocator two = join(store, RegistrationMemory.none()).producerIdAllocator(2);
+        ProducerIdAllocator two = join(store, new NoRegistrationMemory()).producerIdAllocator(2);
 
         // When
         List<CompletableFuture<Long>> ids = new ArrayList<>();
@@ -581,8 +583,8 @@ abstract class ClusterCoordinationContract {
     void shouldTellEveryBrokerOfChangedConfigurations() {
         // Given
         MetadataStore store = connect();
-        ConfigStore writer = join(store, RegistrationMemory.none()).configStore();
-        ConfigStore reader = join(connect(), RegistrationMemory.none()).configStore();
+        ConfigStore writer = join(store, new NoRegistrationMemory()).configStore();
+        ConfigStore reader = join(connect(), new NoRegistrationMemory()).configStore();
         List<String> told = java.util.Collections.synchronizedList(new ArrayList<>());
         Await.value(writer.alter(ConfigEntity.topic("old"), configs -> Map.of("a", "1")));
         reader.addListener((entity, configs) -> told.add(entity.path() + configs));
@@ -609,7 +611,7 @@ abstract class ClusterCoordinationContract {
     void shouldDeleteUsersWithoutSettings() {
         // Given
         MetadataStore store = connect();
-        ConfigStore configs = join(store, RegistrationMemory.none()).configStore();
+        ConfigStore configs = join(store, new NoRegistrationMemory()).configStore();
         assertEquals(Map.of(), Await.value(configs.readAll("users")));
         Await.value(configs.alter(ConfigEntity.userClient("alice", "app"), before -> Map.of("a", "1")));
         Await.value(configs.alter(ConfigEntity.userClient("bob", "app"), before -> Map.of("a", "1")));
@@ -626,8 +628,8 @@ abstract class ClusterCoordinationContract {
 
     @Test
     void shouldKeepOneClusterIdAndCountBrokerIds() {
-        ClusterCoordination one = join(connect(), RegistrationMemory.none());
-        ClusterCoordination two = join(connect(), RegistrationMemory.none());
+        ClusterCoordination one = join(connect(), new NoRegistrationMemory());
+        ClusterCoordination two = join(connect(), new NoRegistrationMemory());
 
         assertEquals(one.clusterId(), two.clusterId());
         assertEquals(1001, one.generateBrokerId(1000));
@@ -638,7 +640,7 @@ abstract class ClusterCoordinationContract {
     void shouldKeepTheOffsetsOfOldConsumersWhereApacheKeepsThem() {
         // Given
         MetadataStore store = connect();
-        ConsumerOffsets offsets = join(store, RegistrationMemory.none()).consumerOffsets();
+        ConsumerOffsets offsets = join(store, new NoRegistrationMemory()).consumerOffsets();
 
         // When
         OptionalLong before = Await.value(offsets.read("readers", "orders", 3));

@@ -18,6 +18,7 @@ import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.ControllerConfig;
+import io.barnabas.coordination.ControllerConfigs;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.coordination.store.FencedStore;
@@ -108,8 +109,7 @@ abstract class ControllerContract extends ControllerFixture {
     void shouldShowTheClusterOnTheActiveControllerOnly() {
         // Given
         controllerOfT();
-        Controller next =
-                clusters.get(1).startController(new ControllerConfig(1, "PLAINTEXT", "3.9-IV0", true, false), brokers);
+        Controller next = clusters.get(1).startController(ControllerConfigs.of(1, "3.9-IV0"), brokers);
         Await.until("t is counted", () -> value(0, "GlobalPartitionCount").equals(1));
         assertEquals(List.of(1, 0), List.of(value(0, "ActiveControllerCount"), value(1, "ActiveControllerCount")));
         assertEquals(0, value(1, "GlobalPartitionCount"));
@@ -136,8 +136,7 @@ abstract class ControllerContract extends ControllerFixture {
         join(0);
 
         // When
-        Controller next =
-                clusters.get(1).startController(new ControllerConfig(1, "PLAINTEXT", "3.9-IV0", true, false), brokers);
+        Controller next = clusters.get(1).startController(ControllerConfigs.of(1, "3.9-IV0"), brokers);
 
         // Then
         Await.until("elected", next::isActive);
@@ -157,7 +156,7 @@ abstract class ControllerContract extends ControllerFixture {
         joinUnclean(0);
 
         // When
-        clusters.get(2).startController(new ControllerConfig(2, "PLAINTEXT", "3.9-IV0", true, false), brokers);
+        clusters.get(2).startController(ControllerConfigs.of(2, "3.9-IV0"), brokers);
 
         // Then
         Await.until("broker 1 leads alone", () -> text(store, "/brokers/topics/t/partitions/0/state")
@@ -165,7 +164,7 @@ abstract class ControllerContract extends ControllerFixture {
     }
 
     private Controller startController(int id) {
-        return clusters.get(id).startController(new ControllerConfig(id, "PLAINTEXT", "3.9-IV0", true, false), brokers);
+        return clusters.get(id).startController(ControllerConfigs.of(id, "3.9-IV0"), brokers);
     }
 
     private static void awaitState(MetadataStore store, int leader, String isr) {
@@ -373,7 +372,7 @@ abstract class ControllerContract extends ControllerFixture {
 
         // When
         var config = new ControllerConfig(
-                0, "PLAINTEXT", "3.9-IV0", true, false, ControllerConfig.LeaderRebalance.DEFAULT, 100);
+                0, "PLAINTEXT", "3.9-IV0", true, false, new ControllerConfig.LeaderRebalance(true, 300, 10), 100);
         joinUnclean(0).startController(config, brokers);
         awaitState(store, -1, "[0,1,2]");
         clusters.get(1).close();
@@ -569,8 +568,7 @@ abstract class ControllerContract extends ControllerFixture {
         // Given
         controllerOfT();
         MetadataStore store = connect();
-        Controller next =
-                clusters.get(2).startController(new ControllerConfig(2, "PLAINTEXT", "3.9-IV0", true, false), brokers);
+        Controller next = clusters.get(2).startController(ControllerConfigs.of(2, "3.9-IV0"), brokers);
         write(store, Write.create("/brokers/topics/old", new byte[0]));
 
         // When
@@ -589,8 +587,7 @@ abstract class ControllerContract extends ControllerFixture {
         MetadataStore store = connect();
         byte[] good = Await.value(store.get("/brokers/topics/t")).data();
         write(store, Write.setData("/brokers/topics/t", new byte[0], MetadataStore.ANY_VERSION));
-        Controller next =
-                clusters.get(2).startController(new ControllerConfig(2, "PLAINTEXT", "3.9-IV0", true, false), brokers);
+        Controller next = clusters.get(2).startController(ControllerConfigs.of(2, "3.9-IV0"), brokers);
 
         // When
         clusters.get(0).close();
@@ -623,8 +620,7 @@ abstract class ControllerContract extends ControllerFixture {
         Await.until("n is known", () -> brokers.knows(2, "n", 1));
         String state = "/brokers/topics/n/partitions/0/state";
         write(store, Write.setData(state, "nonsense".getBytes(StandardCharsets.UTF_8), MetadataStore.ANY_VERSION));
-        Controller next =
-                clusters.get(2).startController(new ControllerConfig(2, "PLAINTEXT", "3.9-IV0", true, false), brokers);
+        Controller next = clusters.get(2).startController(ControllerConfigs.of(2, "3.9-IV0"), brokers);
 
         // When
         clusters.get(0).close();
@@ -764,8 +760,7 @@ abstract class ControllerContract extends ControllerFixture {
     void shouldServeReassignmentsOfTheOldZnodeAcrossAFailover() {
         // Given
         Controller old = controllerOfT();
-        Controller next =
-                clusters.get(2).startController(new ControllerConfig(2, "PLAINTEXT", "3.9-IV0", true, false), brokers);
+        Controller next = clusters.get(2).startController(ControllerConfigs.of(2, "3.9-IV0"), brokers);
         MetadataStore store = connect();
         byte[] wanted =
                 ReassignPartitionsZNode.encode(Map.of(T0, List.of(1, 2), new TopicPartition("nosuch", 0), List.of(1)));

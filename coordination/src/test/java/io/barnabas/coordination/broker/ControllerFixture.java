@@ -15,11 +15,11 @@ import io.barnabas.coordination.Await;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
-import io.barnabas.coordination.ControllerConfig;
+import io.barnabas.coordination.ControllerConfigs;
 import io.barnabas.coordination.CoordinationEnvironment;
-import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.coordination.TopicAdminConfig;
+import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.metadata.BrokerRegistration;
@@ -83,13 +83,13 @@ abstract class ControllerFixture {
                 bound -> 0,
                 Uuid::randomUuid,
                 e -> java.util.concurrent.CompletableFuture.completedFuture(finding),
-                RegistrationMemory.none(),
+                new NoRegistrationMemory(),
                 new SystemThreads(),
                 metrics.get(id));
         ClusterCoordination cluster = new StoreClusterCoordination(
                 maxTopicBytes == 0 ? connect() : limited(connect()),
                 environment,
-                new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}));
+                new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}));
         started.add(cluster);
         clusters.put(id, cluster);
         EndPoint endPoint = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "host" + id, 9092 + id);
@@ -101,8 +101,7 @@ abstract class ControllerFixture {
 
     /** Broker 0 is the controller of brokers 0 to 2; topic t is on 0 and 1, led by 0. */
     Controller controllerOfT() {
-        Controller controller =
-                join(0).startController(new ControllerConfig(0, "PLAINTEXT", "3.9-IV0", true, false), brokers);
+        Controller controller = join(0).startController(ControllerConfigs.of(0, "3.9-IV0"), brokers);
         join(1);
         join(2);
         Await.until("elected", controller::isActive);

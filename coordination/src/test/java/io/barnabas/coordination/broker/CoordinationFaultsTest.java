@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordination.Await;
@@ -12,14 +13,14 @@ import io.barnabas.coordination.BrokerChannel;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
-import io.barnabas.coordination.ControllerConfig;
+import io.barnabas.coordination.ControllerConfigs;
 import io.barnabas.coordination.CoordinationEnvironment;
-import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
+import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
@@ -112,18 +113,18 @@ class CoordinationFaultsTest {
                 bound -> 0,
                 Uuid::randomUuid,
                 e -> CompletableFuture.completedFuture(BrokerProbe.Finding.UNREACHABLE),
-                RegistrationMemory.none(),
-                new SystemThreads());
+                new NoRegistrationMemory(),
+                new SystemThreads(),
+                new Metrics());
         ClusterCoordination cluster = new StoreClusterCoordination(
-                store, environment, new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}));
+                store, environment, new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}));
         EndPoint endPoint = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "h" + id, 9092);
         Await.value(cluster.registerBroker(
                 new BrokerRegistration(id, List.of(endPoint), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH),
                 new BrokerStart(1, List.of(), List.of())));
         stores.add(store);
         clusters.add(cluster);
-        controllers.add(
-                cluster.startController(new ControllerConfig(id, "PLAINTEXT", "3.9", true, false), channel(id)));
+        controllers.add(cluster.startController(ControllerConfigs.of(id, "3.9"), channel(id)));
     }
 
     /** Each controller has connections of its own; the brokers they lead to are the same. */

@@ -8,15 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.Await;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.DelegationTokenStore;
-import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
+import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.metadata.DelegationToken;
@@ -54,10 +55,11 @@ class DelegationTokenStoreTest {
                 bound -> 0,
                 Uuid::randomUuid,
                 endPoint -> CompletableFuture.completedFuture(BrokerProbe.Finding.UNREACHABLE),
-                RegistrationMemory.none(),
-                new SystemThreads());
+                new NoRegistrationMemory(),
+                new SystemThreads(),
+                new Metrics());
         ClusterCoordination cluster = new StoreClusterCoordination(
-                store, environment, new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}));
+                store, environment, new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}));
         started.add(cluster);
         return cluster;
     }

@@ -9,11 +9,11 @@ import io.barnabas.common.message.ListPartitionReassignmentsRequestData;
 import io.barnabas.coordination.Await;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
-import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.SessionListener;
 import io.barnabas.coordination.controller.StoreController;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
+import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.StoreFutures;
@@ -44,7 +44,7 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
     void shouldFenceItselfWhenItsSessionIsLostAndComeBack() {
         // Given
         InMemoryMetadataStore store = connect();
-        ClusterCoordination cluster = join(store, RegistrationMemory.none());
+        ClusterCoordination cluster = join(store, new NoRegistrationMemory());
         Controller controller = startBroker(cluster, 0);
         Await.until("elected", controller::isActive);
         long epoch = cluster.brokerEpoch();
@@ -70,11 +70,11 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
     void shouldStopDecidingWhileSuspendedAndCatchUpAfterwards() {
         // Given
         InMemoryMetadataStore store = connect();
-        ClusterCoordination cluster = join(store, RegistrationMemory.none());
+        ClusterCoordination cluster = join(store, new NoRegistrationMemory());
         Controller controller = startBroker(cluster, 0);
         Await.until("elected", controller::isActive);
         Await.until("told of itself", () -> brokers.metadata.containsKey(0));
-        ClusterCoordination other = join(connect(), RegistrationMemory.none());
+        ClusterCoordination other = join(connect(), new NoRegistrationMemory());
 
         // When
         store.suspend();
@@ -93,13 +93,13 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
     @Test
     void shouldListReassignmentsIfItsTermBeginsWhileSuspended() {
         // Given: a reassignment, and a standby that is told of a suspension while its reads still succeed
-        ClusterCoordination first = join(connect(), RegistrationMemory.none());
+        ClusterCoordination first = join(connect(), new NoRegistrationMemory());
         String moving = "{\"version\":2,\"partitions\":{\"0\":[2,0]},"
                 + "\"adding_replicas\":{\"0\":[2]},\"removing_replicas\":{\"0\":[0]}}";
         Await.value(connect().multi(List.of(Write.create("/brokers/topics/t", moving.getBytes(UTF_8)))));
         startBroker(first, 0);
         Await.until("t is known", () -> brokers.knows(0, "t", 1));
-        StoreController standby = (StoreController) startBroker(join(connect(), RegistrationMemory.none()), 1);
+        StoreController standby = (StoreController) startBroker(join(connect(), new NoRegistrationMemory()), 1);
         Await.until("the election is lost", () -> standby.activeControllerId() == 0);
         standby.onSuspended();
         var all = new ListPartitionReassignmentsRequestData().setTopics(null);
@@ -119,9 +119,9 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
     void shouldSurviveLostRepliesAndRequestsWhenCreatingTopics() {
         // Given
         InMemoryMetadataStore store = connect();
-        ClusterCoordination cluster = join(store, RegistrationMemory.none());
+        ClusterCoordination cluster = join(store, new NoRegistrationMemory());
         InMemoryMetadataStore controllerStore = connect();
-        ClusterCoordination controlling = join(controllerStore, RegistrationMemory.none());
+        ClusterCoordination controlling = join(controllerStore, new NoRegistrationMemory());
         Controller controller = startBroker(controlling, 0);
         Await.until("elected", controller::isActive);
         Await.until("told of itself", () -> brokers.metadata.containsKey(0));
@@ -145,7 +145,7 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
     @Test
     void shouldNoticeALostReplyWhenRegistering() {
         InMemoryMetadataStore store = connect();
-        ClusterCoordination cluster = join(store, RegistrationMemory.none());
+        ClusterCoordination cluster = join(store, new NoRegistrationMemory());
         Await.value(StoreFutures.createMissing(store, StartZNodes.FOLDERS));
         store.loseReplies(1);
 
@@ -159,7 +159,7 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
     void shouldHoldANewElectionWhenTheControllerNodeIsDeleted() {
         // Given
         InMemoryMetadataStore store = connect();
-        ClusterCoordination cluster = join(store, RegistrationMemory.none());
+        ClusterCoordination cluster = join(store, new NoRegistrationMemory());
         Controller controller = startBroker(cluster, 0);
         Await.until("elected", controller::isActive);
         Await.until("told of itself", () -> brokers.metadata.containsKey(0));
@@ -176,7 +176,7 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
     void shouldServeTopicsOfOldClustersAndGiveThemIds() {
         // Given
         InMemoryMetadataStore store = connect();
-        ClusterCoordination cluster = join(store, RegistrationMemory.none());
+        ClusterCoordination cluster = join(store, new NoRegistrationMemory());
         Await.value(store.multi(List.of(
                 MetadataStore.Write.create(
                         "/brokers/topics/old", "{\"version\":1,\"partitions\":{\"0\":[0]}}".getBytes(UTF_8)),
@@ -195,7 +195,7 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
     void shouldReadTheClusterAgainOnceATopicCanBeRead() {
         // Given
         InMemoryMetadataStore store = connect();
-        ClusterCoordination cluster = join(store, RegistrationMemory.none());
+        ClusterCoordination cluster = join(store, new NoRegistrationMemory());
         Await.value(store.multi(List.of(MetadataStore.Write.create("/brokers/topics/t", "nonsense".getBytes(UTF_8)))));
         Controller controller = startBroker(cluster, 0);
         Await.until("elected", controller::isActive);
@@ -212,7 +212,7 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
     void shouldNotBecomeTheControllerOfAClusterThatKraftHasTaken() {
         // Given
         InMemoryMetadataStore store = connect();
-        ClusterCoordination cluster = join(store, RegistrationMemory.none());
+        ClusterCoordination cluster = join(store, new NoRegistrationMemory());
         Await.value(store.multi(List.of(MetadataStore.Write.create(
                 "/migration",
                 "{\"version\":0,\"kraft_controller_id\":3000,\"kraft_metadata_offset\":1}".getBytes(UTF_8)))));

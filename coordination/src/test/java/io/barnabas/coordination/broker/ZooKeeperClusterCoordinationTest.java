@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.barnabas.coordination.Await;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
-import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.SessionListener;
+import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
 import io.barnabas.coordination.zookeeper.ZooKeeperConnector;
@@ -55,7 +55,7 @@ class ZooKeeperClusterCoordinationTest extends ClusterCoordinationContract {
     void shouldFenceItselfWhenTheServerEndsItsSessionAndComeBack() throws Exception {
         // Given
         MetadataStore store = connect();
-        ClusterCoordination cluster = join(store, RegistrationMemory.none());
+        ClusterCoordination cluster = join(store, new NoRegistrationMemory());
         Controller controller = startBroker(cluster, 0);
         Await.until("elected", controller::isActive);
         long epoch = cluster.brokerEpoch();
@@ -95,7 +95,7 @@ class ZooKeeperClusterCoordinationTest extends ClusterCoordinationContract {
         try (TestingServer own = new TestingServer()) {
             MetadataStore store = ZooKeeperConnector.connect(
                     new ZooKeeperConfig(own.getConnectString(), 30_000, 10_000, false, Map.of()));
-            ClusterCoordination cluster = join(store, RegistrationMemory.none());
+            ClusterCoordination cluster = join(store, new NoRegistrationMemory());
             Controller controller = startBroker(cluster, 0);
             Await.until("elected", controller::isActive);
             Await.until("told of itself", () -> brokers.metadata.containsKey(0));

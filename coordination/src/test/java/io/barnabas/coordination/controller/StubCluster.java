@@ -8,6 +8,7 @@ import io.barnabas.common.message.LeaderAndIsrResponseData;
 import io.barnabas.common.message.StopReplicaRequestData;
 import io.barnabas.common.message.StopReplicaResponseData;
 import io.barnabas.common.message.UpdateMetadataResponseData;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.MessageWriter;
 import io.barnabas.common.security.SecurityProtocol;
@@ -15,10 +16,10 @@ import io.barnabas.coordination.BrokerChannel;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.ControllerConfig;
 import io.barnabas.coordination.CoordinationEnvironment;
-import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.Timeline;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
+import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.BrokerIdZNode;
@@ -117,8 +118,9 @@ final class StubCluster implements BrokerChannel {
                     bound -> 0,
                     Uuid::randomUuid,
                     endPoint -> CompletableFuture.completedFuture(BrokerProbe.Finding.UNREACHABLE),
-                    RegistrationMemory.none(),
-                    name -> timeline.loop());
+                    new NoRegistrationMemory(),
+                    name -> timeline.loop(),
+                    new Metrics());
             InMemoryMetadataStore store = stores.get(id);
             ControllerConfig config = new ControllerConfig(
                     id, "PLAINTEXT", "3.9-IV0", true, false, new ControllerConfig.LeaderRebalance(false, 300, 10), 0);

@@ -4,14 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.FailureDetectionConfig;
-import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.Timeline;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
+import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
@@ -84,8 +85,9 @@ final class WatchedCluster {
                 bound -> 0,
                 Uuid::randomUuid,
                 endPoint -> probe(id, endPoint),
-                RegistrationMemory.none(),
-                name -> loop);
+                new NoRegistrationMemory(),
+                name -> loop,
+                new Metrics());
         Member member = new Member(store, loop, new FailureDetector(store, environment, loop, CONFIG));
         members.put(id, member);
         member.detector.onRegistered(register(store, id));

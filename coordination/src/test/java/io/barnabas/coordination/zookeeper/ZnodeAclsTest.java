@@ -10,14 +10,14 @@ import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordination.Await;
 import io.barnabas.coordination.BrokerChannel;
 import io.barnabas.coordination.ClusterCoordination;
-import io.barnabas.coordination.ControllerConfig;
+import io.barnabas.coordination.ControllerConfigs;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.FailureDetectionConfig;
-import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.broker.StoreClusterCoordination;
 import io.barnabas.coordination.broker.SystemEnvironment;
+import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.metadata.BrokerRegistration;
@@ -110,8 +110,8 @@ class ZnodeAclsTest {
         ZooKeeperConfig config = config("/preflight", false);
         try (ClusterCoordination cluster = new StoreClusterCoordination(
                         ZooKeeperConnector.connect(config),
-                        SystemEnvironment.create(RegistrationMemory.none(), new Metrics()),
-                        new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}));
+                        SystemEnvironment.create(new NoRegistrationMemory(), new Metrics()),
+                        new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}));
                 CuratorFramework other = Acls.connect(config)) {
             String clusterId = cluster.clusterId();
             Map<String, String> before = acls("/preflight");
@@ -144,14 +144,14 @@ class ZnodeAclsTest {
         EndPoint endPoint = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "localhost", 9092);
         try (ClusterCoordination cluster = new StoreClusterCoordination(
                 store,
-                SystemEnvironment.create(RegistrationMemory.none(), new Metrics()),
-                new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}))) {
+                SystemEnvironment.create(new NoRegistrationMemory(), new Metrics()),
+                new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}))) {
             // When
             cluster.clusterId();
             Await.value(cluster.registerBroker(
                     new BrokerRegistration(0, List.of(endPoint), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH),
                     new BrokerStart(1, List.of(), List.of())));
-            cluster.startController(new ControllerConfig(0, "PLAINTEXT", "3.9-IV0", true, false), new NoBrokers());
+            cluster.startController(ControllerConfigs.of(0, "3.9-IV0"), new NoBrokers());
             cluster.startFailureDetection(new FailureDetectionConfig(true, 3, 1_000, "PLAINTEXT"));
             Await.until("a topic", () -> {
                 cluster.topicAdmin()

@@ -48,7 +48,7 @@ public final class InMemoryLog extends FakePartitionLog {
 
     /** From now on the leader's appends follow the rules for producers and transactions. */
     public void trackProducers() {
-        producers = new ProducerStateManager(new TopicPartition("memory", 0), Integer.MAX_VALUE);
+        producers = new ProducerStateManager(new TopicPartition("memory", 0), () -> Integer.MAX_VALUE);
     }
 
     @Override

@@ -5,13 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.coordination.CoordinationEnvironment;
-import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.broker.StoreClusterCoordination;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
+import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
@@ -59,9 +60,10 @@ class BrokerListenersTest {
                     bound -> 0,
                     Uuid::randomUuid,
                     endPoint -> CompletableFuture.completedFuture(Finding.UNREACHABLE),
-                    RegistrationMemory.none(),
-                    name -> Executors.newSingleThreadScheduledExecutor()),
-            new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}));
+                    new NoRegistrationMemory(),
+                    name -> Executors.newSingleThreadScheduledExecutor(),
+                    new Metrics()),
+            new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}));
     private final BrokerListeners listeners =
             new BrokerListeners(CONFIG, coordination, () -> null, null, threads, Time.SYSTEM);
     private final SocketServer server = new SocketServer(

@@ -15,7 +15,7 @@ import io.barnabas.simulation.world.SimTime;
 import io.barnabas.storage.log.DiskFullException;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
-import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.LogManagers;
 import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,11 +38,11 @@ class FullVolumeTest {
 
     private LogManager started() throws IOException {
         LogManager manager = new LogManager(
-                LogManagerSettings.defaults(List.of(directory)),
+                LogManagers.settings(List.of(directory)),
                 LogConfig.of(Map.of("segment.index.bytes", "120")),
                 new SimExecutor(queue, null, "log-scheduler"),
                 time);
-        manager.startup(topic -> Map.of());
+        LogManagers.start(manager, topic -> Map.of());
         return manager;
     }
 

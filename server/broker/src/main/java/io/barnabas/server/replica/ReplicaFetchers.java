@@ -8,14 +8,6 @@ import io.barnabas.common.Uuid;
  * and must not block.
  */
 public interface ReplicaFetchers {
-    /** Replicates nothing. For a broker without peers. */
-    ReplicaFetchers NONE = new ReplicaFetchers() {
-        @Override
-        public void follow(OwnedPartition partition, Uuid topicId, int leaderId, int leaderEpoch) {}
-
-        @Override
-        public void unfollow(TopicPartition partition) {}
-    };
 
     /**
      * The partition follows in this leader epoch. It may be called again for the same epoch.

@@ -16,12 +16,6 @@ import io.barnabas.server.config.keys.TransactionConfigs;
  */
 public record ReplicaManagerConfig(
         int brokerId, long replicaLagTimeMaxMs, boolean rackAwareReads, long maxTransactionTimeoutMs, long stateBytes) {
-    private static final long DEFAULT_MAX_TRANSACTION_TIMEOUT_MS = 900_000;
-
-    /** With Apache's limit for transactions, and without reads from followers. */
-    public ReplicaManagerConfig(int brokerId, long replicaLagTimeMaxMs) {
-        this(brokerId, replicaLagTimeMaxMs, false, DEFAULT_MAX_TRANSACTION_TIMEOUT_MS, HeapBudget.STATE.bytes());
-    }
 
     /** As the broker is configured. */
     public static ReplicaManagerConfig of(int brokerId, KafkaConfig config) {

@@ -26,9 +26,4 @@ public record ReplicaPeers(
     private static ReplicationQuotaManager unlimited() {
         return new ReplicationQuotaManager(1, 1, () -> 0);
     }
-
-    /** A broker without followers and leaders. */
-    public static ReplicaPeers none(LongSupplier brokerEpoch) {
-        return new ReplicaPeers(brokerEpoch, ReplicaFetchers.NONE, (proposal, verdict) -> {});
-    }
 }

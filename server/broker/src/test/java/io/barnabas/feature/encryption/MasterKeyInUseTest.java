@@ -20,10 +20,10 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.EncryptionRules.KeySample;
-import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.broker.StoreClusterCoordination;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
+import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
@@ -85,12 +85,13 @@ class MasterKeyInUseTest {
                 bound -> 0,
                 Uuid::randomUuid,
                 null,
-                RegistrationMemory.none(),
-                name -> new ManualScheduler());
+                new NoRegistrationMemory(),
+                name -> new ManualScheduler(),
+                new Metrics());
         return new StoreClusterCoordination(
                         new InMemoryMetadataServer(Runnable::run, () -> 0).connect(),
                         environment,
-                        new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}))
+                        new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}))
                 .encryptionRules();
     }
 

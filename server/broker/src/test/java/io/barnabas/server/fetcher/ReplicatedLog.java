@@ -27,7 +27,7 @@ import io.barnabas.server.replica.TopicOverrides;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
-import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.LogManagers;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.segment.LogSegment;
@@ -66,8 +66,8 @@ final class ReplicatedLog {
     private void start() {
         try {
             manager = new LogManager(
-                    LogManagerSettings.defaults(List.of(directory)), LogConfig.of(CONFIG), scheduler, Time.SYSTEM);
-            manager.startup(topic -> Map.of());
+                    LogManagers.settings(List.of(directory)), LogConfig.of(CONFIG), scheduler, Time.SYSTEM);
+            LogManagers.start(manager, topic -> Map.of());
             PartitionLog log = new LogManagerLogs(manager, new TopicOverrides(null, 1)).getOrCreate(TP, ID, true);
             replica = new FetcherFixture.Owned(TP, log);
             broker = new FetcherFixture(versions, 1, FollowerThrottle.NONE);

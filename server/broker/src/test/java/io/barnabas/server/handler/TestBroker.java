@@ -25,6 +25,7 @@ import io.barnabas.server.BrokerPorts;
 import io.barnabas.server.CoreFeatures;
 import io.barnabas.server.CoreHandlers;
 import io.barnabas.server.config.BrokerConfigs;
+import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.config.keys.QuotaConfigs;
@@ -45,6 +46,7 @@ import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.quota.QuotaWindows;
 import io.barnabas.server.quota.StoredClientQuotas;
 import io.barnabas.server.replica.LogManagerLogs;
+import io.barnabas.server.replica.NoFetchers;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.ReplicaManagerConfig;
 import io.barnabas.server.replica.ReplicaPeers;
@@ -57,7 +59,7 @@ import io.barnabas.server.threads.BrokerExecutors;
 import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
-import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.LogManagers;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import io.barnabas.storage.log.cleaner.SegmentRewriter;
 import io.barnabas.storage.validation.SchemaId;
@@ -138,17 +140,17 @@ public final class TestBroker implements AutoCloseable {
         KafkaConfig config = KafkaConfig.of(all);
         cluster = new FakeCluster(controllerThread);
         LogConfig defaults = LogConfig.of(config.topicConfigDefaults());
-        logManager = new LogManager(LogManagerSettings.defaults(List.of(logDir)), defaults, scheduler, Time.SYSTEM);
+        logManager = new LogManager(LogManagers.settings(List.of(logDir)), defaults, scheduler, Time.SYSTEM);
         TopicOverrides overrides = new TopicOverrides(cluster, 10_000);
         overrides.start(logManager::updateTopicConfig);
-        logManager.startup(overrides);
+        LogManagers.start(logManager, overrides);
         logs = new LogManagerLogs(logManager, overrides);
         replicaManager = new ReplicaManager(
-                new ReplicaManagerConfig(FakeCluster.BROKER_ID, 30_000),
+                new ReplicaManagerConfig(FakeCluster.BROKER_ID, 30_000, false, 900_000, HeapBudget.STATE.bytes()),
                 logs,
                 metadataCache,
                 new RequestTimer(scheduler),
-                ReplicaPeers.none(() -> -1),
+                new ReplicaPeers(() -> -1, new NoFetchers(), (proposal, verdict) -> {}),
                 scheduler,
                 Time.SYSTEM,
                 new Metrics());

@@ -12,6 +12,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.message.UpdateFeaturesRequestData;
 import io.barnabas.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
 import io.barnabas.common.message.UpdateFeaturesResponseData;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
@@ -19,10 +20,10 @@ import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.CoordinationThreads;
-import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.broker.StoreClusterCoordination;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
+import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.StoreFutures;
@@ -113,8 +114,14 @@ class ClusterFeaturesTest {
         ClusterCoordination coordination = new StoreClusterCoordination(
                 connect(),
                 new CoordinationEnvironment(
-                        Time.SYSTEM, bound -> 0, Uuid::randomUuid, null, RegistrationMemory.none(), threads),
-                new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}));
+                        Time.SYSTEM,
+                        bound -> 0,
+                        Uuid::randomUuid,
+                        null,
+                        new NoRegistrationMemory(),
+                        threads,
+                        new Metrics()),
+                new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}));
         open.add(coordination);
         coordination
                 .registerBroker(registration(id), new BrokerStart(1, List.of(), ClusterFeature.offeredWith(config)))

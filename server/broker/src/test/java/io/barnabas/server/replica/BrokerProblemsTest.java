@@ -13,7 +13,7 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.partition.Batches;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
-import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.LogManagers;
 import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
@@ -36,8 +36,8 @@ class BrokerProblemsTest {
     @BeforeEach
     void start(@TempDir Path dir) throws IOException {
         logs = new LogManager(
-                LogManagerSettings.defaults(List.of(dir)), LogConfig.of(Map.of()), new ManualScheduler(), Time.SYSTEM);
-        logs.startup(topic -> Map.of());
+                LogManagers.settings(List.of(dir)), LogConfig.of(Map.of()), new ManualScheduler(), Time.SYSTEM);
+        LogManagers.start(logs, topic -> Map.of());
         log = logs.getOrCreateLog(new TopicPartition("orders", 0), Optional.empty(), true);
         log.appendAsLeader(Batches.of("value"), 0);
         problems = new BrokerProblems(broker.manager, logs, broker.metadataCache, Optional::empty, broker.metrics);

@@ -15,7 +15,7 @@ import io.barnabas.partition.LeaderAndIsrState;
 import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
-import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.LogManagers;
 import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.UnifiedLog;
@@ -74,11 +74,11 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
 
     private void start() throws IOException {
         manager = new LogManager(
-                LogManagerSettings.defaults(List.of(root.resolve("a"), root.resolve("b"))),
+                LogManagers.settings(List.of(root.resolve("a"), root.resolve("b"))),
                 LogConfig.of(Map.of("segment.bytes", "100")),
                 new ManualScheduler(),
                 Time.SYSTEM);
-        manager.startup(topic -> Map.of());
+        LogManagers.start(manager, topic -> Map.of());
         logs = new LogManagerLogs(manager, new TopicOverrides(null, 1));
         damaged = new DamagedReplicas(0, logs, new FakePeers(), () -> nowMs);
         damaged.setOthers(this);

@@ -12,7 +12,7 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
-import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.LogManagers;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.producer.ForgottenBatchException;
 import java.io.IOException;
@@ -63,8 +63,8 @@ class ForgottenBatchesTest {
 
     private void start() throws IOException {
         manager = new LogManager(
-                LogManagerSettings.defaults(List.of(directory)), LogConfig.defaults(), scheduler, Time.SYSTEM);
-        manager.startup(topic -> Map.of("segment.bytes", "2000"));
+                LogManagers.settings(List.of(directory)), LogConfig.of(Map.of()), scheduler, Time.SYSTEM);
+        LogManagers.start(manager, topic -> Map.of("segment.bytes", "2000"));
         log = manager.getOrCreateLog(ORDERS, Optional.of(ReplicaFixture.TOPIC_ID), true);
     }
 

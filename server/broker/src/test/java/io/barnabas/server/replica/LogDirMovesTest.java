@@ -17,7 +17,7 @@ import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
-import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.LogManagers;
 import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -61,11 +61,11 @@ class LogDirMovesTest {
 
     private LogManager started() throws IOException {
         LogManager started = new LogManager(
-                LogManagerSettings.defaults(List.of(root.resolve("a"), root.resolve("b"))),
-                LogConfig.defaults(),
+                LogManagers.settings(List.of(root.resolve("a"), root.resolve("b"))),
+                LogConfig.of(Map.of()),
                 scheduler,
                 Time.SYSTEM);
-        started.startup(topic -> Map.of("segment.bytes", "2000"));
+        LogManagers.start(started, topic -> Map.of("segment.bytes", "2000"));
         return started;
     }
 

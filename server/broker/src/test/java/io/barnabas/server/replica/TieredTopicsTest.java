@@ -13,7 +13,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
-import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.LogManagers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,9 +35,9 @@ class TieredTopicsTest {
         overrides.onConfigChange(ConfigEntity.topic("tiered"), Map.of("remote.storage.enable", "TRUE"));
         overrides.onConfigChange(ConfigEntity.topic("local"), Map.of("remote.storage.enable", "false"));
         ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
-        try (LogManager manager = new LogManager(
-                LogManagerSettings.defaults(List.of(dir)), LogConfig.defaults(), scheduler, Time.SYSTEM)) {
-            manager.startup(overrides);
+        try (LogManager manager =
+                new LogManager(LogManagers.settings(List.of(dir)), LogConfig.of(Map.of()), scheduler, Time.SYSTEM)) {
+            LogManagers.start(manager, overrides);
             LogManagerLogs logs = new LogManagerLogs(manager, overrides);
 
             // When

@@ -12,7 +12,7 @@ import io.barnabas.coordination.ConfigStore;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
-import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.LogManagers;
 import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -184,12 +184,12 @@ class TopicOverridesTest {
 
     private LogManagerLogs startLogs() throws IOException {
         manager = new LogManager(
-                LogManagerSettings.defaults(List.of(dir.resolve("a"), dir.resolve("b"))),
-                LogConfig.defaults(),
+                LogManagers.settings(List.of(dir.resolve("a"), dir.resolve("b"))),
+                LogConfig.of(Map.of()),
                 scheduler,
                 Time.SYSTEM);
         overrides.start(manager::updateTopicConfig);
-        manager.startup(overrides);
+        LogManagers.start(manager, overrides);
         LogManagerLogs logs = new LogManagerLogs(manager, overrides);
         logs.setRoomListener(retries::incrementAndGet);
         return logs;

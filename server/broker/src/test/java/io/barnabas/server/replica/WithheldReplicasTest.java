@@ -19,7 +19,7 @@ import io.barnabas.storage.log.ErasureMark;
 import io.barnabas.storage.log.LoadHook;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
-import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.LogManagers;
 import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
@@ -91,12 +91,12 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
 
     private void start() throws IOException {
         manager = new LogManager(
-                LogManagerSettings.defaults(List.of(root.resolve("a"), root.resolve("b"))),
+                LogManagers.settings(List.of(root.resolve("a"), root.resolve("b"))),
                 LogConfig.of(Map.of()),
                 new ManualScheduler(),
                 Time.SYSTEM);
         manager.loading().setHook(this);
-        manager.startup(topic -> Map.of());
+        LogManagers.start(manager, topic -> Map.of());
         logs = new LogManagerLogs(manager, new TopicOverrides(null, 1));
         DamagedReplicas damaged = new DamagedReplicas(0, logs, peers, () -> 0);
         damaged.setOthers(this);

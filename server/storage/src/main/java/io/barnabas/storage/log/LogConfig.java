@@ -90,11 +90,6 @@ public final class LogConfig {
                 booleanValue(LogConfigKeys.VALUE_SCHEMA_VALIDATION, false));
     }
 
-    /** Kafka's defaults. */
-    public static LogConfig defaults() {
-        return new LogConfig(Map.of(), Map.of());
-    }
-
     /** From effective values, all taken as overrides of Kafka's defaults. */
     public static LogConfig of(Map<String, String> values) {
         return new LogConfig(values, Map.of());

@@ -1,6 +1,5 @@
 package io.barnabas.storage.log;
 
-import io.barnabas.common.Time;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.compression.BufferSupplier;
@@ -8,7 +7,6 @@ import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.space.DiskSpace;
 import io.barnabas.storage.space.FileDescriptors;
 import io.barnabas.storage.space.NoSpace;
-import io.barnabas.storage.space.Volume;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
@@ -59,11 +57,6 @@ public final class LogDir implements AutoCloseable {
     private volatile Consumer<LogDir> onFailure = dir -> {};
     private volatile KeyFiles keys;
     private FileChannel lockChannel;
-
-    /** A directory without reserved space. */
-    public LogDir(Path path) {
-        this(path, new DiskSpace(path.toString(), Volume.of(path), 0, Time.SYSTEM));
-    }
 
     /** @param space the room left on its volume */
     public LogDir(Path path, DiskSpace space) {

@@ -7,6 +7,4 @@ package io.barnabas.storage.log;
  *     checkpoint of recovery points; {@link Long#MAX_VALUE} to force only what is rolled
  * @param reservedBytes {@code barnabas.log.dir.reserved.bytes}: room on the volume that clients' records must leave
  */
-public record LogDirLimits(long unflushedBytes, long reservedBytes) {
-    public static final LogDirLimits DEFAULTS = new LogDirLimits(64L * 1024 * 1024, 64L * 1024 * 1024);
-}
+public record LogDirLimits(long unflushedBytes, long reservedBytes) {}

@@ -230,7 +230,7 @@ public final class LogLoading {
     }
 
     /** Returns when all is loaded that can be, or {@link #stop} was called. */
-    void await() throws InterruptedException {
+    public void await() throws InterruptedException {
         done.await();
     }
 

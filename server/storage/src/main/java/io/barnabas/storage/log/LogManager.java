@@ -150,24 +150,6 @@ public final class LogManager implements AutoCloseable {
     }
 
     /**
-     * As {@link #startLoading}, and returns when all logs are loaded.
-     *
-     * @throws IOException also when the disks fail meanwhile
-     */
-    public void startup(Function<String, Map<String, String>> overrides) throws IOException {
-        startLoading(overrides);
-        try {
-            loading.await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("Interrupted while logs were loaded", e);
-        }
-        if (dirs.areAllOffline()) {
-            throw new IOException("Error while loading the logs of " + dirs.all() + ": all have failed");
-        }
-    }
-
-    /**
      * Finds all logs, starts to load them, with recovery after an unclean shutdown, and starts the background work.
      * Each log is available as soon as it is loaded ({@link #setSettledListener}). Until then {@link #isLoading} is
      * true.

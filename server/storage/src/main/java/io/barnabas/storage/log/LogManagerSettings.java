@@ -27,20 +27,4 @@ public record LogManagerSettings(
         long flushStartOffsetCheckpointMs,
         int producerIdExpirationMs,
         int producerIdExpirationCheckIntervalMs,
-        LogDirLimits limits) {
-
-    /** Kafka 3.9's defaults. */
-    public static LogManagerSettings defaults(List<Path> logDirs) {
-        return new LogManagerSettings(
-                List.copyOf(logDirs),
-                1,
-                30_000L,
-                300_000L,
-                Long.MAX_VALUE,
-                60_000L,
-                60_000L,
-                86_400_000,
-                600_000,
-                LogDirLimits.DEFAULTS);
-    }
-}
+        LogDirLimits limits) {}

@@ -14,9 +14,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +27,6 @@ public final class ProducerSnapshots {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProducerSnapshots.class);
     private static final long NONE = -1L;
-    private static final Pattern NAME = Pattern.compile("(\\d{20})\\.snapshot");
 
     private final NavigableMap<Long, Path> files = new TreeMap<>();
     private Path directory;
@@ -38,26 +34,11 @@ public final class ProducerSnapshots {
     /** The offset of the snapshot that is not at a segment's base offset. There is at most one. */
     private long withinSegment = NONE;
 
-    /** Lists the directory. */
-    public ProducerSnapshots(Path directory) throws IOException {
-        this.directory = directory;
-        try (Stream<Path> found = Files.list(directory)) {
-            found.forEach(this::maybeAdd);
-        }
-    }
-
-    /** Creates the list from known snapshot offsets, without listing the directory again. */
+    /** @param offsets of the snapshots that are in the directory */
     public ProducerSnapshots(Path directory, Collection<Long> offsets) {
         this.directory = directory;
         for (long offset : offsets) {
             files.put(offset, directory.resolve(fileName(offset)));
-        }
-    }
-
-    private void maybeAdd(Path file) {
-        Matcher name = NAME.matcher(file.getFileName().toString());
-        if (name.matches()) {
-            files.put(Long.parseLong(name.group(1)), file);
         }
     }
 

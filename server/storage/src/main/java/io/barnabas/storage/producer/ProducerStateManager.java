@@ -40,11 +40,6 @@ public final class ProducerStateManager {
     /**
      * @param producerIdExpirationMs producer.id.expiration.ms: after how long without a batch a producer is forgotten
      */
-    public ProducerStateManager(TopicPartition topicPartition, int producerIdExpirationMs) {
-        this(topicPartition, () -> producerIdExpirationMs);
-    }
-
-    /** Like the other constructor, for a setting that may change. */
     public ProducerStateManager(TopicPartition topicPartition, IntSupplier producerIdExpirationMs) {
         this.topicPartition = topicPartition;
         this.producerIdExpirationMs = producerIdExpirationMs;
@@ -85,11 +80,6 @@ public final class ProducerStateManager {
         if (!producers.containsKey(producerId)) {
             retries.start(producerId, producerEpoch, sequence, nowMs);
         }
-    }
-
-    /** As {@link #throwIfNotAppendable(RecordBatch, long, AppendOrigin, VerificationGuard)}, without verification. */
-    public void throwIfNotAppendable(RecordBatch batch, long firstOffset, AppendOrigin origin) {
-        throwIfNotAppendable(batch, firstOffset, origin, null);
     }
 
     /**

@@ -28,20 +28,11 @@ final class KilledBroker {
     public static void main(String[] args) throws Exception {
         LogManager manager = new LogManager(
                 new LogManagerSettings(
-                        List.of(Path.of(args[0])),
-                        1,
-                        1L,
-                        20L,
-                        10L,
-                        15L,
-                        15L,
-                        1_000_000,
-                        1_000_000,
-                        LogDirLimits.DEFAULTS),
-                LogConfig.defaults(),
+                        List.of(Path.of(args[0])), 1, 1L, 20L, 10L, 15L, 15L, 1_000_000, 1_000_000, LogManagers.LIMITS),
+                LogConfig.of(Map.of()),
                 Executors.newScheduledThreadPool(2),
                 Time.SYSTEM);
-        manager.startup(topic -> CONFIG);
+        LogManagers.start(manager, topic -> CONFIG);
         UnifiedLog log = manager.getOrCreateLog(TP, Optional.empty(), true);
         Random random = new Random(Long.parseLong(args[1]));
         for (int i = 0; ; i++) {

@@ -45,22 +45,23 @@ class LogConcurrencyTest {
         ScheduledExecutorService scheduler = Executors.newScheduledThreadPool(2);
         ExecutorService readers = Executors.newFixedThreadPool(3);
         LogManager manager = new LogManager(
-                new LogManagerSettings(
-                        List.of(root), 1, 1L, 5L, 5L, 5L, 5L, 1_000_000, 1_000_000, LogDirLimits.DEFAULTS),
-                LogConfig.defaults(),
+                new LogManagerSettings(List.of(root), 1, 1L, 5L, 5L, 5L, 5L, 1_000_000, 1_000_000, LogManagers.LIMITS),
+                LogConfig.of(Map.of()),
                 scheduler,
                 Time.SYSTEM);
-        manager.startup(topic -> Map.of(
-                "segment.bytes",
-                "8000",
-                "index.interval.bytes",
-                "200",
-                "retention.bytes",
-                "60000",
-                "file.delete.delay.ms",
-                "0",
-                "flush.ms",
-                "10"));
+        LogManagers.start(
+                manager,
+                topic -> Map.of(
+                        "segment.bytes",
+                        "8000",
+                        "index.interval.bytes",
+                        "200",
+                        "retention.bytes",
+                        "60000",
+                        "file.delete.delay.ms",
+                        "0",
+                        "flush.ms",
+                        "10"));
         UnifiedLog log = manager.getOrCreateLog(new TopicPartition("busy", 0), Optional.empty(), true);
         AtomicBoolean done = new AtomicBoolean();
         List<Future<Long>> running = new ArrayList<>();

@@ -16,7 +16,7 @@ class LogConfigTest {
                 new org.apache.kafka.storage.internals.log.LogConfig(Map.of());
 
         // When
-        LogConfig ours = LogConfig.defaults();
+        LogConfig ours = LogConfig.of(Map.of());
 
         // Then
         assertEquals(theirs.segmentSize, ours.segmentBytes());

@@ -11,6 +11,8 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.space.DiskSpace;
+import io.barnabas.storage.space.Volume;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,7 +48,7 @@ final class LogFixture {
 
     LogFixture(Path root) {
         this.root = root;
-        this.dir = new LogDir(root);
+        this.dir = new LogDir(root, new DiskSpace(root.toString(), Volume.of(root), 0, Time.SYSTEM));
     }
 
     Path directory() {

@@ -10,6 +10,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -34,8 +35,8 @@ class LogKillTest {
             // When
             LogFixture fixture = new LogFixture(root);
             LogManager manager = new LogManager(
-                    LogManagerSettings.defaults(List.of(root)), LogConfig.defaults(), fixture.scheduler, fixture.time);
-            manager.startup(topic -> KilledBroker.CONFIG);
+                    LogManagers.settings(List.of(root)), LogConfig.of(Map.of()), fixture.scheduler, fixture.time);
+            LogManagers.start(manager, topic -> KilledBroker.CONFIG);
             UnifiedLog log = manager.getLog(KilledBroker.TP).orElseThrow();
 
             // Then

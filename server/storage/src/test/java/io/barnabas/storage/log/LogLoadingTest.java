@@ -62,7 +62,7 @@ class LogLoadingTest {
     void setUp() throws IOException {
         fixture = new LogFixture(root);
         LogManager killed = manager();
-        killed.startup(topic -> Map.of());
+        LogManagers.start(killed, topic -> Map.of());
         for (TopicPartition tp : List.of(READY, SLOW)) {
             UnifiedLog log = killed.getOrCreateLog(tp, Optional.empty(), true);
             for (int i = 0; i < 20; i++) {
@@ -87,7 +87,7 @@ class LogLoadingTest {
 
     private LogManager manager() {
         return new LogManager(
-                LogManagerSettings.defaults(List.of(root)), LogConfig.defaults(), fixture.scheduler, fixture.time);
+                LogManagers.settings(List.of(root)), LogConfig.of(Map.of()), fixture.scheduler, fixture.time);
     }
 
     private static void kill(LogManager killed) throws IOException {
@@ -166,7 +166,7 @@ class LogLoadingTest {
         assertEquals(settled.contains(SLOW), all, "clean only if the slow one was just in time");
         assertEquals("0\n2\na-ready 0 21\nslow 0 20\n", checkpoint("recovery-point-offset-checkpoint"));
         manager = manager();
-        manager.startup(topic -> Map.of());
+        LogManagers.start(manager, topic -> Map.of());
         assertEquals(21L, manager.getLog(READY).orElseThrow().logEndOffset());
         assertEquals(20L, manager.getLog(SLOW).orElseThrow().logEndOffset());
     }
@@ -233,7 +233,7 @@ class LogLoadingTest {
         LogManager again = manager();
         release.countDown();
         settled.poll(30, TimeUnit.SECONDS);
-        again.startup(topic -> Map.of());
+        LogManagers.start(again, topic -> Map.of());
 
         // Then
         assertEquals(20L, again.getLog(READY).orElseThrow().logEndOffset());

@@ -41,13 +41,12 @@ class LogManagerTest {
 
     private LogManager manager(Path... dirs) {
         List<Path> logDirs = dirs.length == 0 ? List.of(root) : List.of(dirs);
-        return new LogManager(
-                LogManagerSettings.defaults(logDirs), LogConfig.defaults(), fixture.scheduler, fixture.time);
+        return new LogManager(LogManagers.settings(logDirs), LogConfig.of(Map.of()), fixture.scheduler, fixture.time);
     }
 
     private LogManager started(Path... dirs) throws IOException {
         LogManager manager = manager(dirs);
-        manager.startup(topic -> Map.of("segment.bytes", "1000"));
+        LogManagers.start(manager, topic -> Map.of("segment.bytes", "1000"));
         return manager;
     }
 
@@ -406,7 +405,8 @@ class LogManagerTest {
     void shouldFlushByAgeAndCheckpointHowFarItGot() throws IOException {
         // Given
         LogManager manager = manager();
-        manager.startup(topic -> Map.of("flush.ms", "1000", "segment.bytes", "1000", "retention.bytes", "3000"));
+        LogManagers.start(
+                manager, topic -> Map.of("flush.ms", "1000", "segment.bytes", "1000", "retention.bytes", "3000"));
         UnifiedLog log = manager.getOrCreateLog(TP, Optional.empty(), true);
         append(log, 30);
         long before = log.recoveryPoint();

@@ -58,8 +58,8 @@ class MissingFilesTest {
 
     private void start() throws IOException {
         manager = new LogManager(
-                LogManagerSettings.defaults(List.of(root)), LogConfig.defaults(), fixture.scheduler, fixture.time);
-        manager.startup(topic -> Map.of("segment.bytes", "1000"));
+                LogManagers.settings(List.of(root)), LogConfig.of(Map.of()), fixture.scheduler, fixture.time);
+        LogManagers.start(manager, topic -> Map.of("segment.bytes", "1000"));
         log = manager.getOrCreateLog(tp, Optional.of(ID), true);
     }
 

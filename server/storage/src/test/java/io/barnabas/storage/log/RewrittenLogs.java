@@ -52,14 +52,14 @@ public final class RewrittenLogs implements AutoCloseable {
     /** The first half of {@link #start}, which does not touch the disk. */
     public void prepare() {
         manager = new LogManager(
-                LogManagerSettings.defaults(List.of(root)), LogConfig.of(Map.of()), new ManualScheduler(), Time.SYSTEM);
+                LogManagers.settings(List.of(root)), LogConfig.of(Map.of()), new ManualScheduler(), Time.SYSTEM);
         ring = new Keyring(master, new Random(), Time.SYSTEM);
         manager.keys().use(ring);
         manager.loading().setHook(hook);
     }
 
     public void load() throws IOException {
-        manager.startup(topic -> settings);
+        LogManagers.start(manager, topic -> settings);
     }
 
     /** Closes the files as they are. */

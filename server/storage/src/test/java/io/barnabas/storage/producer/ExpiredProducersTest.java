@@ -22,7 +22,7 @@ class ExpiredProducersTest {
     private static final int EXPIRATION_MS = 1_000;
 
     private final ProducerStateManager producers =
-            new ProducerStateManager(new TopicPartition("orders", 0), EXPIRATION_MS);
+            new ProducerStateManager(new TopicPartition("orders", 0), () -> EXPIRATION_MS);
 
     ExpiredProducersTest() {
         producers.replay(batch(7, 0, 4));

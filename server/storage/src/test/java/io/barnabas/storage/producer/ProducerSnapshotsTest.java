@@ -29,7 +29,7 @@ class ProducerSnapshotsTest {
 
     @BeforeEach
     void open() throws IOException {
-        snapshots = new ProducerSnapshots(directory);
+        snapshots = SnapshotFiles.in(directory);
     }
 
     @Test
@@ -39,7 +39,7 @@ class ProducerSnapshotsTest {
                 "00000000000000000001.snapshot",
                 snapshots.take(producers, true).orElseThrow().getFileName().toString());
         assertTrue(snapshots.take(producers, true).isEmpty());
-        assertEquals(OptionalLong.of(1), new ProducerSnapshots(directory).latestOffset());
+        assertEquals(OptionalLong.of(1), SnapshotFiles.in(directory).latestOffset());
     }
 
     @Test
@@ -56,7 +56,7 @@ class ProducerSnapshotsTest {
 
         // When
         ProducerStateManager loaded = manager();
-        new ProducerSnapshots(directory).truncateAndReload(loaded, 0, 10, 5);
+        SnapshotFiles.in(directory).truncateAndReload(loaded, 0, 10, 5);
 
         // Then
         assertEquals(2, loaded.mapEndOffset());
@@ -140,6 +140,6 @@ class ProducerSnapshotsTest {
     }
 
     private static ProducerStateManager manager() {
-        return new ProducerStateManager(new TopicPartition("orders", 3), 1_000_000);
+        return new ProducerStateManager(new TopicPartition("orders", 3), () -> 1_000_000);
     }
 }

@@ -53,7 +53,7 @@ class ProducerStateCompatibilityTest {
     @Test
     void shouldLetKafkaDropTheExpiredProducersOfOurSnapshot() throws IOException {
         // Given
-        ProducerStateManager ours = new ProducerStateManager(new TopicPartition("orders", 3), EXPIRATION_MS);
+        ProducerStateManager ours = new ProducerStateManager(new TopicPartition("orders", 3), () -> EXPIRATION_MS);
         long now = 2L * EXPIRATION_MS;
         ours.load(
                 List.of(
@@ -61,7 +61,7 @@ class ProducerStateCompatibilityTest {
                         new ProducerStateEntry(8, (short) 0, -1, now, -1)),
                 10,
                 now);
-        Path file = new ProducerSnapshots(temp).take(ours, false).orElseThrow();
+        Path file = SnapshotFiles.in(temp).take(ours, false).orElseThrow();
         assertEquals(2, ProducerSnapshotFile.read(file).size());
 
         // When
@@ -88,8 +88,8 @@ class ProducerStateCompatibilityTest {
             this.random = new Random(seed);
             this.ourDir = Files.createDirectory(temp.resolve("ours" + seed));
             this.theirDir = Files.createDirectory(temp.resolve("theirs" + seed));
-            this.ours = new ProducerStateManager(new TopicPartition("orders", 3), EXPIRATION_MS);
-            this.ourSnapshots = new ProducerSnapshots(ourDir);
+            this.ours = new ProducerStateManager(new TopicPartition("orders", 3), () -> EXPIRATION_MS);
+            this.ourSnapshots = SnapshotFiles.in(ourDir);
             this.theirs = theirState(theirDir);
             ourSnapshots.truncateAndReload(ours, 10, 10, now);
             theirs.truncateAndReload(10, 10, now);
@@ -212,7 +212,7 @@ class ProducerStateCompatibilityTest {
             }
             String ourError = null;
             try {
-                ours.throwIfNotAppendable(batch, batch.baseOffset(), origin);
+                ours.throwIfNotAppendable(batch, batch.baseOffset(), origin, null);
             } catch (ApiException e) {
                 ourError = e.error().name();
             }
@@ -263,8 +263,8 @@ class ProducerStateCompatibilityTest {
             var theirsOfOurs = theirState(temp.resolve(what + "a"));
             theirsOfOurs.truncateAndReload(5, nextOffset, now);
             ProducerStateManager oursOfTheirs =
-                    new ProducerStateManager(new TopicPartition("orders", 3), EXPIRATION_MS);
-            new ProducerSnapshots(temp.resolve(what + "b")).truncateAndReload(oursOfTheirs, 5, nextOffset, now);
+                    new ProducerStateManager(new TopicPartition("orders", 3), () -> EXPIRATION_MS);
+            SnapshotFiles.in(temp.resolve(what + "b")).truncateAndReload(oursOfTheirs, 5, nextOffset, now);
             expectSame(what + " after exchange", oursOfTheirs, theirsOfOurs);
             assertEquals(nextOffset, oursOfTheirs.mapEndOffset());
         }

@@ -24,7 +24,7 @@ class ProducerStateManagerTest {
     private static final int EXPIRATION_MS = 10_000;
 
     private final ProducerStateManager producers =
-            new ProducerStateManager(new TopicPartition("orders", 3), EXPIRATION_MS);
+            new ProducerStateManager(new TopicPartition("orders", 3), () -> EXPIRATION_MS);
     private long nextOffset = 100;
 
     @Test
@@ -156,20 +156,20 @@ class ProducerStateManagerTest {
         ApiException e = assertThrows(
                 ApiException.class,
                 () -> producers.throwIfNotAppendable(
-                        marker(PRODUCER, ControlRecordType.COMMIT, 4), nextOffset, AppendOrigin.COORDINATOR));
+                        marker(PRODUCER, ControlRecordType.COMMIT, 4), nextOffset, AppendOrigin.COORDINATOR, null));
         assertEquals(Errors.TRANSACTION_COORDINATOR_FENCED, e.error());
     }
 
     private Optional<CompletedTxn> append(RecordBatch batch) {
         AppendOrigin origin = batch.isControlBatch() ? AppendOrigin.COORDINATOR : AppendOrigin.CLIENT;
-        producers.throwIfNotAppendable(batch, nextOffset, origin);
+        producers.throwIfNotAppendable(batch, nextOffset, origin, null);
         nextOffset = batch.nextOffset();
         return producers.replay(batch);
     }
 
     private void expect(Errors error, RecordBatch batch) {
         ApiException e = assertThrows(
-                ApiException.class, () -> producers.throwIfNotAppendable(batch, nextOffset, AppendOrigin.CLIENT));
+                ApiException.class, () -> producers.throwIfNotAppendable(batch, nextOffset, AppendOrigin.CLIENT, null));
         assertEquals(error, e.error(), e.getMessage());
     }
 

@@ -259,13 +259,14 @@ public final class SimBroker {
             return thread;
         };
         CoordinationEnvironment environment = new CoordinationEnvironment(
-                time, bound -> queue.random().nextInt(bound), this::uuid, probe(), disk, threads);
+                time, bound -> queue.random().nextInt(bound), this::uuid, probe(), disk, threads, new Metrics());
         coordination = new StoreClusterCoordination(
                 hooks.store(id, session.store()),
                 environment,
                 new TopicAdminConfig(
                         config.topicDefaults().numPartitions(),
                         config.topicDefaults().replicationFactor(),
+                        true,
                         (topic, overrides) -> TopicConfigs.validate(config, overrides)));
         broker = new Broker(id, coordination.clusterId(), BrokerConfigs.of(config), ports());
         CompletableFuture<Void> quotas = broker.loadClientQuotas();

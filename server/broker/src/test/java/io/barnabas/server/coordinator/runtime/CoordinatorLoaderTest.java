@@ -25,7 +25,7 @@ import io.barnabas.partition.InMemoryLog;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
-import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.LogManagers;
 import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
@@ -265,8 +265,8 @@ class CoordinatorLoaderTest {
 
     private static LogManager start(Path dir) throws IOException {
         LogManager manager = new LogManager(
-                LogManagerSettings.defaults(List.of(dir)), LogConfig.defaults(), new ManualScheduler(), Time.SYSTEM);
-        manager.startup(topic -> Map.of("index.interval.bytes", "150"));
+                LogManagers.settings(List.of(dir)), LogConfig.of(Map.of()), new ManualScheduler(), Time.SYSTEM);
+        LogManagers.start(manager, topic -> Map.of("index.interval.bytes", "150"));
         return manager;
     }
 

@@ -19,11 +19,6 @@ public record CleanerSettings(
         long backoffMs) {
     private static final int MIN_IO_BUFFER = 4096;
 
-    /** Kafka 3.9's defaults. */
-    public static CleanerSettings defaults() {
-        return new CleanerSettings(1, 128L * 1024 * 1024, 0.9, 512 * 1024, Double.MAX_VALUE, 15_000L);
-    }
-
     /** The memory limit of one thread's offset map, in bytes. */
     long mapBytesPerThread() {
         return Math.min(Integer.MAX_VALUE, dedupeBufferSize / threads);

@@ -20,7 +20,7 @@ import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
-import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.LogManagers;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
@@ -74,12 +74,16 @@ class LogCleanerTest {
     @BeforeEach
     void start() throws IOException {
         manager = new LogManager(
-                LogManagerSettings.defaults(List.of(root.resolve("a"), root.resolve("b"))),
-                LogConfig.defaults(),
+                LogManagers.settings(List.of(root.resolve("a"), root.resolve("b"))),
+                LogConfig.of(Map.of()),
                 scheduler,
                 time);
-        manager.startup(topic -> overrides.getOrDefault(topic, Map.of()));
-        cleaner = new LogCleaner(CleanerSettings.defaults(), manager, id -> scheduler, time);
+        LogManagers.start(manager, topic -> overrides.getOrDefault(topic, Map.of()));
+        cleaner = new LogCleaner(
+                new CleanerSettings(1, 128L * 1024 * 1024, 0.9, 512 * 1024, Double.MAX_VALUE, 15_000L),
+                manager,
+                id -> scheduler,
+                time);
         manager.useCleaning(cleaner);
     }
 
