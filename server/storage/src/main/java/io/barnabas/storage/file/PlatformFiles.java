@@ -15,8 +15,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
  * Renames, resizes and deletes files of a log, and makes their names durable.
@@ -70,6 +73,20 @@ public final class PlatformFiles {
 
     public static void deleteIfExists(Path file) throws IOException {
         change(() -> Files.deleteIfExists(file), WINDOWS);
+    }
+
+    /** Deletes a directory with all that is in it, if it exists. */
+    public static void deleteTree(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            return;
+        }
+        List<Path> paths;
+        try (Stream<Path> tree = Files.walk(directory)) {
+            paths = new ArrayList<>(tree.toList());
+        }
+        for (int i = paths.size() - 1; i >= 0; i--) {
+            deleteIfExists(paths.get(i));
+        }
     }
 
     /** Gives a file these sizes in bytes, one after the other. A missing file is created, and added bytes are zeros. */

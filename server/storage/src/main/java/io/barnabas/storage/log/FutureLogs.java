@@ -32,11 +32,13 @@ final class FutureLogs {
     }
 
     private final Collection<LogDir> dirs;
+    private final KeyFiles keys;
     private final Opener opener;
     private final Map<TopicPartition, UnifiedLog> logs = new ConcurrentHashMap<>();
     private final Map<TopicPartition, LogDir> preferred = new ConcurrentHashMap<>();
 
-    FutureLogs(Collection<LogDir> dirs, Opener opener) {
+    FutureLogs(Collection<LogDir> dirs, KeyFiles keys, Opener opener) {
+        this.keys = keys;
         this.dirs = dirs;
         this.opener = opener;
     }
@@ -64,7 +66,7 @@ final class FutureLogs {
         TopicPartition tp = present.topicPartition();
         Path directory = dir.path().resolve(LogFileNames.futureDirectoryName(tp, unique()));
         LogConfig config = present.config();
-        dir.keys().prepare(tp, config);
+        keys.prepare(tp, config);
         try {
             deleteLeftOvers(tp);
             Files.createDirectories(directory);
@@ -97,7 +99,7 @@ final class FutureLogs {
             }
             for (Path each : found) {
                 LOG.info("Deleting {}. Its move was interrupted and starts again", each);
-                LocalLog.deleteTree(each);
+                PlatformFiles.deleteTree(each);
             }
         }
     }

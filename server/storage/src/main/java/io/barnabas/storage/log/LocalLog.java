@@ -8,13 +8,11 @@ import io.barnabas.storage.log.segment.LogSegments;
 import io.barnabas.storage.log.segment.RollParams;
 import io.barnabas.storage.log.segment.SegmentConfig;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -349,19 +347,6 @@ final class LocalLog {
     /** Deletes the partition's directory with all that is in it. */
     void deleteDir() throws IOException {
         closeHandlers();
-        deleteTree(directory);
-    }
-
-    static void deleteTree(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        List<Path> paths;
-        try (Stream<Path> tree = Files.walk(directory)) {
-            paths = new ArrayList<>(tree.toList());
-        }
-        for (int i = paths.size() - 1; i >= 0; i--) {
-            PlatformFiles.deleteIfExists(paths.get(i));
-        }
+        PlatformFiles.deleteTree(directory);
     }
 }

@@ -95,7 +95,7 @@ public final class LogCopies {
         for (Path directory : found) {
             if (which.test(directory)) {
                 LOG.info("Deleting {} now", directory);
-                LocalLog.deleteTree(directory);
+                PlatformFiles.deleteTree(directory);
             }
         }
     }

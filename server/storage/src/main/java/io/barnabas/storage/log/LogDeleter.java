@@ -92,7 +92,7 @@ final class LogDeleter {
         scheduler.schedule(
                 () -> {
                     try {
-                        LocalLog.deleteTree(directory);
+                        PlatformFiles.deleteTree(directory);
                         LOG.info("Deleted log directory {}.", directory);
                     } catch (IOException e) {
                         LOG.error("Could not delete {}", directory, e);

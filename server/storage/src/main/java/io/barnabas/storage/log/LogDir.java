@@ -83,6 +83,11 @@ public final class LogDir implements AutoCloseable {
         return threads;
     }
 
+    /** Stops the threads that write to its logs. */
+    void stopThreads() {
+        threads.stop();
+    }
+
     /** The room left on its volume. */
     public DiskSpace space() {
         return space;

@@ -93,7 +93,7 @@ public final class LogManager implements AutoCloseable {
         this.time = time;
         this.deleter = new LogDeleter(scheduler, environment.ids());
         this.dirs = new LogDirs(settings, time, this::handleLogDirFailure);
-        this.futureLogs = new FutureLogs(dirs.all(), this::openNew);
+        this.futureLogs = new FutureLogs(dirs.all(), dirs.keys(), this::openNew);
         this.configs = new LogConfigs(defaultConfig, List.of(logs.values(), futureLogs.all()));
         this.loading = new LogLoading(new LoadingListener(), this::askForRoles, time);
         this.strays = new SetAsideLogs(dirs, this::context, configs, loading);
@@ -251,7 +251,7 @@ public final class LogManager implements AutoCloseable {
     }
 
     private void followTruncations(UnifiedLog log) {
-        log.truncation().setCheckpointer(() -> dirs.checkpoints(log.logDir()).lowerRecoveryPoint(log));
+        log.setCheckpointer(() -> dirs.checkpoints(log.logDir()).lowerRecoveryPoint(log));
         log.replacements().setTruncationListener(() -> cleaning.onTruncated(log));
     }
 
@@ -566,7 +566,7 @@ public final class LogManager implements AutoCloseable {
         LOG.info("Shutting down.");
         tasks.stop();
         flusher.stop();
-        dirs.all().forEach(dir -> dir.threads().stop());
+        dirs.all().forEach(LogDir::stopThreads);
         if (loading.hasFoundLogs()) {
             loading.stop();
             new LogClosing(dirs, loading, settings.recoveryThreadsPerDataDir(), environment.pools())

@@ -39,7 +39,6 @@ final class LogTruncation {
         this.replacements = replacements;
     }
 
-    /** Sets the action that writes the log's recovery point to the checkpoint file, after it was lowered. */
     void setCheckpointer(PlatformFiles.Change action) {
         checkpointer = action;
     }

@@ -59,7 +59,7 @@ public final class SetAsideLogs {
         }
         copy.flush();
         return copy.recoveryPoint() >= old.endOffset()
-                && dirOf(stray).strays().tryChange(stray.path(), () -> LocalLog.deleteTree(stray.path()));
+                && dirOf(stray).strays().tryChange(stray.path(), () -> PlatformFiles.deleteTree(stray.path()));
     }
 
     /** The most complete log that was set aside for this copy, and continues it. A copy that has diverged from it counts as complete. */

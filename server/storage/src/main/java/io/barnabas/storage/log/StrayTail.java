@@ -71,7 +71,7 @@ final class StrayTail {
             PlatformFiles.flushDirectory(dir.path());
         } catch (IOException e) {
             if (isNew) {
-                LocalLog.deleteTree(directory);
+                PlatformFiles.deleteTree(directory);
             }
             throw e;
         }

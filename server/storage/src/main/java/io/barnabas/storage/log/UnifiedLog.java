@@ -9,6 +9,7 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.UnpackBudget;
 import io.barnabas.storage.compaction.LastRecord;
+import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.log.index.AbortedTxn;
@@ -554,8 +555,9 @@ public final class UnifiedLog implements PartitionLog {
         lifecycle.closeHandlers();
     }
 
-    LogTruncation truncation() {
-        return truncation;
+    /** Sets the action that writes the log's recovery point to the checkpoint file, after a truncation has lowered it. */
+    void setCheckpointer(PlatformFiles.Change action) {
+        truncation.setCheckpointer(action);
     }
 
     /** Renames and deletes the log. */

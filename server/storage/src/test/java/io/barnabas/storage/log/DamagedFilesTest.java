@@ -18,6 +18,7 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.storage.encryption.SegmentKey;
+import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
 import io.barnabas.storage.log.checkpoint.MetaProperties;
 import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
@@ -204,7 +205,7 @@ class DamagedFilesTest {
     /** Returns the files of the log directory by their relative paths. */
     private Map<String, String> write(boolean encrypted, boolean killed) throws IOException {
         RewrittenLogs logs = logs(encrypted);
-        LocalLog.deleteTree(logs.root);
+        PlatformFiles.deleteTree(logs.root);
         Files.createDirectory(logs.root);
         new BrokerMetadataCheckpoint(logs.root).write(MetaProperties.of(1, "cluster"));
         logs.start();
@@ -284,7 +285,7 @@ class DamagedFilesTest {
     /** Starts on a damaged copy of the files, and checks what holds for any damage. Returns null if the log is not served. */
     private Read start(Map<String, String> files, boolean encrypted, Damage damage) throws IOException {
         RewrittenLogs logs = logs(encrypted);
-        LocalLog.deleteTree(logs.root);
+        PlatformFiles.deleteTree(logs.root);
         Map<String, String> damaged = new TreeMap<>(files);
         damaged.compute(damage.file(), (name, content) -> damage.change().apply(content));
         for (Map.Entry<String, String> file : damaged.entrySet()) {

@@ -19,6 +19,7 @@ import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.SegmentKey;
 import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
+import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import io.barnabas.storage.log.segment.LogSegment;
@@ -60,7 +61,7 @@ class EncryptedLogTest {
     void shouldWriteTheKeyAndTheActiveSegmentAgainWhenTheyWereRemoved() throws IOException {
         // Given
         logs.append(1, "a");
-        LocalLog.deleteTree(logs.log().directory());
+        PlatformFiles.deleteTree(logs.log().directory());
 
         // When
         logs.log().checkFiles();

@@ -13,6 +13,7 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.file.PlatformFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,14 +119,14 @@ class LogManagerTest {
         first.getOrCreateLog(other, Optional.empty(), true);
         first.shutdown(5L);
 
-        LocalLog.deleteTree(root.resolve("other-0"));
+        PlatformFiles.deleteTree(root.resolve("other-0"));
         LogManager second = started();
         assertEquals(List.of(new LogDirAtStart(root.toString(), true, 5, Set.of(TP), Set.of(TP))), second.atStart());
         second.shutdown(6L);
 
         for (String name : names()) {
             if (!name.startsWith(".")) {
-                LocalLog.deleteTree(root.resolve(name));
+                PlatformFiles.deleteTree(root.resolve(name));
             }
         }
         try (LogManager third = started()) {

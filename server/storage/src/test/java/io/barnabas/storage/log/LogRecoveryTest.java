@@ -14,6 +14,7 @@ import io.barnabas.common.record.LegacyBatchBuilder;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.TimestampType;
+import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.log.index.AbortedTxn;
 import java.io.IOException;
@@ -122,7 +123,7 @@ class LogRecoveryTest {
         after.add(end + 1);
         assertEquals(after, LogFixture.offsets(log, 0), what);
         log.close();
-        LocalLog.deleteTree(fixture.root);
+        PlatformFiles.deleteTree(fixture.root);
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.validation.AppendOrigin;
@@ -259,7 +260,7 @@ class MissingFilesTest {
     @Test
     void shouldRestoreTheDirectoryWithItsTopicIdAndActiveSegment() throws IOException {
         // Given
-        LocalLog.deleteTree(log.directory());
+        PlatformFiles.deleteTree(log.directory());
 
         // When
         expectReadFails(0, FetchIsolation.LOG_END);
@@ -276,7 +277,7 @@ class MissingFilesTest {
     void shouldTreatAMissingLogDirectoryAsAFailedDisk() throws IOException {
         // Given
         Files.delete(root.resolve(".lock"));
-        LocalLog.deleteTree(log.directory());
+        PlatformFiles.deleteTree(log.directory());
 
         // When
         expectReadFails(0, FetchIsolation.LOG_END);

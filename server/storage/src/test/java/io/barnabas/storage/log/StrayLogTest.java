@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,7 +112,7 @@ class StrayLogTest {
         assertTrue(logs.manager.getLog(RewrittenLogs.TP).isEmpty());
         assertEquals(stray, strays().get(0).path());
         assertEquals(List.of(0L, 1L), logs.strayOffsets());
-        LocalLog.deleteTree(stray);
+        PlatformFiles.deleteTree(stray);
         logs.manager.lookForRoom();
         assertEquals(List.of(), strays());
     }
