@@ -9,7 +9,7 @@ import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.replica.PartitionLogs;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.threads.BrokerExecutors;
-import io.barnabas.storage.log.LogManager;
+import io.barnabas.storage.manager.LogManager;
 import io.barnabas.storage.validation.SchemaIds;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;

@@ -15,7 +15,7 @@ import io.barnabas.server.replica.OtherReplicas;
 import io.barnabas.server.replica.PartitionLogs;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.StrayLogs;
-import io.barnabas.storage.log.LogManager;
+import io.barnabas.storage.manager.LogManager;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

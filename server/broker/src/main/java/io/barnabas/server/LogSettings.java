@@ -7,9 +7,9 @@ import io.barnabas.server.config.keys.LogCleanerConfigs;
 import io.barnabas.server.config.keys.LogConfigs;
 import io.barnabas.server.config.keys.LogRetentionConfigs;
 import io.barnabas.server.config.keys.TransactionConfigs;
-import io.barnabas.storage.log.LogDirLimits;
-import io.barnabas.storage.log.LogManagerSettings;
 import io.barnabas.storage.log.cleaner.CleanerSettings;
+import io.barnabas.storage.manager.LogDirLimits;
+import io.barnabas.storage.manager.LogManagerSettings;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * The key files of a broker's logs, and the mark that keeps Apache Kafka out of its log directories. All directories are marked before
  * the first key file is written, and until the last one is deleted. Thread-safe.
  */
-final class KeyFiles {
+public final class KeyFiles {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
     private final Collection<LogDir> dirs;
@@ -38,30 +38,30 @@ final class KeyFiles {
     private final Map<TopicPartition, String> refused = new ConcurrentHashMap<>();
     private volatile Keyring ring = Keyring.WITHOUT_MASTER_KEY;
 
-    KeyFiles(Collection<LogDir> dirs) {
+    public KeyFiles(Collection<LogDir> dirs) {
         this.dirs = dirs;
     }
 
-    void use(Keyring keyring) {
+    public void use(Keyring keyring) {
         ring = keyring;
     }
 
-    Keyring ring() {
+    public Keyring ring() {
         return ring;
     }
 
     /** Whether any directory has the mark. */
-    boolean isMarked() {
+    public boolean isMarked() {
         return !marked.isEmpty();
     }
 
     /** The logs that were not created for lack of a key, with the reasons. */
-    Map<TopicPartition, String> refused() {
+    public Map<TopicPartition, String> refused() {
         return Collections.unmodifiableMap(refused);
     }
 
     /** Returns whether there were any. */
-    boolean forgetRefused() {
+    public boolean forgetRefused() {
         return refused.keySet().removeIf(tp -> true);
     }
 
@@ -70,14 +70,14 @@ final class KeyFiles {
         return marked.contains(dir);
     }
 
-    void readMark(LogDir dir) throws IOException {
+    public void readMark(LogDir dir) throws IOException {
         if (new BrokerMetadataCheckpoint(dir.path()).isMarked()) {
             marked.add(dir);
         }
     }
 
     /** Tells the ring which master keys the stored keys need, whatever the key file has now. Call before any log is loaded. */
-    void resume() {
+    public void resume() {
         if (ring.hasMasterKey()) {
             ring.resume(dirs.stream()
                     .filter(dir -> !dir.isOffline())
@@ -104,7 +104,7 @@ final class KeyFiles {
     }
 
     /** Empty also if the file cannot be read. */
-    static Optional<TopicKeyFile> storedIn(Path partitionDirectory) {
+    public static Optional<TopicKeyFile> storedIn(Path partitionDirectory) {
         try {
             return TopicKeyFile.read(partitionDirectory);
         } catch (IOException | KeyUnavailableException e) {
@@ -113,7 +113,7 @@ final class KeyFiles {
     }
 
     /** Gets the key for a new log, before its directory is created. It throws KAFKA_STORAGE_ERROR, which makes the replica offline. */
-    void prepare(TopicPartition tp, LogConfig config) {
+    public void prepare(TopicPartition tp, LogConfig config) {
         try {
             if (config.encrypted()) {
                 ring.forNewLog(tp.topic());
@@ -142,7 +142,7 @@ final class KeyFiles {
     }
 
     /** Replaces the key in a directory that is no open log, if it has one. */
-    void renew(LogDir dir, String topic, Path directory) throws IOException {
+    public void renew(LogDir dir, String topic, Path directory) throws IOException {
         TopicKey key = open(dir, topic, directory);
         if (key != null) {
             store(dir, directory, ring.renew(topic, key));
@@ -172,7 +172,7 @@ final class KeyFiles {
     }
 
     /** Removes the marks if no directory has a key any more. Call only while all logs are open: others may have lost their key file. */
-    synchronized void unmarkIfUnused() throws IOException {
+    public synchronized void unmarkIfUnused() throws IOException {
         List<LogDir> online = dirs.stream().filter(dir -> !dir.isOffline()).toList();
         for (LogDir dir : online) {
             for (String name : LogFileNames.list(dir.path())) {

@@ -5,10 +5,10 @@ import java.io.IOException;
 /**
  * The loading of a log was cancelled, because the broker stops or the partition is deleted. The disk is not at fault.
  */
-final class LoadCancelledException extends IOException {
+public final class LoadCancelledException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    LoadCancelledException(String message) {
+    public LoadCancelledException(String message) {
         super(message);
     }
 }

@@ -33,7 +33,7 @@ public final class LogDir implements AutoCloseable {
     private static final int MAX_GAP_PAUSE_TICKS = 256;
 
     /** Another broker uses the directory. */
-    static final class InUseException extends IOException {
+    public static final class InUseException extends IOException {
         private static final long serialVersionUID = 1L;
 
         InUseException(String message) {
@@ -71,11 +71,11 @@ public final class LogDir implements AutoCloseable {
         return keys;
     }
 
-    void share(KeyFiles ofBroker) {
+    public void share(KeyFiles ofBroker) {
         keys = ofBroker;
     }
 
-    StrayDirs strays() {
+    public StrayDirs strays() {
         return strays;
     }
 
@@ -84,7 +84,7 @@ public final class LogDir implements AutoCloseable {
     }
 
     /** Stops the threads that write to its logs. */
-    void stopThreads() {
+    public void stopThreads() {
         threads.stop();
     }
 
@@ -94,12 +94,12 @@ public final class LogDir implements AutoCloseable {
     }
 
     /** Creates the exception for an append or a new log that does not fit on the volume. */
-    DiskFullException full(String what, IOException cause) {
+    public DiskFullException full(String what, IOException cause) {
         return new DiskFullException(what + ": log directory " + path + " is full", cause);
     }
 
     /** Creates the exception for work that has to wait for file descriptors. */
-    static DiskFullException withoutDescriptors(String what, IOException cause) {
+    public static DiskFullException withoutDescriptors(String what, IOException cause) {
         return new DiskFullException(what + ": the broker has too few file descriptors", cause);
     }
 
@@ -118,12 +118,12 @@ public final class LogDir implements AutoCloseable {
     }
 
     /** Sets the listener for a disk failure. It is called once, on the thread that detected it. */
-    void setFailureListener(Consumer<LogDir> listener) {
+    public void setFailureListener(Consumer<LogDir> listener) {
         onFailure = listener;
     }
 
     /** Creates the directory if it is missing, and makes sure that this process can write to it. */
-    void create() throws IOException {
+    public void create() throws IOException {
         if (!Files.isDirectory(path)) {
             LOG.info("Log directory {} not found, creating it.", path);
             Files.createDirectories(path);
@@ -140,7 +140,7 @@ public final class LogDir implements AutoCloseable {
      * @throws InUseException if another broker uses it; the message names the directory and says what to do
      * @throws IOException if the disk fails
      */
-    synchronized void lock() throws IOException {
+    public synchronized void lock() throws IOException {
         lockChannel = FileChannel.open(path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock;
         try {
@@ -157,13 +157,13 @@ public final class LogDir implements AutoCloseable {
     }
 
     /** Whether a file or the directory of one log is missing, while this directory is there. An unmounted volume lacks the lock file. */
-    boolean isOnlyFileMissing(Path logDirectory, IOException failure) {
+    public boolean isOnlyFileMissing(Path logDirectory, IOException failure) {
         return PlatformFiles.isMissing(failure)
                 && (Files.isDirectory(logDirectory) || Files.exists(path.resolve(LOCK_FILE)));
     }
 
     /** The directory of a log was renamed for its deletion. */
-    void onDeletion() {
+    public void onDeletion() {
         hasUnflushedDeletions.set(true);
     }
 
@@ -188,7 +188,7 @@ public final class LogDir implements AutoCloseable {
      * Whether the roles of logs with gaps should be requested again. The controller sends none to a replica that has refused its last
      * one. Call it once a second: the pauses double, up to four minutes.
      */
-    boolean isGapReportDue(BooleanSupplier hasGaps) {
+    public boolean isGapReportDue(BooleanSupplier hasGaps) {
         long ticks = gapTicks.updateAndGet(before -> before < 0 ? before : before + 1);
         if (ticks <= 0 || (Long.bitCount(ticks) > 1 && ticks % MAX_GAP_PAUSE_TICKS != 0)) {
             return false;

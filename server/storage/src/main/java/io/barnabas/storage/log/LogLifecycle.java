@@ -5,7 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Closes, renames and deletes one log. */
-final class LogLifecycle {
+public final class LogLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
 
     private final LogState log;
@@ -50,7 +50,7 @@ final class LogLifecycle {
     }
 
     /** Renames the partition's directory, within its log directory; nothing is appended any more. */
-    void renameDir(String newName) {
+    public void renameDir(String newName) {
         log.lock.lock();
         try {
             log.close();
@@ -62,7 +62,7 @@ final class LogLifecycle {
     }
 
     /** Renames the partition's directory within its log directory. The log stays usable. */
-    void renameDirOfOpenLog(String newName) {
+    public void renameDirOfOpenLog(String newName) {
         log.lock.lock();
         try {
             local.renameDir(newName, this::closeUntilUse);
@@ -84,7 +84,7 @@ final class LogLifecycle {
     }
 
     /** Closes and deletes everything. */
-    void delete() throws IOException {
+    public void delete() throws IOException {
         log.lock.lock();
         try {
             log.close();

@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * <p>After a clean shutdown only the end of the last segment is read. {@link #load} calls {@link #begin}, which is
  * quick, and {@link #finish}, which reads.
  */
-final class LogLoader {
+public final class LogLoader {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogLoader");
 
     private final LogContext context;
@@ -70,17 +70,18 @@ final class LogLoader {
      * @param highWatermark where consumers' reads stopped
      * @param hadCleanShutdown true if there is nothing to recover
      */
-    record Checkpoint(long recoveryPoint, long logStartOffset, long highWatermark, boolean hadCleanShutdown) {
+    public record Checkpoint(long recoveryPoint, long logStartOffset, long highWatermark, boolean hadCleanShutdown) {
         /** Of a log that is created now. */
-        static final Checkpoint NEW = new Checkpoint(0L, 0L, 0L, true);
+        public static final Checkpoint NEW = new Checkpoint(0L, 0L, 0L, true);
     }
 
-    LogLoader(LogContext context, Path directory, LogConfig config, Checkpoint checkpoint) {
+    public LogLoader(LogContext context, Path directory, LogConfig config, Checkpoint checkpoint) {
         this(context, directory, config, checkpoint, () -> false);
     }
 
     /** @param cancelled asked now and then: whether to give up with {@link LoadCancelledException} */
-    LogLoader(LogContext context, Path directory, LogConfig config, Checkpoint checkpoint, BooleanSupplier cancelled) {
+    public LogLoader(
+            LogContext context, Path directory, LogConfig config, Checkpoint checkpoint, BooleanSupplier cancelled) {
         this.cancelled = cancelled;
         this.context = context;
         this.directory = directory;
@@ -90,7 +91,7 @@ final class LogLoader {
     }
 
     /** The log, ready for appends. Its directory must be there. */
-    UnifiedLog load() throws IOException {
+    public UnifiedLog load() throws IOException {
         begin();
         return finish();
     }
@@ -100,7 +101,7 @@ final class LogLoader {
      *
      * @throws CorruptRecordException if a batch is damaged. Recovery would cut off all records from there on
      */
-    UnifiedLog loadIfUndamaged() throws IOException {
+    public UnifiedLog loadIfUndamaged() throws IOException {
         begin();
         for (LogSegment segment : segments.all()) {
             new SegmentScan(segment).throwIfDamaged(true);
@@ -113,7 +114,7 @@ final class LogLoader {
      *
      * @throws KeyUnavailableException if the log's key is missing or wrong; nothing has changed
      */
-    void begin() throws IOException {
+    public void begin() throws IOException {
         TopicPartition tp = context.topicPartition();
         epochs = new LeaderEpochFileCache(tp, new LeaderEpochCheckpointFile(directory));
         confirmLogStart();
@@ -150,11 +151,11 @@ final class LogLoader {
     }
 
     /** Bytes that {@link #finish} is going to read of the segments. */
-    long unflushedBytes() {
+    public long unflushedBytes() {
         return recovery.unflushedBytes();
     }
 
-    long sizeInBytes() {
+    public long sizeInBytes() {
         return segments.sizeInBytes();
     }
 
@@ -163,7 +164,7 @@ final class LogLoader {
      *
      * @throws LoadCancelledException when it was cancelled; the files are in the same state as after a crash
      */
-    UnifiedLog finish() throws IOException {
+    public UnifiedLog finish() throws IOException {
         List<LogSegment> toIndex = segments.all().stream()
                 .filter(segment -> unindexed.contains(segment.baseOffset()))
                 .toList();
@@ -196,7 +197,7 @@ final class LogLoader {
     }
 
     /** Closes what is open after a load that failed or was cancelled. */
-    void abandon() throws IOException {
+    public void abandon() throws IOException {
         for (LogSegment segment : segments.all()) {
             segment.closeHandlers();
         }

@@ -129,11 +129,11 @@ public final class LogRepair {
         return log.logEndOffset() < incompleteBelow;
     }
 
-    long incompleteBelow() {
+    public long incompleteBelow() {
         return incompleteBelow;
     }
 
-    void markComplete() throws IOException {
+    public void markComplete() throws IOException {
         PlatformFiles.deleteIfExists(file(incompleteBelow, LogFileNames.INCOMPLETE));
         incompleteBelow = -1;
     }
@@ -189,7 +189,7 @@ public final class LogRepair {
     }
 
     /** Whether a later role may end a problem of this log. */
-    boolean awaitsRole() {
+    public boolean awaitsRole() {
         return hasGaps() || isIncomplete() || withheld || markFailed;
     }
 

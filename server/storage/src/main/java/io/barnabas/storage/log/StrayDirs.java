@@ -14,19 +14,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The stray directories in one log directory. Thread-safe. */
-final class StrayDirs {
+public final class StrayDirs {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
     private final Map<Path, StrayDir> known = new ConcurrentSkipListMap<>();
     private final Set<Path> inUse = ConcurrentHashMap.newKeySet();
 
     /** Does not access the disk. */
-    List<StrayDir> all() {
+    public List<StrayDir> all() {
         return List.copyOf(known.values());
     }
 
     /** Adds a directory to the list, or updates its size. */
-    void add(Path directory) {
+    public void add(Path directory) {
         long bytes = 0;
         try {
             for (String name : LogFileNames.list(directory)) {
@@ -41,7 +41,7 @@ final class StrayDirs {
     }
 
     /** Forgets the directories that the operator has removed. */
-    void forgetRemoved() {
+    public void forgetRemoved() {
         known.keySet().removeIf(Files::notExists);
     }
 
@@ -50,7 +50,7 @@ final class StrayDirs {
      *
      * @return false if another thread works on it; nothing has changed then
      */
-    boolean tryChange(Path directory, PlatformFiles.Change change) throws IOException {
+    public boolean tryChange(Path directory, PlatformFiles.Change change) throws IOException {
         if (!inUse.add(directory)) {
             return false;
         }

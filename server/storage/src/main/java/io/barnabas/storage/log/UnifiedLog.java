@@ -486,7 +486,7 @@ public final class UnifiedLog implements PartitionLog {
         return repair;
     }
 
-    void checkFiles() {
+    public void checkFiles() {
         repair.check();
     }
 
@@ -532,16 +532,16 @@ public final class UnifiedLog implements PartitionLog {
     /**
      * Like {@link #flush()}, and also writes a producer snapshot for the next recovery. Call it rarely, because it writes a file.
      */
-    void flushWithProducers() {
+    public void flushWithProducers() {
         flush.flushWithProducers();
     }
 
     /** Bytes appended since the last flush began: what a recovery would read. */
-    long unflushedBytes() {
+    public long unflushedBytes() {
         return local.unflushedBytes();
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return state.isClosed();
     }
 
@@ -556,12 +556,12 @@ public final class UnifiedLog implements PartitionLog {
     }
 
     /** Sets the action that writes the log's recovery point to the checkpoint file, after a truncation has lowered it. */
-    void setCheckpointer(PlatformFiles.Change action) {
+    public void setCheckpointer(PlatformFiles.Change action) {
         truncation.setCheckpointer(action);
     }
 
     /** Renames and deletes the log. */
-    LogLifecycle lifecycle() {
+    public LogLifecycle lifecycle() {
         return lifecycle;
     }
 

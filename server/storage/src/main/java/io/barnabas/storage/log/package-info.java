@@ -1,7 +1,7 @@
 /**
- * The log of a partition, in Apache Kafka 3.9's format on disk. {@link io.barnabas.storage.log.LogManager} manages the logs of a
- * broker. {@link io.barnabas.storage.log.UnifiedLog} is one log, and {@link io.barnabas.storage.log.LogLoader} loads it after a
- * clean or unclean shutdown.
+ * The log of a partition, in Apache Kafka 3.9's format on disk. {@link io.barnabas.storage.log.UnifiedLog} is one log, and
+ * {@link io.barnabas.storage.log.LogLoader} loads it after a clean or unclean shutdown. The package {@code storage.manager} manages the
+ * logs of a broker.
  *
  * <p>It builds on four subpackages: {@code index} (the index files), {@code segment} (a {@code .log} with its indexes),
  * {@code epoch} (which leader wrote which offsets) and {@code checkpoint} (the small text files). They do not depend on this

@@ -30,6 +30,7 @@ import io.barnabas.storage.log.cleaner.LogRewrites;
 import io.barnabas.storage.log.cleaner.SegmentRewriter;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.log.segment.LogSegment;
+import io.barnabas.storage.manager.LoadHook;
 import io.barnabas.storage.validation.AppendOrigin;
 import java.io.IOException;
 import java.nio.ByteBuffer;

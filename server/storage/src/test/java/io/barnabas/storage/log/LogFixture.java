@@ -23,17 +23,17 @@ import java.util.List;
 import java.util.Map;
 
 /** A log directory with one partition in it, a clock that stands still, and a scheduler that waits to be told. */
-final class LogFixture {
+public final class LogFixture {
     static final TopicPartition TP = new TopicPartition("orders", 0);
 
     final Path root;
-    final ManualScheduler scheduler = new ManualScheduler();
+    public final ManualScheduler scheduler = new ManualScheduler();
     final LogDir dir;
-    long now = 1_700_000_000_000L;
+    public long now = 1_700_000_000_000L;
     /** Passes each time the monotonic clock is read. */
     long tickMs;
 
-    final Time time = new Time() {
+    public final Time time = new Time() {
         @Override
         public long milliseconds() {
             return now;
@@ -46,7 +46,7 @@ final class LogFixture {
         }
     };
 
-    LogFixture(Path root) {
+    public LogFixture(Path root) {
         this.root = root;
         this.dir = new LogDir(root, new DiskSpace(root.toString(), Volume.of(root), 0, Time.SYSTEM));
     }
@@ -104,7 +104,7 @@ final class LogFixture {
         return builder.build();
     }
 
-    LogAppendInfo append(UnifiedLog log, int records, int valueSize) {
+    public LogAppendInfo append(UnifiedLog log, int records, int valueSize) {
         LogAppendInfo info = log.appendAsLeader(batch(records, valueSize), 0, AppendContext.CLIENT);
         log.updateHighWatermark(log.logEndOffset());
         return info;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.record.Record;
+import io.barnabas.storage.manager.LogManager;
+import io.barnabas.storage.manager.LogManagers;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -18,6 +18,8 @@ import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
 import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.manager.LogManager;
+import io.barnabas.storage.manager.LogManagers;
 import io.barnabas.storage.validation.AppendOrigin;
 import java.io.IOException;
 import java.nio.ByteBuffer;

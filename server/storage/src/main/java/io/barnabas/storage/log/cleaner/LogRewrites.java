@@ -2,7 +2,7 @@ package io.barnabas.storage.log.cleaner;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.concurrent.Loop;
-import io.barnabas.storage.log.LogManager;
+import io.barnabas.storage.manager.LogManager;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 

@@ -1,6 +1,9 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.LogLoader;
+import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
 import java.io.IOException;
 import java.util.Collection;

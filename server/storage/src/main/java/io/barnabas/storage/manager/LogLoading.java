@@ -1,10 +1,14 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.KeyFiles;
+import io.barnabas.storage.log.LoadCancelledException;
+import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.space.NoSpace;
 import java.io.IOException;

@@ -1,5 +1,7 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
+import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.checkpoint.CleanShutdownFile;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,9 +1,12 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.storage.encryption.KeyUnavailableException;
+import io.barnabas.storage.log.LoadCancelledException;
+import io.barnabas.storage.log.LogLoader;
+import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.function.Consumer;

@@ -1,4 +1,4 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
 import java.io.IOException;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,6 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.LogFixture;
+import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

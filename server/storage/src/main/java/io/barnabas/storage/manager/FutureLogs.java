@@ -1,10 +1,14 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.KeyFiles;
+import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.file.Files;

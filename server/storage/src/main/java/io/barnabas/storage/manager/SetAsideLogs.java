@@ -1,8 +1,14 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.LogConfigKeys;
+import io.barnabas.storage.log.LogContext;
+import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.LogLoader;
+import io.barnabas.storage.log.StrayDir;
+import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,8 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.UnifiedLog;
 
 /**
  * Notifies the log cleaner of events in the log manager. The methods do not wait for a running cleaning. A cleaning

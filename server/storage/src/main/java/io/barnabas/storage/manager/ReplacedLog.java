@@ -1,4 +1,4 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
 import io.barnabas.common.Uuid;
 import io.barnabas.storage.log.checkpoint.AtomicFile;

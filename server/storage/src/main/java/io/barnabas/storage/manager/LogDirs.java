@@ -1,9 +1,13 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
+import io.barnabas.storage.log.KeyFiles;
+import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.LogRepair;
+import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.space.DiskSpace;
 import io.barnabas.storage.space.NoSpace;
 import io.barnabas.storage.space.Volume;

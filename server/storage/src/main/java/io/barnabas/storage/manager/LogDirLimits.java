@@ -1,4 +1,4 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
 /**
  * Limits of each log directory, in bytes.

@@ -1,8 +1,12 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.encryption.TopicKeyFile;
+import io.barnabas.storage.log.KeyFiles;
+import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.StrayDir;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,7 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
+import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.nio.file.Path;
 import java.util.Collection;

@@ -1,6 +1,7 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
 import io.barnabas.common.Failures;
+import io.barnabas.storage.log.UnifiedLog;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

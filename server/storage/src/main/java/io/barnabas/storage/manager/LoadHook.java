@@ -1,6 +1,7 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 

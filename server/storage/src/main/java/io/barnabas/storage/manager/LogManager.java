@@ -1,4 +1,4 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
@@ -8,6 +8,12 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.metrics.Timer;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.log.DiskFullException;
+import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.LogContext;
+import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.LogLoader;
+import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.space.FileDescriptors;
 import io.barnabas.storage.space.NoSpace;

@@ -1,7 +1,9 @@
-package io.barnabas.storage.log;
+package io.barnabas.storage.manager;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.LogLoader;
 import io.barnabas.storage.log.checkpoint.CleanShutdownFile;
 import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
 import io.barnabas.storage.log.segment.LogFileNames;
