@@ -7,7 +7,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.PartitionId;
 import io.barnabas.feature.group.coordinator.GroupCoordinator;
-import io.barnabas.feature.share.rules.state.ShareKey;
+import io.barnabas.feature.group.rules.modern.ShareKey;
 import io.barnabas.feature.share.rules.state.ShareState;
 import io.barnabas.feature.share.rules.state.ShareStateStore;
 import io.barnabas.metadata.MetadataImage;

@@ -3,7 +3,7 @@ package io.barnabas.feature.share.coordinator;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.feature.share.rules.state.ShareKey;
+import io.barnabas.feature.group.rules.modern.ShareKey;
 import io.barnabas.feature.share.rules.state.ShareOperation;
 import io.barnabas.feature.share.rules.state.ShareOperation.Kind;
 import io.barnabas.feature.share.rules.state.ShareOutcome;

@@ -2,7 +2,7 @@ package io.barnabas.feature.share.delivery;
 
 import io.barnabas.common.LogText;
 import io.barnabas.common.Time;
-import io.barnabas.feature.share.rules.state.ShareKey;
+import io.barnabas.feature.group.rules.modern.ShareKey;
 import io.barnabas.feature.share.rules.state.ShareState;
 import io.barnabas.feature.share.rules.state.ShareStateStore;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.barnabas.common.LogText;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.feature.share.rules.state.ShareKey;
+import io.barnabas.feature.group.rules.modern.ShareKey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -3,6 +3,7 @@ package io.barnabas.feature.share.rules.state;
 import io.barnabas.common.message.ShareSnapshotValue;
 import io.barnabas.common.message.ShareUpdateValue;
 import io.barnabas.coordinator.common.CoordinatorRecord;
+import io.barnabas.feature.group.rules.modern.ShareKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.barnabas.feature.share.rules.state;
 
+import io.barnabas.feature.group.rules.modern.ShareKey;
 import java.util.List;
 
 /**

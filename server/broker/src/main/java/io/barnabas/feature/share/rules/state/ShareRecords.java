@@ -7,6 +7,7 @@ import io.barnabas.common.message.ShareUpdateValue;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.PartitionId;
+import io.barnabas.feature.group.rules.modern.ShareKey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -6,6 +6,7 @@ import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.CoordinatorShard;
 import io.barnabas.coordinator.common.CoordinatorTimer;
+import io.barnabas.feature.group.rules.modern.ShareKey;
 import io.barnabas.feature.share.rules.state.ShareEntries.Entry;
 import io.barnabas.feature.share.rules.state.ShareOperation.Kind;
 import java.util.HashMap;

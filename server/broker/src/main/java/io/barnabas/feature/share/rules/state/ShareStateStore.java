@@ -1,6 +1,7 @@
 package io.barnabas.feature.share.rules.state;
 
 import io.barnabas.common.protocol.ApiException;
+import io.barnabas.feature.group.rules.modern.ShareKey;
 import java.util.concurrent.CompletableFuture;
 
 /**

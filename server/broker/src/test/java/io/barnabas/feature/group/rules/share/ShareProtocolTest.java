@@ -16,7 +16,7 @@ import io.barnabas.coordinator.common.PartitionId;
 import io.barnabas.feature.group.rules.ShardRunner;
 import io.barnabas.feature.group.rules.common.GroupConfig;
 import io.barnabas.feature.group.rules.common.GroupRequest;
-import io.barnabas.feature.share.rules.state.ShareKey;
+import io.barnabas.feature.group.rules.modern.ShareKey;
 import io.barnabas.feature.share.rules.state.ShareState;
 import io.barnabas.feature.share.rules.state.ShareStateStore;
 import java.lang.reflect.Proxy;

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.PartitionId;
+import io.barnabas.feature.group.rules.modern.ShareKey;
 import io.barnabas.feature.share.rules.state.ShareOperation.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.barnabas.feature.share.rules.state;
+package io.barnabas.feature.group.rules.modern;
 
 import io.barnabas.coordinator.common.PartitionId;
 
