@@ -5,7 +5,7 @@ import io.barnabas.feature.FeatureContext;
 import io.barnabas.feature.group.coordinator.GroupCoordinator;
 import io.barnabas.feature.group.coordinator.ModernServices;
 import io.barnabas.feature.group.handler.GroupHandlers;
-import io.barnabas.feature.share.rules.state.ShareStateStore;
+import io.barnabas.feature.group.rules.modern.ShareStateAdmin;
 import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
@@ -24,7 +24,7 @@ public final class GroupFeature implements Feature {
             FeatureContext context,
             ClusterFeatures levels,
             StoredGroupConfigs groupConfigs,
-            ShareStateStore shareStates) {
+            ShareStateAdmin shareStates) {
         this.context = context;
         this.levels = levels;
         this.coordinator = new GroupCoordinator(

@@ -4,7 +4,7 @@ import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.feature.group.rules.assignor.Assignor;
 import io.barnabas.feature.group.rules.modern.GroupType;
 import io.barnabas.feature.group.rules.modern.ModernPorts;
-import io.barnabas.feature.share.rules.state.ShareStateStore;
+import io.barnabas.feature.group.rules.modern.ShareStateAdmin;
 import io.barnabas.server.config.GroupConfigKey;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.StoredGroupConfigs;
@@ -20,7 +20,7 @@ import java.util.concurrent.Executor;
  * @param assignors computes their assignments
  */
 public record ModernServices(
-        StoredGroupConfigs configs, ShareStateStore shareStates, Executor assignors, CoordinatorMemory memory) {
+        StoredGroupConfigs configs, ShareStateAdmin shareStates, Executor assignors, CoordinatorMemory memory) {
     ModernPorts ports(KafkaConfig config, MetadataCache metadata, ModernPorts.Background background) {
         return new ModernPorts(metadata::image, this::timing, limits(config), background, shareStates, memory);
     }

@@ -3,7 +3,6 @@ package io.barnabas.feature.group.rules.modern;
 import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.feature.group.rules.assignor.Assignor;
 import io.barnabas.feature.group.rules.common.GroupDecision;
-import io.barnabas.feature.share.rules.state.ShareStateStore;
 import io.barnabas.metadata.MetadataImage;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -22,7 +21,7 @@ public record ModernPorts(
         BiFunction<GroupType, String, Timing> timing,
         Limits limits,
         Background background,
-        ShareStateStore shareStates,
+        ShareStateAdmin shareStates,
         CoordinatorMemory memory) {
     /**
      * All in milliseconds.

@@ -2,6 +2,7 @@ package io.barnabas.feature.share.rules.state;
 
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.feature.group.rules.modern.ShareKey;
+import io.barnabas.feature.group.rules.modern.ShareStateAdmin;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -16,15 +17,7 @@ import java.util.concurrent.CompletableFuture;
  * CLUSTER_AUTHORIZATION_FAILED, INVALID_REQUEST for batches that overlap or are acquired, and MESSAGE_TOO_LARGE for more than
  * {@link ShareOperation#MAX_BATCHES}.
  */
-public interface ShareStateStore {
-    /** Creates the state with {@link ShareState#NOT_STARTED}, unless there is one. Creates the topic, too. */
-    CompletableFuture<Void> ensure(ShareKey key);
-
-    /** Creates or replaces the state, with a new state epoch and no batches. */
-    CompletableFuture<Void> reset(ShareKey key, long startOffset);
-
-    /** Succeeds also if there is no state. */
-    CompletableFuture<Void> delete(ShareKey key);
+public interface ShareStateStore extends ShareStateAdmin {
 
     /** Reads the state for a leader, and fences all leaders with lower epochs. */
     CompletableFuture<ShareState> read(ShareKey key, int leaderEpoch);

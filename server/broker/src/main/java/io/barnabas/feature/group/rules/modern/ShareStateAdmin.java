@@ -1,0 +1,19 @@
+package io.barnabas.feature.group.rules.modern;
+
+import io.barnabas.common.protocol.ApiException;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The port through which the group coordinator creates and deletes the state of share partitions. No call blocks. A future completes on
+ * any thread when the change is committed, or fails with an {@link ApiException}, which is retriable if the outcome is unknown.
+ */
+public interface ShareStateAdmin {
+    /** Creates the state without a start offset, unless there is one. Creates the topic, too. */
+    CompletableFuture<Void> ensure(ShareKey key);
+
+    /** Creates or replaces the state, with a new state epoch and no batches. */
+    CompletableFuture<Void> reset(ShareKey key, long startOffset);
+
+    /** Deletes the state. Succeeds also if there is none. */
+    CompletableFuture<Void> delete(ShareKey key);
+}
