@@ -1,6 +1,8 @@
 package io.barnabas.feature;
 
+import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.handler.ApiServices;
+import io.barnabas.server.handler.ConfigCheck;
 import io.barnabas.server.handler.RequestHandler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +27,16 @@ public interface Feature {
 
     /** Creates the handlers of the feature's APIs. */
     List<RequestHandler<?>> handlers(ApiServices services);
+
+    /** The feature's checks of changes of settings. */
+    default List<ConfigCheck> configChecks() {
+        return List.of();
+    }
+
+    /** The names that the broker publishes with its registration, so that the cluster knows which brokers serve the feature. */
+    default List<String> offered(KafkaConfig config) {
+        return List.of();
+    }
 
     /** Reads what has changed until the broker was registered. The broker takes no role before the result is complete. */
     default CompletableFuture<Void> onRegistered() {

@@ -10,9 +10,9 @@ import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.ConfigStore.ConfigChangeListener;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.ControllerConfig;
-import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.SessionListener;
 import io.barnabas.coordination.TopicAdmin;
+import io.barnabas.feature.Feature;
 import io.barnabas.feature.FeatureContext;
 import io.barnabas.feature.group.GroupFeature;
 import io.barnabas.feature.group.coordinator.GroupCoordinator;
@@ -28,7 +28,6 @@ import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.DynamicBrokerConfig;
 import io.barnabas.server.config.KafkaConfig;
-import io.barnabas.server.config.MasterKeyConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.QuotaConfigs;
 import io.barnabas.server.config.keys.ReplicationConfigs;
@@ -48,7 +47,6 @@ import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.AutoTopicCreation;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
-import io.barnabas.server.levels.ClusterFeature;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
@@ -275,7 +273,7 @@ public final class Broker {
                 topicAdmin,
                 new AutoTopicCreation(topicAdmin, config),
                 coordination.configStore(),
-                coordination.encryptionRules(),
+                features.collect(Feature::configChecks),
                 context::brokerClient,
                 () -> controller,
                 dynamicConfig::current,
@@ -292,7 +290,7 @@ public final class Broker {
                 new FetchSessionCache(config.fetch().incrementalFetchSessionCacheSlots(), ports.sessionIds());
         cache.register(ports.metrics());
         FetchSessions sessions = new FetchSessions(cache, replicaManager::topicName, ports.time()::milliseconds);
-        List<RequestHandler<?>> all = new ArrayList<>(features.handlers(services));
+        List<RequestHandler<?>> all = new ArrayList<>(features.collect(feature -> feature.handlers(services)));
         all.addAll(CoreHandlers.of(services, sessions, ports.schemaIds(), localBroker));
         return all;
     }
@@ -332,10 +330,7 @@ public final class Broker {
                 .map(dir -> new BrokerStart.LogDir(
                         dir.path(), dir.mayHaveLost(), dir.brokerEpoch(), dir.intact(), dir.found()))
                 .toList();
-        List<String> offered = new ArrayList<>(ClusterFeature.offeredWith(config));
-        if (MasterKeyConfig.of(config).encrypts()) {
-            offered.add(EncryptionRules.FEATURE);
-        }
+        List<String> offered = features.collect(feature -> feature.offered(config));
         metadataCache.addListener((image, delta) -> ports.coordination().recordProgress());
         replicaManager.setRestored(ports.coordination()::isRestored);
         return ports.coordination().registerBroker(registration, new BrokerStart(fileMinIsr, dirs, offered));

@@ -14,13 +14,12 @@ import io.barnabas.feature.share.ShareStateFeature;
 import io.barnabas.feature.token.TokenFeature;
 import io.barnabas.feature.transaction.TransactionFeature;
 import io.barnabas.server.config.StoredGroupConfigs;
-import io.barnabas.server.handler.ApiServices;
-import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.discovery.FindCoordinatorHandler;
 import io.barnabas.server.levels.ClusterFeatures;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,11 +90,9 @@ public final class BrokerFeatures {
         return all.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
     }
 
-    /** Creates the handlers of all features. Call once. */
-    public List<RequestHandler<?>> handlers(ApiServices services) {
-        return all.stream()
-                .flatMap(feature -> feature.handlers(services).stream())
-                .toList();
+    /** Joins a list of each feature, such as its handlers. */
+    public <T> List<T> collect(Function<Feature, List<T>> part) {
+        return all.stream().flatMap(feature -> part.apply(feature).stream()).toList();
     }
 
     /** Stops all features. If one fails, the others still stop. */

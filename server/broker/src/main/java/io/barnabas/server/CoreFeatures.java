@@ -2,12 +2,14 @@ package io.barnabas.server;
 
 import io.barnabas.feature.Feature;
 import io.barnabas.feature.FeatureContext;
+import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.admin.DescribeProblemsHandler;
 import io.barnabas.server.handler.admin.UpdateFeaturesHandler;
 import io.barnabas.server.handler.config.ListConfigResourcesHandler;
+import io.barnabas.server.levels.ClusterFeature;
 import io.barnabas.server.levels.ClusterFeatures;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.replica.BrokerProblems;
@@ -33,6 +35,11 @@ public final class CoreFeatures {
         @Override
         public List<RequestHandler<?>> handlers(ApiServices services) {
             return List.of(new UpdateFeaturesHandler(services::isController, levels));
+        }
+
+        @Override
+        public List<String> offered(KafkaConfig config) {
+            return ClusterFeature.offeredWith(config);
         }
 
         @Override

@@ -2,7 +2,6 @@ package io.barnabas.server;
 
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.TopicAdmin;
-import io.barnabas.feature.share.deadletter.DeadLetterTopics;
 import io.barnabas.feature.transaction.handler.DescribeProducersHandler;
 import io.barnabas.feature.transaction.handler.WriteTxnMarkersHandler;
 import io.barnabas.server.config.BrokerSecrets;
@@ -119,10 +118,7 @@ public final class CoreHandlers {
                 new BrokerSecrets(services.config()),
                 services.slowWork().apply("configs"),
                 new ConfigAlteration.Checks(
-                        services.topicConfigPolicy(),
-                        services.brokerConfigPolicy(),
-                        new DeadLetterTopics(services::config, metadata, store),
-                        services.encryptionRules()));
+                        services.topicConfigPolicy(), services.brokerConfigPolicy(), services.configChecks()));
         return List.of(
                 new DescribeConfigsHandler(store, metadata, services.brokerConfigs(), services.brokerId()),
                 new AlterConfigsHandler(alteration, services.brokerConfigs()),

@@ -1,9 +1,12 @@
 package io.barnabas.feature.encryption;
 
+import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.feature.Feature;
 import io.barnabas.feature.StorageContext;
+import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.MasterKeyConfig;
 import io.barnabas.server.handler.ApiServices;
+import io.barnabas.server.handler.ConfigCheck;
 import io.barnabas.server.handler.RequestHandler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +39,16 @@ public final class EncryptionFeature implements Feature {
     @Override
     public List<RequestHandler<?>> handlers(ApiServices services) {
         return EncryptionHandlers.of(encryption, services.slowWork().apply("master-key"));
+    }
+
+    @Override
+    public List<ConfigCheck> configChecks() {
+        return List.of(new EncryptionCheck(context.coordination().encryptionRules()));
+    }
+
+    @Override
+    public List<String> offered(KafkaConfig config) {
+        return MasterKeyConfig.of(config).encrypts() ? List.of(EncryptionRules.FEATURE) : List.of();
     }
 
     @Override

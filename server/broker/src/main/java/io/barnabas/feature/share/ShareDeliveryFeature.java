@@ -15,6 +15,7 @@ import io.barnabas.feature.share.rules.state.ShareStateStore;
 import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.config.keys.ShareGroupConfigs;
 import io.barnabas.server.handler.ApiServices;
+import io.barnabas.server.handler.ConfigCheck;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.levels.ClusterFeatures;
 import io.barnabas.server.metadata.MetadataCache;
@@ -23,6 +24,7 @@ import java.util.List;
 
 /** The delivery of records to share groups (KIP-932), with dead letters (KIP-1191). */
 public final class ShareDeliveryFeature implements Feature {
+    private final DeadLetterTopics deadLetterTopics;
     private final DeadLetterWriter deadLetters;
     private final SharePartitions partitions;
     private final DeliveryRequests requests;
@@ -31,11 +33,10 @@ public final class ShareDeliveryFeature implements Feature {
             FeatureContext context, ClusterFeatures levels, StoredGroupConfigs groupConfigs, ShareStateStore states) {
         BrokerExecutors executors = context.executors();
         MetadataCache metadataCache = context.metadataCache();
+        deadLetterTopics = new DeadLetterTopics(
+                context.currentConfig(), metadataCache, context.coordination().configStore());
         deadLetters = new DeadLetterWriter(
-                new DeadLetterTopics(
-                        context.currentConfig(),
-                        metadataCache,
-                        context.coordination().configStore()),
+                deadLetterTopics,
                 groupConfigs,
                 levels::levels,
                 metadataCache,
@@ -64,6 +65,11 @@ public final class ShareDeliveryFeature implements Feature {
         return List.of(
                 new ShareFetchHandler(requests, services.config().fetch().fetchMaxBytes()),
                 new ShareAcknowledgeHandler(requests));
+    }
+
+    @Override
+    public List<ConfigCheck> configChecks() {
+        return List.of(deadLetterTopics);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.barnabas.server.handler;
 
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.Controller;
-import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
@@ -12,6 +11,7 @@ import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.TransactionVerifier;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  * @param topicAdmin creates and deletes topics
  * @param autoCreation creates the missing topics that requests need
  * @param configStore overrides of topics and brokers
- * @param encryptionRules says whether encryption can be turned on
+ * @param configChecks the features' checks of changes of settings
  * @param brokerClients creates a client for other brokers, with this client id
  * @param controller this broker's part in the controllership; null while it is starting
  * @param brokerConfigs the configuration in force
@@ -48,7 +48,7 @@ public record ApiServices(
         TopicAdmin topicAdmin,
         AutoTopicCreation autoCreation,
         ConfigStore configStore,
-        EncryptionRules encryptionRules,
+        List<ConfigCheck> configChecks,
         Function<String, BrokerClient> brokerClients,
         Supplier<Controller> controller,
         Supplier<BrokerConfigs> brokerConfigs,

@@ -11,6 +11,7 @@ import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.broker.StoreErasureStore;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
+import io.barnabas.feature.Feature;
 import io.barnabas.feature.FeatureContext;
 import io.barnabas.feature.StorageContext;
 import io.barnabas.feature.group.GroupFeature;
@@ -184,7 +185,7 @@ public final class TestBroker implements AutoCloseable {
                 new QuotaWindows(config.get(QuotaConfigs.QUOTA_WINDOW_NUM), 1_000), QuotaWindows.DEFAULT, Time.SYSTEM);
         new StoredClientQuotas(cluster, quotas, Runnable::run).start().join();
         ApiServices services = services(config, context);
-        List<RequestHandler<?>> served = new ArrayList<>(features.handlers(services));
+        List<RequestHandler<?>> served = new ArrayList<>(features.collect(feature -> feature.handlers(services)));
         served.addAll(CoreHandlers.of(
                 services,
                 new FetchSessions(sessionCache, replicaManager::topicName, Time.SYSTEM::milliseconds),
@@ -219,7 +220,7 @@ public final class TestBroker implements AutoCloseable {
                 cluster,
                 new AutoTopicCreation(cluster, config),
                 cluster,
-                null,
+                features.collect(Feature::configChecks),
                 context::brokerClient,
                 () -> controller,
                 () -> configs,

@@ -7,11 +7,13 @@ import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.TopicNames;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.DeadLetterConfigs;
+import io.barnabas.server.handler.ConfigCheck;
 import io.barnabas.server.levels.ClusterFeature;
 import io.barnabas.server.levels.FeatureLevels;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.storage.log.LogConfig;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -19,7 +21,7 @@ import java.util.function.Supplier;
  * Decides whether a topic can take the dead letters of a group. The broker writes them with its own permissions. So the topic must
  * consent, or every client that may alter a group could write to every topic.
  */
-public final class DeadLetterTopics {
+public final class DeadLetterTopics implements ConfigCheck {
     /** The level of {@code share.version} that has dead letters. */
     private static final int FEATURE_LEVEL = 2;
 
@@ -44,12 +46,17 @@ public final class DeadLetterTopics {
         this.store = store;
     }
 
-    /**
-     * Checks the new settings of a group.
-     *
-     * @return fails with INVALID_CONFIG
-     */
-    public CompletableFuture<Void> check(Map<String, String> overrides) {
+    /** Other settings of a group can change while its dead-letter topic is unusable. */
+    @Override
+    public boolean appliesTo(ConfigEntity entity, Set<String> keys) {
+        return entity.type().equals(ConfigEntity.GROUPS)
+                && (keys.contains(DeadLetterConfigs.TOPIC_NAME) || keys.contains(DeadLetterConfigs.COPY_RECORD));
+    }
+
+    /** @return fails with INVALID_CONFIG if the group's new dead-letter topic is unusable */
+    @Override
+    public CompletableFuture<Void> check(
+            ConfigEntity group, Map<String, String> before, Map<String, String> overrides) {
         String topic = overrides.getOrDefault(DeadLetterConfigs.TOPIC_NAME, "").trim();
         if (topic.isEmpty()) {
             return CompletableFuture.completedFuture(null);

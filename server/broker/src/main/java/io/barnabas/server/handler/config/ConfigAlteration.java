@@ -5,11 +5,9 @@ import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ConfigStore;
-import io.barnabas.coordination.EncryptionRules;
-import io.barnabas.feature.share.deadletter.DeadLetterTopics;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.config.BrokerSecrets;
-import io.barnabas.server.config.keys.DeadLetterConfigs;
+import io.barnabas.server.handler.ConfigCheck;
 import io.barnabas.server.handler.ConfigPolicy;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.metadata.MetadataCache;
@@ -39,12 +37,9 @@ public final class ConfigAlteration {
      *
      * @param topicPolicy for topics and groups; null if there is none
      * @param brokerPolicy the same for brokers
+     * @param features the checks of the features, in the order in which they run
      */
-    public record Checks(
-            ConfigPolicy topicPolicy,
-            ConfigPolicy brokerPolicy,
-            DeadLetterTopics deadLetterTopics,
-            EncryptionRules encryption) {}
+    public record Checks(ConfigPolicy topicPolicy, ConfigPolicy brokerPolicy, List<ConfigCheck> features) {}
 
     /**
      * @param secrets encrypts secrets before they are stored
@@ -110,8 +105,7 @@ public final class ConfigAlteration {
                 done = CompletableFuture.completedFuture(wanted.change().apply(Map.of()));
             } else if (!isBroker(wanted)
                     && checks.topicPolicy() == null
-                    && !changesDeadLetters(wanted)
-                    && !changesEncryption(wanted)) {
+                    && featureChecks(entity, wanted).isEmpty()) {
                 done = alterDirectly(entity, wanted.change(), validateOnly);
             } else {
                 done = decideAndWrite(entity, wanted, validateOnly, MAX_ATTEMPTS);
@@ -160,16 +154,10 @@ public final class ConfigAlteration {
         return wanted.resourceType() == ConfigResourceType.BROKER.id();
     }
 
-    /** Other settings of a group can change while its dead-letter topic is unusable. */
-    private static boolean changesDeadLetters(Wanted wanted) {
-        return wanted.resourceType() == ConfigResourceType.GROUP.id()
-                && (wanted.requested().containsKey(DeadLetterConfigs.TOPIC_NAME)
-                        || wanted.requested().containsKey(DeadLetterConfigs.COPY_RECORD));
-    }
-
-    /** Only a request that names the setting changes it, also with AlterConfigs. */
-    private static boolean changesEncryption(Wanted wanted) {
-        return wanted.requested().containsKey(EncryptionRules.SETTING);
+    private List<ConfigCheck> featureChecks(ConfigEntity entity, Wanted wanted) {
+        return checks.features().stream()
+                .filter(check -> check.appliesTo(entity, wanted.requested().keySet()))
+                .toList();
     }
 
     private boolean isThisBroker(String name) {
@@ -208,13 +196,8 @@ public final class ConfigAlteration {
                             CompletableFuture<Void> accepted = policy == null
                                     ? CompletableFuture.completedFuture(null)
                                     : policy.check(wanted.resourceType(), wanted.name(), wanted.requested(), changed);
-                            if (changesDeadLetters(wanted)) {
-                                accepted = accepted.thenCompose(
-                                        none -> checks.deadLetterTopics().check(changed));
-                            }
-                            if (changesEncryption(wanted)) {
-                                accepted = accepted.thenCompose(
-                                        none -> checks.encryption().checkChange(entity, clear, changed));
+                            for (ConfigCheck check : featureChecks(entity, wanted)) {
+                                accepted = accepted.thenCompose(none -> check.check(entity, clear, changed));
                             }
                             return validateOnly
                                     ? accepted

@@ -51,7 +51,7 @@ class BrokerLoggersTest {
             null,
             new BrokerSecrets(config),
             Runnable::run,
-            new ConfigAlteration.Checks(null, null, null, null));
+            new ConfigAlteration.Checks(null, null, List.of()));
 
     @BeforeEach
     void setLevels() {

@@ -11,6 +11,7 @@ import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartit
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.EncryptionRules;
+import io.barnabas.feature.encryption.EncryptionCheck;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.BrokerSecrets;
@@ -48,7 +49,7 @@ class EncryptionChangesTest {
                 metadata,
                 new BrokerSecrets(configs.effective()),
                 Runnable::run,
-                new ConfigAlteration.Checks(null, null, null, rules));
+                new ConfigAlteration.Checks(null, null, List.of(new EncryptionCheck(rules))));
     }
 
     private static ConfigEntity entity(String name) {

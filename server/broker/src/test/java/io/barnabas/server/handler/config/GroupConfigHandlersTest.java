@@ -260,7 +260,7 @@ class GroupConfigHandlersTest {
                 new BrokerSecrets(config),
                 Runnable::run,
                 new ConfigAlteration.Checks(
-                        policy, null, new DeadLetterTopics(() -> config, new MetadataCache(), store), null));
+                        policy, null, List.of(new DeadLetterTopics(() -> config, new MetadataCache(), store))));
     }
 
     private String alter(String group, Type type, String name, String value) {

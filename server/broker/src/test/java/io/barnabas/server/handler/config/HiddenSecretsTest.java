@@ -63,12 +63,7 @@ class HiddenSecretsTest {
             "some.plugin.token", SECRET)));
     private final DynamicBrokerConfig dynamic = new DynamicBrokerConfig(0, BrokerConfigs.of(file), Runnable::run);
     private final ConfigAlteration alteration = new ConfigAlteration(
-            0,
-            store,
-            null,
-            new BrokerSecrets(file),
-            Runnable::run,
-            new ConfigAlteration.Checks(null, null, null, null));
+            0, store, null, new BrokerSecrets(file), Runnable::run, new ConfigAlteration.Checks(null, null, List.of()));
 
     private final StringWriter log = new StringWriter();
     private final WriterAppender appender = new WriterAppender(new PatternLayout("%p %c %m%n"), log);

@@ -1,0 +1,19 @@
+package io.barnabas.server.handler;
+
+import io.barnabas.metadata.ConfigEntity;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** A feature's check of a change of settings. It runs after the validation and the policy, and before the change is stored. */
+public interface ConfigCheck {
+    /** Whether a request that names these keys needs the check. */
+    boolean appliesTo(ConfigEntity entity, Set<String> keys);
+
+    /**
+     * Checks the change of an entity's overrides. It must not block.
+     *
+     * @return fails with the error for the client
+     */
+    CompletableFuture<Void> check(ConfigEntity entity, Map<String, String> before, Map<String, String> after);
+}
