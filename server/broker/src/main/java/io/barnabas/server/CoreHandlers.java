@@ -2,12 +2,9 @@ package io.barnabas.server;
 
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.TopicAdmin;
-import io.barnabas.feature.transaction.handler.DescribeProducersHandler;
-import io.barnabas.feature.transaction.handler.WriteTxnMarkersHandler;
 import io.barnabas.server.config.BrokerSecrets;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.DeadLetterConfigs;
-import io.barnabas.server.config.keys.ServerConfigs;
 import io.barnabas.server.controlplane.LocalBroker;
 import io.barnabas.server.fetch.FetchSessions;
 import io.barnabas.server.handler.ApiServices;
@@ -87,8 +84,6 @@ public final class CoreHandlers {
                 new FetchHandler(replicas, sessions, config.fetch().fetchMaxBytes(), services.conversions()),
                 new ListOffsetsHandler(replicas, unpacking),
                 new DeleteRecordsHandler(replicas),
-                new DescribeProducersHandler(replicas, services.metadataCache()),
-                new WriteTxnMarkersHandler(replicas, config.get(ServerConfigs.REQUEST_TIMEOUT_MS)),
                 new OffsetForLeaderEpochHandler(replicas),
                 new DescribeLogDirsHandler(replicas),
                 new AlterReplicaLogDirsHandler(replicas));

@@ -10,7 +10,6 @@ import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.levels.ClusterFeatures;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The group coordinator, with classic groups, consumer groups (KIP-848) and committed offsets. */
@@ -44,11 +43,7 @@ public final class GroupFeature implements Feature {
 
     @Override
     public List<RequestHandler<?>> handlers(ApiServices services) {
-        List<RequestHandler<?>> handlers = new ArrayList<>(
-                GroupHandlers.of(services, coordinator, context.coordination().consumerOffsets()));
-        handlers.addAll(GroupHandlers.ofConsumerGroups(
-                services, coordinator, levels, context.executors().assignors(), context.time()));
-        return handlers;
+        return GroupHandlers.of(services, context, coordinator, levels);
     }
 
     @Override

@@ -29,7 +29,12 @@ public final class TokenFeature implements Feature {
 
     @Override
     public List<RequestHandler<?>> handlers(ApiServices services) {
-        return DelegationTokenHandlers.of(tokens.orElse(null));
+        DelegationTokenAccess access = new DelegationTokenAccess(tokens.orElse(null));
+        return List.of(
+                new CreateDelegationTokenHandler(access),
+                DelegationTokenExpiryHandler.renew(access),
+                DelegationTokenExpiryHandler.expire(access),
+                new DescribeDelegationTokenHandler(access));
     }
 
     @Override

@@ -7,7 +7,14 @@ import io.barnabas.feature.FeatureContext;
 import io.barnabas.feature.group.coordinator.GroupCoordinator;
 import io.barnabas.feature.transaction.coordinator.TransactionCoordinator;
 import io.barnabas.feature.transaction.coordinator.TransactionMarkerSender;
-import io.barnabas.feature.transaction.handler.TransactionHandlers;
+import io.barnabas.feature.transaction.handler.AddOffsetsToTxnHandler;
+import io.barnabas.feature.transaction.handler.AddPartitionsToTxnHandler;
+import io.barnabas.feature.transaction.handler.DescribeProducersHandler;
+import io.barnabas.feature.transaction.handler.DescribeTransactionsHandler;
+import io.barnabas.feature.transaction.handler.EndTxnHandler;
+import io.barnabas.feature.transaction.handler.InitProducerIdHandler;
+import io.barnabas.feature.transaction.handler.ListTransactionsHandler;
+import io.barnabas.feature.transaction.handler.WriteTxnMarkersHandler;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.ServerConfigs;
 import io.barnabas.server.handler.ApiServices;
@@ -49,7 +56,16 @@ public final class TransactionFeature implements Feature {
 
     @Override
     public List<RequestHandler<?>> handlers(ApiServices services) {
-        return TransactionHandlers.of(services, coordinator, groups, producerIds);
+        return List.of(
+                new InitProducerIdHandler(producerIds, coordinator),
+                new AddPartitionsToTxnHandler(coordinator, services.metadataCache()),
+                new AddOffsetsToTxnHandler(coordinator, groups),
+                new EndTxnHandler(coordinator),
+                new DescribeTransactionsHandler(coordinator),
+                new ListTransactionsHandler(coordinator),
+                new DescribeProducersHandler(services.replicaManager(), services.metadataCache()),
+                new WriteTxnMarkersHandler(
+                        services.replicaManager(), services.config().get(ServerConfigs.REQUEST_TIMEOUT_MS)));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.barnabas.feature.group.handler;
 
-import io.barnabas.common.Time;
 import io.barnabas.common.message.HeartbeatRequestData;
 import io.barnabas.common.message.HeartbeatResponseData;
 import io.barnabas.common.message.JoinGroupRequestData;
@@ -11,7 +10,7 @@ import io.barnabas.common.message.SyncGroupRequestData;
 import io.barnabas.common.message.SyncGroupResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordination.ConsumerOffsets;
+import io.barnabas.feature.FeatureContext;
 import io.barnabas.feature.group.coordinator.GroupCoordinator;
 import io.barnabas.feature.group.rules.GroupCoordinatorShard;
 import io.barnabas.server.config.keys.OffsetsConfigs;
@@ -20,7 +19,6 @@ import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.levels.ClusterFeatures;
 import io.barnabas.server.metadata.MetadataCache;
 import java.util.List;
-import java.util.concurrent.Executor;
 
 /** The handlers of the APIs of groups, FindCoordinator aside. */
 public final class GroupHandlers {
@@ -29,12 +27,13 @@ public final class GroupHandlers {
 
     private GroupHandlers() {}
 
-    /** @param offsets the offsets in ZooKeeper, for clients from before __consumer_offsets */
     public static List<RequestHandler<?>> of(
-            ApiServices services, GroupCoordinator coordinator, ConsumerOffsets offsets) {
+            ApiServices services, FeatureContext context, GroupCoordinator coordinator, ClusterFeatures levels) {
         MetadataCache metadataCache = services.metadataCache();
         ConsumerOffsetsInStore inStore = new ConsumerOffsetsInStore(
-                offsets, metadataCache, services.config().get(OffsetsConfigs.OFFSET_METADATA_MAX_BYTES));
+                context.coordination().consumerOffsets(),
+                metadataCache,
+                services.config().get(OffsetsConfigs.OFFSET_METADATA_MAX_BYTES));
         return List.of(
                 new OffsetCommitHandler(coordinator, metadataCache, inStore),
                 new TxnOffsetCommitHandler(
@@ -71,23 +70,10 @@ public final class GroupHandlers {
                 new DescribeGroupsHandler(coordinator),
                 new ListGroupsHandler(coordinator),
                 new DeleteGroupsHandler(coordinator),
-                new OffsetDeleteHandler(coordinator, metadataCache));
-    }
-
-    /**
-     * The APIs of KIP-848.
-     *
-     * @param background for regular expressions
-     */
-    public static List<RequestHandler<?>> ofConsumerGroups(
-            ApiServices services,
-            GroupCoordinator coordinator,
-            ClusterFeatures features,
-            Executor background,
-            Time time) {
-        return List.of(
-                new ConsumerGroupHeartbeatHandler(coordinator, features, services.metadataCache(), background, time),
-                new ConsumerGroupDescribeHandler(coordinator, features));
+                new OffsetDeleteHandler(coordinator, metadataCache),
+                new ConsumerGroupHeartbeatHandler(
+                        coordinator, levels, metadataCache, context.executors().assignors(), context.time()),
+                new ConsumerGroupDescribeHandler(coordinator, levels));
     }
 
     private static JoinGroupResponseData failedJoin(
