@@ -13,7 +13,7 @@ import java.util.concurrent.Executor;
 public abstract class FetchOperation {
     private final FetchParams params;
     private final FetchSubscription subscription;
-    private final Object permissions;
+    private final FetchAccess permissions;
     private final Executor loop;
     private List<FetchPartition> wanted = List.of();
 
@@ -21,7 +21,8 @@ public abstract class FetchOperation {
      * @param permissions equal to those of the session's last request only if {@link #readable} decides in the same way
      * @param loop the event loop of the connection that asked
      */
-    protected FetchOperation(FetchParams params, FetchSubscription subscription, Object permissions, Executor loop) {
+    protected FetchOperation(
+            FetchParams params, FetchSubscription subscription, FetchAccess permissions, Executor loop) {
         this.params = params;
         this.subscription = subscription;
         this.permissions = permissions;

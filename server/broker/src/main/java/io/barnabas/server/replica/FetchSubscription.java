@@ -33,7 +33,7 @@ public final class FetchSubscription {
 
     private Consumer<FetchPartition> waiter;
     private FetchParams params;
-    private Object permissions;
+    private FetchAccess permissions;
     private long lastFetchMs;
     private boolean kept;
 
@@ -170,7 +170,7 @@ public final class FetchSubscription {
      * @param newPermissions equal to those of the fetch before only if it may read the same topics
      * @param nowMs on the clock of the partitions
      */
-    synchronized void begin(Object newFetch, FetchParams newParams, Object newPermissions, long nowMs) {
+    synchronized void begin(Object newFetch, FetchParams newParams, FetchAccess newPermissions, long nowMs) {
         if (params != null && !(params.readsLike(newParams) && permissions.equals(newPermissions))) {
             entries.values().forEach(this::activate);
         }

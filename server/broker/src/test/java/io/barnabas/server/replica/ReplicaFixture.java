@@ -194,7 +194,7 @@ final class ReplicaFixture {
         boolean abandoned;
 
         Fetch(FetchParams params, List<FetchPartition> wanted) {
-            super(params, new FetchSubscription(wanted), true, loop);
+            super(params, new FetchSubscription(wanted), FetchAccess.Fixed.EVERYTHING, loop);
         }
 
         @Override

@@ -29,15 +29,14 @@ import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestQuota;
 import io.barnabas.server.replica.ClientMetadata;
+import io.barnabas.server.replica.FetchAccess;
 import io.barnabas.server.replica.FetchOperation;
 import io.barnabas.server.replica.FetchParams;
 import io.barnabas.server.replica.FetchPartition;
 import io.barnabas.server.replica.PartitionRead;
 import io.barnabas.server.replica.ReplicaManager;
-import io.barnabas.server.security.KafkaPrincipal;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.index.AbortedTxn;
-import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -109,27 +108,15 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
         if (params.isFromFollower() && !Permissions.authorizeCluster(context, AclOperation.CLUSTER_ACTION)) {
             fetch = new FetchContext(
                     FetchContext.Kind.SESSIONLESS, Errors.NONE, null, fetch.subscription(), fetch.wanted());
-            replicaManager.fetchRecords(new Operation(context, fetch, Access.NOTHING, params));
+            replicaManager.fetchRecords(new Operation(context, fetch, FetchAccess.Fixed.NOTHING, params));
         } else if (params.isFromFollower() || !Permissions.areChecked(context)) {
-            replicaManager.fetchRecords(new Operation(context, fetch, Access.EVERYTHING, params));
+            replicaManager.fetchRecords(new Operation(context, fetch, FetchAccess.Fixed.EVERYTHING, params));
         } else {
-            replicaManager.fetchRecords(new Operation(context, fetch, TopicAccess.of(context), params));
-        }
-    }
-
-    /** The permissions that do not depend on the topic. */
-    private enum Access {
-        NOTHING,
-        EVERYTHING
-    }
-
-    /** Everything that decides which topics a consumer may read. When it changes, idle partitions are checked again. */
-    private record TopicAccess(KafkaPrincipal principal, InetAddress address, Object rulesVersion) {
-        static TopicAccess of(RequestContext context) {
-            return new TopicAccess(
+            FetchAccess access = new FetchAccess.ByTopic(
                     context.principal(),
                     context.clientAddress(),
                     context.authorizer().rulesVersion());
+            replicaManager.fetchRecords(new Operation(context, fetch, access, params));
         }
     }
 
@@ -188,15 +175,14 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
     private final class Operation extends FetchOperation {
         private final RequestContext context;
         private final FetchContext fetch;
-        private final Object access;
+        private final FetchAccess access;
         private final Map<String, Boolean> mayRead = new HashMap<>();
         private boolean mayAsk = true;
 
         /** The active partitions that the client may not read. */
         private List<FetchPartition> refused = List.of();
 
-        /** @param access an {@link Access} or a {@link TopicAccess} */
-        Operation(RequestContext context, FetchContext fetch, Object access, FetchParams params) {
+        Operation(RequestContext context, FetchContext fetch, FetchAccess access, FetchParams params) {
             super(params, fetch.subscription(), access, context.executor());
             this.context = context;
             this.fetch = fetch;
@@ -212,10 +198,10 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
         /** Partitions that the client may not read are answered with the others. They do not end the others' wait. */
         @Override
         protected List<FetchPartition> readable(List<FetchPartition> active) {
-            if (access == Access.EVERYTHING) {
+            if (access == FetchAccess.Fixed.EVERYTHING) {
                 return OldFetchVersions.fairOrder(context.apiVersion(), active);
             }
-            if (access == Access.NOTHING) {
+            if (access == FetchAccess.Fixed.NOTHING) {
                 refused = active;
                 return List.of();
             }
