@@ -135,10 +135,11 @@ public interface ClusterCoordination extends AutoCloseable {
     CompletableFuture<?> recordStop(int brokerId, Set<TopicPartition> ahead, Set<TopicPartition> withLeader);
 
     /**
-     * Notifies the controller that a log directory of this broker has failed. The controller then requests the state of
-     * all replicas on this broker. Thread-safe. Retries for some minutes while the store does not answer.
+     * Makes the controller send this broker a LeaderAndIsr request for all its replicas, whose response shows which are offline. It writes
+     * the notification of a failed log directory, because Apache's controller has no other trigger for that.
+     * Thread-safe. Retries for some minutes while the store does not answer.
      */
-    void announceLogDirFailure(int brokerId);
+    void requestLeaderAndIsr(int brokerId);
 
     /** Says why this broker cannot use its ZooKeeper, in whole sentences. Empty if it can. It does not block. */
     Optional<String> connectionProblem();

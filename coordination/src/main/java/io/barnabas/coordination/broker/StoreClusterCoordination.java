@@ -70,8 +70,8 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.KafkaServer");
     private static final int START_TIMEOUT_S = 60;
     private static final long REREGISTER_PAUSE_MS = 1_000;
-    private static final int MAX_ANNOUNCEMENTS = 60;
-    private static final long ANNOUNCEMENT_PAUSE_S = 5;
+    private static final int MAX_NOTIFICATIONS = 60;
+    private static final long NOTIFICATION_BACKOFF_S = 5;
 
     private final MetadataStore store;
     private final CoordinationEnvironment environment;
@@ -303,12 +303,12 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     }
 
     @Override
-    public void announceLogDirFailure(int brokerId) {
-        announceLogDirFailure(brokerId, MAX_ANNOUNCEMENTS);
+    public void requestLeaderAndIsr(int brokerId) {
+        requestLeaderAndIsr(brokerId, MAX_NOTIFICATIONS);
     }
 
-    /** If the reply to an announcement is lost, it may be sent twice, which is harmless. */
-    private void announceLogDirFailure(int brokerId, int attempts) {
+    /** If the reply to a notification is lost, it may be sent twice, which is harmless. */
+    private void requestLeaderAndIsr(int brokerId, int attempts) {
         Write event = Write.createSequential(
                 LogDirEventNotificationZNode.createPath(), LogDirEventNotificationZNode.encode(brokerId));
         store.multi(List.of(event)).whenComplete((done, thrown) -> {
@@ -316,11 +316,11 @@ public final class StoreClusterCoordination implements ClusterCoordination {
                 return;
             }
             LOG.warn(
-                    "Could not announce the failure of a log directory, retrying: {}",
+                    "Could not notify the controller that replicas have gone offline or come back, retrying: {}",
                     Futures.cause(thrown).getMessage());
             if (attempts > 1) {
                 timer.schedule(
-                        () -> announceLogDirFailure(brokerId, attempts - 1), ANNOUNCEMENT_PAUSE_S, TimeUnit.SECONDS);
+                        () -> requestLeaderAndIsr(brokerId, attempts - 1), NOTIFICATION_BACKOFF_S, TimeUnit.SECONDS);
             }
         });
     }

@@ -340,8 +340,8 @@ public final class Broker {
     public void start() {
         ScheduledExecutorService logScheduler = ports.executors().logScheduler();
         // Before the first LeaderAndIsr request.
-        ports.logs().setSettledListener(tp -> localBroker.onLogSettled(tp, this::askForRoles));
-        ports.logs().setRoomListener(this::askForRoles);
+        ports.logs().setSettledListener(tp -> localBroker.onLogSettled(tp, this::requestLeaderAndIsr));
+        ports.logs().setRoomListener(this::requestLeaderAndIsr);
         followConfigs(ports.coordination().configStore());
         controller = ports.coordination()
                 .startController(
@@ -398,15 +398,12 @@ public final class Broker {
     /** Stops serving the partitions of a failed log directory, and notifies the controller. */
     public void onLogDirFailure(String directory) {
         replicaManager.onLogDirFailure(directory);
-        ports.coordination().announceLogDirFailure(brokerId);
+        requestLeaderAndIsr();
     }
 
-    /**
-     * The controller's view of this broker's replicas is outdated. Ask it to read their state again, like after a disk
-     * failure.
-     */
-    private void askForRoles() {
-        ports.coordination().announceLogDirFailure(brokerId);
+    /** Makes the controller send this broker's roles again, because its view of the replicas here is outdated. */
+    private void requestLeaderAndIsr() {
+        ports.coordination().requestLeaderAndIsr(brokerId);
     }
 
     /** Applies a topic's changed overrides to the replication quotas. Thread-safe. */
