@@ -1,6 +1,8 @@
 package io.barnabas.feature.share.coordinator;
 
 import io.barnabas.common.InternalTopics;
+import io.barnabas.common.concurrent.Backoff;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.feature.group.rules.modern.ShareKey;
@@ -21,7 +23,6 @@ import io.barnabas.server.metadata.MetadataCache;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,8 +45,7 @@ public final class ShareStateClient implements ShareStateStore {
     private static final Logger LOG = LoggerFactory.getLogger(ShareStateClient.class);
     private static final int CALL_BYTES = 256;
     private static final int BATCH_BYTES = 40;
-    private static final long FIRST_PAUSE_MS = 10;
-    private static final long MAX_PAUSE_MS = 250;
+    private static final Backoff BACKOFF = new Backoff(10, 250);
 
     /** A link waits this much longer than the coordinator, whose answer keeps the connection open. */
     private static final int NETWORK_MS = 2_000;
@@ -181,7 +181,7 @@ public final class ShareStateClient implements ShareStateStore {
         private final Function<ShareState, T> result;
         private final long bytes;
         private ShareOperation operation;
-        private long pauseMs = FIRST_PAUSE_MS;
+        private int failures;
         private int coordinator = -1;
 
         /** @param newStartOffset for the replacement that follows a reservation */
@@ -265,13 +265,8 @@ public final class ShareStateClient implements ShareStateStore {
         private void retry(Errors error) {
             if (closed || isExpired()) {
                 fail(error, error.message());
-                return;
-            }
-            long delayMs = pauseMs;
-            pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
-            try {
-                threads.timers().schedule(this::attempt, delayMs, TimeUnit.MILLISECONDS);
-            } catch (RejectedExecutionException e) {
+            } else if (Loop.trySchedule(threads.timers(), this::attempt, BACKOFF.afterFailures(++failures))
+                    .isCancelled()) {
                 fail(error, "this broker is shutting down");
             }
         }

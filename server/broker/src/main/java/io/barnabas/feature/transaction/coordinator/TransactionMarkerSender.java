@@ -2,6 +2,7 @@ package io.barnabas.feature.transaction.coordinator;
 
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.WriteTxnMarkersResponseData;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
@@ -22,9 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -118,11 +117,7 @@ public final class TransactionMarkerSender {
     }
 
     private void execute(Runnable task) {
-        try {
-            executor.execute(task);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("{}Not done any more: the broker stops", prefix);
-        }
+        Loop.tryExecute(executor, task);
     }
 
     /** Groups the marker's partitions by leader and queues them for those brokers. */
@@ -172,17 +167,13 @@ public final class TransactionMarkerSender {
             return;
         }
         wakeScheduled = true;
-        try {
-            executor.schedule(
-                    () -> {
-                        wakeScheduled = false;
-                        wake();
-                    },
-                    RETRY_PAUSE_MS,
-                    TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("{}Nothing is sent again: the broker stops", prefix);
-        }
+        Loop.trySchedule(
+                executor,
+                () -> {
+                    wakeScheduled = false;
+                    wake();
+                },
+                RETRY_PAUSE_MS);
     }
 
     private void wake() {
