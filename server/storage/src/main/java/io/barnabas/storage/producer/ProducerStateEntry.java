@@ -77,6 +77,10 @@ public final class ProducerStateEntry {
         return lastTimestamp;
     }
 
+    void setLastTimestamp(long timestamp) {
+        lastTimestamp = timestamp;
+    }
+
     /** Where the open transaction begins. */
     public OptionalLong currentTxnFirstOffset() {
         return hasOngoingTransaction() ? OptionalLong.of(currentTxnFirstOffset) : OptionalLong.empty();

@@ -235,6 +235,9 @@ public final class ProducerStateManager {
             if (isExpired(entry, nowMs)) {
                 expired.add(entry);
                 entries.remove();
+            } else if (entry.lastTimestamp() > nowMs + producerIdExpirationMs.getAsInt()) {
+                // Clients choose the timestamps. With Apache, such a producer takes heap for ever.
+                entry.setLastTimestamp(nowMs);
             }
         }
         verifications.removeOlderThan(producerIdExpirationMs.getAsInt(), nowMs);

@@ -120,6 +120,20 @@ class ProducerStateManagerTest {
     }
 
     @Test
+    void shouldForgetAProducerWhoseTimestampIsFarInTheFuture() {
+        RecordBatchBuilder batch = builder(PRODUCER, 1, 0, 0);
+        batch.append(Long.MAX_VALUE, null, new byte[1]);
+        append(batch.build().firstBatch());
+
+        producers.removeExpiredProducers(5);
+        producers.removeExpiredProducers(4 + EXPIRATION_MS);
+        assertTrue(producers.lastEntry(PRODUCER).isPresent());
+
+        producers.removeExpiredProducers(5 + EXPIRATION_MS);
+        assertFalse(producers.lastEntry(PRODUCER).isPresent());
+    }
+
+    @Test
     void shouldHoldTheLastStableOffsetUntilTheMarkerIsReplicated() {
         // Given
         RecordBatch first =
