@@ -44,7 +44,7 @@ final class HostedPartition implements OwnedPartition {
      * @param traffic counts its records, with those of the topic's other partitions
      * @param listener notified of roles and high watermarks; may be null
      * @param producerMemory the first check of every append, because the later ones may remember its producer
-     * @param secondCheck shared by all partitions
+     * @param refusals shared by all partitions
      */
     HostedPartition(
             Partition partition,
@@ -52,10 +52,10 @@ final class HostedPartition implements OwnedPartition {
             TopicTraffic traffic,
             PartitionListener listener,
             ProducerMemory producerMemory,
-            AppendCheck secondCheck) {
+            RefusedFirstBatches refusals) {
         this.checks = List.of(
-                append -> append.checkProducerId(producerMemory),
-                secondCheck,
+                append -> append.checkProducerId(producerMemory, refusals),
+                refusals,
                 new PendingUnpacking(this),
                 new PendingSchemas(this),
                 verifications);

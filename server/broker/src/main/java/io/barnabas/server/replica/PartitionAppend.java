@@ -244,7 +244,7 @@ public final class PartitionAppend {
     }
 
     /** The check that refuses a producer that is new to the partition if there is no heap for it. The log keeps nothing of it. */
-    AppendCheck.Result checkProducerId(ProducerMemory memory) {
+    AppendCheck.Result checkProducerId(ProducerMemory memory, RefusedFirstBatches refusals) {
         RecordBatch batch = memory.isTight() && !isMarker() ? records.firstBatch() : null;
         if (batch == null
                 || !batch.hasProducerId()
@@ -253,6 +253,7 @@ public final class PartitionAppend {
                 || memory.admit(operation.user())) {
             return AppendCheck.Step.CONTINUE;
         }
+        refusals.add(this, batch);
         // All producers retry after this error, and none refreshes its metadata because of it.
         return rejectionWithoutState(new RecordValidationException(
                 Errors.NOT_ENOUGH_REPLICAS,

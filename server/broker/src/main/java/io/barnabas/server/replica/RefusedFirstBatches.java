@@ -4,7 +4,7 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.metadata.TopicNames;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.Partition;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
@@ -24,7 +24,9 @@ final class RefusedFirstBatches implements AppendCheck {
 
     private record Key(String topic, int partition, long producerId) {}
 
-    private final Set<Key> refused = ConcurrentHashMap.newKeySet();
+    /** The lowest refused sequence numbers. */
+    private final Map<Key, Integer> refused = new ConcurrentHashMap<>();
+
     private final LongSupplier nowMs;
     private volatile long lastRefusalMs;
 
@@ -37,17 +39,21 @@ final class RefusedFirstBatches implements AppendCheck {
         RecordBatch batch = append.error().retriable() && append.records() != null
                 ? append.records().firstBatch()
                 : null;
-        if (batch == null
-                || !batch.hasProducerId()
-                || batch.baseSequence() != 0
-                || append.topic().length() > TopicNames.MAX_LENGTH) {
-            return;
+        if (batch != null
+                && batch.hasProducerId()
+                && batch.baseSequence() == 0
+                && append.topic().length() <= TopicNames.MAX_LENGTH) {
+            add(append, batch);
         }
+    }
+
+    /** Records a refused batch of a producer that the log does not know. If it has expired, its first batch can have any number. */
+    void add(PartitionAppend append, RecordBatch batch) {
         if (refused.size() >= MAX_ENTRIES) {
             refused.clear();
         }
         lastRefusalMs = nowMs.getAsLong();
-        refused.add(new Key(append.topic(), append.partition(), batch.producerId()));
+        refused.merge(new Key(append.topic(), append.partition(), batch.producerId()), batch.baseSequence(), Math::min);
     }
 
     /** Hands the refusal over to the log, which knows the producers. */
@@ -61,11 +67,11 @@ final class RefusedFirstBatches implements AppendCheck {
         }
         Partition partition = append.hosted().partition();
         RecordBatch batch = append.records().firstBatch();
-        if (batch != null
-                && batch.hasProducerId()
-                && partition.state() instanceof Leader
-                && refused.remove(new Key(append.topic(), append.partition(), batch.producerId()))) {
-            partition.log().awaitRetry(batch.producerId(), batch.producerEpoch(), 0);
+        Integer sequence = batch != null && batch.hasProducerId() && partition.state() instanceof Leader
+                ? refused.remove(new Key(append.topic(), append.partition(), batch.producerId()))
+                : null;
+        if (sequence != null) {
+            partition.log().awaitRetry(batch.producerId(), batch.producerEpoch(), sequence);
         }
         return Step.CONTINUE;
     }

@@ -98,6 +98,23 @@ class ProducerMemoryTest {
         assertEquals(Errors.NONE, produce("mallory", refused, 1));
     }
 
+    @Test
+    void shouldKeepTheOrderOfARefusedProducerThatContinuesAfterItsExpiration() {
+        // Given
+        flood("mallory", 700);
+        assertEquals(Errors.NOT_ENOUGH_REPLICAS, produce("mallory", 1_000, 500));
+        assertEquals(Errors.NOT_ENOUGH_REPLICAS, produce("mallory", 1_000, 501));
+
+        // When
+        broker.log(0).trackProducers();
+        broker.nowMs += 10_000;
+
+        // Then
+        assertEquals(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, produce("mallory", 1_000, 501));
+        assertEquals(Errors.NONE, produce("mallory", 1_000, 500));
+        assertEquals(Errors.NONE, produce("mallory", 1_000, 501));
+    }
+
     private int entries() {
         return broker.log(0).producerEntries() + broker.log(1).producerEntries();
     }
