@@ -159,6 +159,8 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
         if (quotas.isFull(listener, resume)) {
             server.config().setAutoRead(false);
             logFull();
+            // A connection may have closed on another thread between the check and the pause.
+            resume.run();
         } else if (delayNs > 0) {
             metrics.delaysMs.update(TimeUnit.NANOSECONDS.toMillis(delayNs));
             server.config().setAutoRead(false);
