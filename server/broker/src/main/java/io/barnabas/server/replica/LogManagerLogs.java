@@ -179,12 +179,18 @@ public class LogManagerLogs implements PartitionLogs {
     @Override
     public void deleteReplaced(Predicate<TopicPartition> isInSync) {
         for (StrayDir stray : logManager.strays().all()) {
-            UnifiedLog copy = logManager.getLog(stray.partition()).orElse(null);
+            // The topic id in the stray directory decides among several.
+            List<UnifiedLog> copies = stray.mayBeShortened()
+                    ? logManager.allLogs().stream()
+                            .filter(log -> stray.mayBeOf(log.topicPartition()))
+                            .toList()
+                    : logManager.getLog(stray.partition()).stream().toList();
             try {
-                if (copy != null
-                        && isInSync.test(stray.partition())
-                        && logManager.strays().deleteIfCopied(stray, copy)) {
-                    LOG.info("Deleted {}, because the new copy of its log is in sync", stray.path());
+                for (UnifiedLog copy : copies) {
+                    if (isInSync.test(copy.topicPartition())
+                            && logManager.strays().deleteIfCopied(stray, copy)) {
+                        LOG.info("Deleted {}, because the new copy of its log is in sync", stray.path());
+                    }
                 }
             } catch (IOException | ApiException e) {
                 LOG.warn("{} stays until the next check: {}", stray.path(), e.toString());

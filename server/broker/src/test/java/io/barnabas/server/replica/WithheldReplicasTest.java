@@ -236,6 +236,25 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
     }
 
     @Test
+    void shouldDeleteTheOldLogOfATopicWhoseNameIsShortenedInItsDirectory() {
+        // Given
+        TopicPartition tp = new TopicPartition("x".repeat(249), 0);
+        UnifiedLog old = manager.getOrCreateLog(tp, Optional.of(TOPIC_ID), false);
+        old.appendAsLeader(Batches.of("value"), 0);
+        old.repair().setWithheld(true);
+        logs.setAside(tp, "It is older than an erasure.");
+
+        // When
+        UnifiedLog copy = manager.getOrCreateLog(tp, Optional.of(TOPIC_ID), false);
+        copy.appendAsLeader(Batches.of("value"), 0);
+        copy.updateHighWatermark(1);
+
+        // Then
+        assertEquals(1, straysAfterACheck(false));
+        assertEquals(0, straysAfterACheck(true));
+    }
+
+    @Test
     void shouldKeepTheOldLogIfTheLeaderHasOtherRecords() {
         otherServes = true;
         tell(1, 1);

@@ -74,11 +74,9 @@ public final class SetAsideLogs {
         if (!copy.repair().isIncomplete() && copy.logEndOffset() > 0) {
             return Optional.empty();
         }
-        TopicPartition tp = copy.topicPartition();
         List<KeptLog> found = new ArrayList<>();
         for (StrayDir stray : all()) {
-            if (stray.partition().partition() == tp.partition()
-                    && LogFileNames.isOf(tp.topic(), stray.path().getFileName().toString())) {
+            if (stray.mayBeOf(copy.topicPartition())) {
                 KeptLog.read(stray, copy).ifPresent(found::add);
             }
         }

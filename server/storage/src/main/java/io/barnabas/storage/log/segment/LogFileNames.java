@@ -49,7 +49,7 @@ public final class LogFileNames {
     /** A log, or the tail of one, that is set aside for the operator. */
     public static final String STRAY_DIR = "-stray";
 
-    private static final int MAX_DIR_NAME = 255;
+    public static final int MAX_DIR_NAME = 255;
     private static final Pattern MARKED_DIR = Pattern.compile("^(\\S+)-(\\d+)\\.(\\S+)-(delete|future|stray)$");
     private static final int DIGITS = 20;
 
