@@ -8,9 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.avro.Schema;
-import org.apache.avro.generic.GenericData;
-import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.io.Encoder;
+import org.apache.avro.util.internal.Accessor;
 
 /**
  * Encodes values that are written in Avro's JSON encoding. Unlike Avro's own decoder, it names the place and the expected form of
@@ -18,8 +17,12 @@ import org.apache.avro.io.Encoder;
  */
 final class JsonToAvro {
     private static final int MAX_SHOWN_CHARS = 100;
+    /** Defaults can repeat and contain each other, so a short text could stand for gigabytes. */
+    private static final int MAX_DEFAULT_CHARS = 1 << 20;
 
     private final Encoder output;
+    private boolean isInDefault;
+    private long defaultChars;
 
     JsonToAvro(Encoder output) {
         this.output = output;
@@ -27,6 +30,13 @@ final class JsonToAvro {
 
     /** @param path the place of the value in the record, for errors */
     void write(Schema schema, JsonNode value, String path) throws IOException {
+        if (isInDefault) {
+            // The path stands for the names of fields and the keys of maps, and limits the depth.
+            defaultChars += path.length() + value.asText().length();
+            if (defaultChars > MAX_DEFAULT_CHARS) {
+                throw new RecordFormatException("The defaults of the missing fields are too large");
+            }
+        }
         switch (schema.getType()) {
             case NULL -> {
                 require(value.isNull(), "null", value, path);
@@ -57,11 +67,9 @@ final class JsonToAvro {
                 output.writeFixed(bytes);
             }
             case ENUM -> {
-                require(
-                        value.isTextual() && schema.hasEnumSymbol(value.textValue()),
-                        "one of " + schema.getEnumSymbols(),
-                        value,
-                        path);
+                if (!value.isTextual() || !schema.hasEnumSymbol(value.textValue())) {
+                    throw mismatch("one of " + schema.getEnumSymbols(), value, path);
+                }
                 output.writeEnum(schema.getEnumOrdinal(value.textValue()));
             }
             case UNION -> writeUnion(schema, value, path);
@@ -73,19 +81,22 @@ final class JsonToAvro {
 
     private static void require(boolean condition, String expected, JsonNode value, String path) {
         if (!condition) {
-            String shown = value.toString();
-            throw new RecordFormatException(
-                    (path.isEmpty() ? "Expected " : "Field " + path.substring(1) + ": expected ")
-                            + expected + ", but found "
-                            + (shown.length() > MAX_SHOWN_CHARS ? shown.substring(0, MAX_SHOWN_CHARS) + "..." : shown));
+            throw mismatch(expected, value, path);
         }
     }
 
-    private static double number(JsonNode value, boolean isInRange, String path) {
+    private static RecordFormatException mismatch(String expected, JsonNode value, String path) {
+        String shown = value.toString();
+        return new RecordFormatException((path.isEmpty() ? "Expected " : "Field " + path.substring(1) + ": expected ")
+                + expected + ", but found "
+                + (shown.length() > MAX_SHOWN_CHARS ? shown.substring(0, MAX_SHOWN_CHARS) + "..." : shown));
+    }
+
+    private double number(JsonNode value, boolean isInRange, String path) {
         boolean isSpecial =
                 value.isTextual() && Set.of("NaN", "Infinity", "-Infinity").contains(value.textValue());
         require(value.isNumber() || isSpecial, "a number", value, path);
-        require(isSpecial || isInRange, "a number in the range of its type", value, path);
+        require(isSpecial || isInRange || isInDefault, "a number in the range of its type", value, path);
         return isSpecial ? Double.parseDouble(value.textValue()) : value.doubleValue();
     }
 
@@ -99,11 +110,37 @@ final class JsonToAvro {
     }
 
     private void writeUnion(Schema union, JsonNode value, String path) throws IOException {
+        if (isInDefault) {
+            writeDefaultOfUnion(union, value, path);
+            return;
+        }
         String type = value.isObject() && value.size() == 1 ? value.fieldNames().next() : null;
         Integer index = value.isNull() ? union.getIndexNamed("null") : type == null ? null : union.getIndexNamed(type);
-        require(index != null, forms(union), value, path);
+        if (index == null) {
+            throw mismatch(forms(union), value, path);
+        }
         output.writeIndex(index);
         write(union.getTypes().get(index), value.isNull() ? value : value.get(type), path);
+    }
+
+    /** A default does not name its type. It has the first one of its kind. */
+    private void writeDefaultOfUnion(Schema union, JsonNode value, String path) throws IOException {
+        for (int i = 0; i < union.getTypes().size(); i++) {
+            Schema type = union.getTypes().get(i);
+            boolean fits =
+                    switch (type.getType()) {
+                        case RECORD, MAP -> value.isObject();
+                        case ARRAY -> value.isArray();
+                        default -> type.isValidDefault(value);
+                    };
+            if (fits) {
+                defaultChars += i;
+                output.writeIndex(i);
+                write(type, value, path);
+                return;
+            }
+        }
+        throw mismatch("a default with a type of the union", value, path);
     }
 
     /** How values of a union look: {@code null or {"string": ...}}. */
@@ -146,7 +183,11 @@ final class JsonToAvro {
             if (fieldValue != null) {
                 write(field.schema(), fieldValue, path + "." + field.name());
             } else if (field.hasDefaultValue()) {
-                new GenericDatumWriter<>(field.schema()).write(GenericData.get().getDefaultValue(field), output);
+                // Avro's own conversion of defaults has no limits.
+                boolean wasInDefault = isInDefault;
+                isInDefault = true;
+                write(field.schema(), Accessor.defaultValue(field), path + "." + field.name());
+                isInDefault = wasInDefault;
             } else {
                 throw new RecordFormatException("Field " + (path + "." + field.name()).substring(1) + " is missing");
             }

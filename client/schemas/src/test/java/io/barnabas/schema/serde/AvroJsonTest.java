@@ -72,6 +72,42 @@ class AvroJsonTest {
         assertArrayEquals(new byte[] {6}, AvroJson.fromJson(schema, "{}"));
     }
 
+    private static Schema withDefault(String type, String value) {
+        String text =
+                "{'type':'record','name':'R','fields':[{'name':'a','type':" + type + ",'default':" + value + "}]}";
+        return new Schema.Parser().setValidateDefaults(false).parse(text.replace('\'', '"'));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "['null','R'] | null | null",
+                "['string','null'] | null | null",
+                "['null','int','string'] | 'x' | {'string':'x'}",
+                "'double' | 'NaN' | 'NaN'",
+                "{'type':'array','items':['null','long']} | [1,null] | [{'long':1},null]",
+                "['null',{'type':'record','name':'S','fields':[{'name':'b','type':'int','default':2}]}] | {} | {'S':{'b':2}}"
+            })
+    void shouldReadDefaultsWhoseUnionsNameNoType(String type, String value, String shown) {
+        Schema schema = withDefault(type, value);
+
+        assertEquals(
+                "{\"a\":" + shown.replace('\'', '"') + "}", AvroJson.toJson(schema, AvroJson.fromJson(schema, "{}")));
+    }
+
+    @Test
+    void shouldNotLetDefaultsFillTheHeap() {
+        Schema padded = withDefault("{'type':'fixed','name':'F','size':2000000}", "''");
+        Schema endless = withDefault("'R'", "{}");
+        Schema repeated = Schema.createArray(withDefault("'string'", "'" + "x".repeat(100_000) + "'"));
+
+        assertThrows(RecordFormatException.class, () -> AvroJson.fromJson(padded, "{}"));
+        assertThrows(RecordFormatException.class, () -> AvroJson.fromJson(repeated, "[" + "{},".repeat(20) + "{}]"));
+        assertThrows(RecordFormatException.class, () -> AvroJson.fromJson(endless, "{}"));
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
