@@ -14,12 +14,11 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -31,6 +30,8 @@ import java.util.function.Consumer;
 public final class SchemaRegistryClient {
     private static final int CACHED_SCHEMAS = 1000;
     private static final int CACHED_CHARS = 16 << 20;
+    /** More than a schema may have. Other registries do not limit what references add up to. */
+    private static final int MAX_REFERENCED_CHARS = 4 << 20;
 
     private final RegistryConnection connection;
     private final boolean normalizes;
@@ -222,7 +223,7 @@ public final class SchemaRegistryClient {
 
     private SchemaText resolve(SchemaType type, String text, List<SchemaReference> references, String context) {
         Map<String, String> resolved = new LinkedHashMap<>();
-        resolve(references, context, resolved, new HashSet<>());
+        resolve(references, context, resolved, new HashMap<>());
         return new SchemaText(type, text, references, resolved);
     }
 
@@ -255,17 +256,26 @@ public final class SchemaRegistryClient {
      * Adds the texts of references, each after those that it uses.
      *
      * @param context of the schema that has the references. They are in the same one, unless they name another
+     * @param loaded the lengths of the texts, by the names of their references
      */
     private void resolve(
-            List<SchemaReference> references, String context, Map<String, String> resolved, Set<String> visited) {
+            List<SchemaReference> references,
+            String context,
+            Map<String, String> resolved,
+            Map<String, Integer> loaded) {
         for (SchemaReference reference : references) {
-            if (visited.add(reference.name())) {
+            if (!loaded.containsKey(reference.name())) {
                 String subject = (context(reference.subject()).isEmpty() ? context : "") + reference.subject();
                 // A version that was deleted later is still part of the schemas that refer to it.
                 JsonNode answer = connection.request(
                         "/subjects/" + encode(subject) + "/versions/" + reference.version() + "?deleted=true", null);
-                resolve(references(answer), context(subject), resolved, visited);
-                resolved.put(reference.name(), answer.path("schema").asText());
+                String text = answer.path("schema").asText();
+                loaded.put(reference.name(), text.length());
+                if (loaded.values().stream().mapToLong(Integer::longValue).sum() > MAX_REFERENCED_CHARS) {
+                    throw new SchemaRegistryException("The references of the schema are too long", 422, null);
+                }
+                resolve(references(answer), context(subject), resolved, loaded);
+                resolved.put(reference.name(), text);
             }
         }
     }

@@ -3,6 +3,7 @@ package io.barnabas.schema.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.AbsoluteIri;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.InputFormat;
@@ -11,10 +12,14 @@ import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.annotation.Annotation;
+import com.networknt.schema.annotation.Annotations;
 import com.networknt.schema.resource.InputStreamSource;
 import com.networknt.schema.resource.SchemaLoader;
 import io.barnabas.schema.SchemaText;
 import java.io.ByteArrayInputStream;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +35,10 @@ public final class JsonValidator {
     /** Errors stay in memory until the end. */
     private static final int UNITS_PER_ERROR = 2_000;
 
+    private static final int UNITS_PER_ERROR_CHAR = 4;
+    /** The budget cannot see the work inside a keyword, such as uniqueItems. */
+    private static final Duration MAX_TIME = Duration.ofSeconds(5);
+
     private JsonValidator() {}
 
     /** The first reasons why the value does not fit, or why it cannot be validated. Empty if it fits. */
@@ -43,8 +52,10 @@ public final class JsonValidator {
                 .build();
         // Confluent's registry also assumes draft 7.
         SchemaRegistry schemas = SchemaRegistry.withDefaultDialect(
-                SpecificationVersion.DRAFT_7,
-                builder -> builder.schemaRegistryConfig(config).schemaLoader(new References(schema.resolved())));
+                SpecificationVersion.DRAFT_7, builder -> builder.schemaRegistryConfig(config)
+                        .schemaLoader(new References(schema.resolved()))
+                        // A reference is JSON, also if its name ends in .yaml.
+                        .nodeReader(reader -> reader.yamlMapper(new ObjectMapper())));
         ExecutionContext context = new LimitedContext(budget);
         context.executionConfig(execution -> execution.locale(Locale.ENGLISH));
         try {
@@ -86,6 +97,16 @@ public final class JsonValidator {
     /** Counts the steps. With references, a short schema can demand exponentially many. */
     private static final class LimitedContext extends ExecutionContext {
         private final Budget budget;
+        private final long deadlineNs = System.nanoTime() + MAX_TIME.toNanos();
+        /** They stay in memory too, and can list all properties of an object. */
+        private final Annotations annotations = new Annotations() {
+            @Override
+            public void put(Annotation annotation) {
+                Object value = annotation.getValue();
+                budget.spend(UNITS_PER_KEYWORD * (value instanceof Collection<?> names ? 5L + names.size() : 5L));
+                super.put(annotation);
+            }
+        };
 
         LimitedContext(Budget budget) {
             this.budget = budget;
@@ -94,12 +115,24 @@ public final class JsonValidator {
         @Override
         public void evaluationPathAddLast(String keyword) {
             budget.spend(UNITS_PER_KEYWORD);
+            if (System.nanoTime() - deadlineNs >= 0) {
+                throw new UndecidableException("the work takes too long");
+            }
             super.evaluationPathAddLast(keyword);
+        }
+
+        @Override
+        public Annotations getAnnotations() {
+            return annotations;
         }
 
         @Override
         public void addError(com.networknt.schema.Error error) {
             budget.spend(UNITS_PER_ERROR);
+            // Some errors have their own copy of a part of the schema.
+            for (Object argument : error.getArguments() == null ? new Object[0] : error.getArguments()) {
+                budget.spend(argument instanceof String text ? (long) UNITS_PER_ERROR_CHAR * text.length() : 0);
+            }
             super.addError(error);
         }
     }

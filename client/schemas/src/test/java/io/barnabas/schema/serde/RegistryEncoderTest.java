@@ -203,6 +203,54 @@ class RegistryEncoderTest {
     }
 
     @Test
+    void shouldCountTheSchemaTextInErrors() {
+        setLatest(schema(7, "JSON", "{\"items\": {\"not\": {\"title\": \"" + "x".repeat(60_000) + "\"}}}"));
+
+        assertRefused("takes too long", () -> encode(null, "[" + "1,".repeat(500) + "1]"));
+    }
+
+    @Test
+    void shouldReadAReferenceAsJsonWhateverItsName() {
+        setLatest(withReferences(schema(7, "JSON", "{\"$ref\": \"0.yaml\"}"), 1, "{\"type\": \"integer\"}"));
+
+        assertRefused("integer expected", () -> encode(null, "true"));
+    }
+
+    @Test
+    void shouldStopLoadingReferencesThatAreTooLong() {
+        setLatest(withReferences(schema(7, "JSON", "{}"), 20, " ".repeat(1 << 20) + "{}"));
+
+        assertThrows(SchemaRegistryException.class, () -> encode(null, "1"));
+    }
+
+    private ObjectNode withReferences(ObjectNode schema, int count, String text) {
+        for (int i = 0; i < count; i++) {
+            schema.withArray("references")
+                    .addObject()
+                    .put("name", i + ".yaml")
+                    .put("subject", "id")
+                    .put("version", 1);
+        }
+        registry.answer(
+                "GET /subjects/id/versions/1?deleted=true",
+                200,
+                schema(1, "JSON", text).toString());
+        return schema;
+    }
+
+    @Test
+    void shouldRefuseManyProtobufMessagesWithManyFields() {
+        StringBuilder text =
+                new StringBuilder("syntax = 'proto3'; message All { repeated Wide all = 1; } message Wide {");
+        for (int i = 1; i <= 600; i++) {
+            text.append(" optional bool f" + i + " = " + i + ";");
+        }
+        setLatest(schema(7, "PROTOBUF", text + "}"));
+
+        assertRefused("too many objects", () -> encode(null, "{\"all\": [" + "{},".repeat(20_000) + "{}]}"));
+    }
+
+    @Test
     void shouldAcceptOnlyCopiesThatFitAVersionOfTheSubject() {
         setLatest(schema(7, "AVRO", "\"string\""));
         String lookup = "POST /subjects/orders-value?deleted=true";
