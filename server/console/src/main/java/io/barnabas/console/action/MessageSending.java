@@ -88,7 +88,7 @@ final class MessageSending {
             // Browsers send the ends of lines as CRLF on every system.
             texts.put(Part.VALUE, request.parameter("value").replace("\r\n", "\n"));
         }
-        TopicSchemas schemas = new TopicSchemas(topic, search, encoders);
+        TopicSchemas schemas = new TopicSchemas(topic, search, encoders, user);
         Map<Part, Encoded> encoded = new EnumMap<>(Part.class);
         Map<Part, byte[]> bytes = new EnumMap<>(Part.class);
         texts.forEach((part, text) -> {
@@ -110,15 +110,15 @@ final class MessageSending {
                 : (int) Checks.number(chosen, "partition", topic.partitionCount() - 1);
         texts.keySet().removeIf(part -> encoded.get(part) != null);
         return plan("Produce a message", new ArrayList<>(), topic, partition, content, encoded, confirming -> {
-            requireNoSchema(topic, texts);
+            requireNoSchema(topic, texts, confirming);
             return content;
         });
     }
 
     /** The first producer of a new topic can have registered a schema since the preview. */
-    private void requireNoSchema(TopicImage topic, Map<Part, String> texts) {
+    private void requireNoSchema(TopicImage topic, Map<Part, String> texts, User user) {
         if (!texts.isEmpty()) {
-            TopicSchemas schemas = new TopicSchemas(topic, search, encoders);
+            TopicSchemas schemas = new TopicSchemas(topic, search, encoders, user);
             if (texts.entrySet().stream().anyMatch(text -> schemas.encode(text.getKey(), text.getValue()) != null)) {
                 throw new ActionException("The topic has a schema now. Nothing was sent.");
             }
@@ -151,7 +151,7 @@ final class MessageSending {
         Message message = read(user, from, partition, offset);
         Content content = new Content(message);
         int checksum = content.checksum();
-        TopicSchemas schemas = new TopicSchemas(topic, search, encoders);
+        TopicSchemas schemas = new TopicSchemas(topic, search, encoders, user);
         Map<Part, Encoded> encoded = new EnumMap<>(Part.class);
         for (Part part : Part.values()) {
             encoded.put(part, schemas.check(part, message));

@@ -2,6 +2,7 @@ package io.barnabas.console.action;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.message.CreatePartitionsRequestData;
@@ -77,8 +78,13 @@ final class TopicAlteration {
         ApiKeys api = ApiKeys.INCREMENTAL_ALTER_CONFIGS;
         TopicImage topic =
                 Checks.topic(metadata.get(), user, api, AclOperation.ALTER_CONFIGS, request.parameter("topic"));
+        // The preview shows settings, and counts messages by their offsets and times.
+        Checks.permission(
+                user, ApiKeys.DESCRIBE_CONFIGS, AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, topic.name());
+        Checks.permission(user, ApiKeys.LIST_OFFSETS, AclOperation.DESCRIBE, ResourceType.TOPIC, topic.name());
         String name = request.parameter("setting");
-        String value = request.parameter("value").strip();
+        // Brokers trim values, which also removes control characters.
+        String value = request.parameter("value").strip().trim();
         AlterableConfig change = new AlterableConfig()
                 .setName(name)
                 .setConfigOperation(value.isEmpty() ? DELETE : SET)

@@ -2,6 +2,9 @@ package io.barnabas.console.action;
 
 import io.barnabas.common.SchemaEncoder;
 import io.barnabas.common.SchemaEncoder.Encoded;
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
+import io.barnabas.console.access.User;
 import io.barnabas.console.messages.Filter;
 import io.barnabas.console.messages.Message;
 import io.barnabas.console.messages.MessageSearch;
@@ -30,6 +33,8 @@ final class TopicSchemas {
     private final String topic;
     private final Supplier<SchemaEncoder> encoders;
     private final MessageSearch.Result newest;
+    /** Errors and decoded values quote the schema and the first bytes of a stored message. Both need Read. */
+    private final boolean showsDetails;
 
     /** The parts of a message that can have a schema. */
     enum Part {
@@ -72,8 +77,9 @@ final class TopicSchemas {
     }
 
     /** @param encoders null if the broker has no schema registry */
-    TopicSchemas(TopicImage topic, MessageSearch search, Supplier<SchemaEncoder> encoders) {
+    TopicSchemas(TopicImage topic, MessageSearch search, Supplier<SchemaEncoder> encoders, User user) {
         this.topic = topic.name();
+        showsDetails = user.maySee(AclOperation.READ, ResourceType.TOPIC, topic.name());
         this.encoders = encoders;
         Map<Integer, Long> ends = new HashMap<>();
         topic.partitions().forEach(partition -> ends.put(partition.partitionIndex(), Long.MAX_VALUE));
@@ -138,13 +144,23 @@ final class TopicSchemas {
     private Encoded call(Part part, Function<SchemaEncoder, Encoded> call) {
         String problem;
         try {
-            return encoders == null ? null : call.apply(encoders.get());
+            Encoded encoded = encoders == null ? null : call.apply(encoders.get());
+            return encoded == null || showsDetails
+                    ? encoded
+                    : new Encoded("that of the topic", needsRead(), encoded.prefix(), encoded.payload());
         } catch (RuntimeException e) {
             problem = Format.cut(String.valueOf(e.getMessage()), MAX_PROBLEM_CHARS);
         } catch (StackOverflowError e) {
             problem = "It is nested too deeply.";
         }
-        throw new ActionException("The " + part.noun + " cannot be sent. " + problem);
+        throw new ActionException("The " + part.noun + " cannot be sent. "
+                + (showsDetails
+                        ? problem
+                        : "It does not fit the topic's schema, or the registry fails. " + needsRead()));
+    }
+
+    private String needsRead() {
+        return "The details need Read on " + topic + ".";
     }
 
     static byte[] join(byte[] prefix, byte[] payload) {

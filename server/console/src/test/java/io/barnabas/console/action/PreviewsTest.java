@@ -30,6 +30,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,8 @@ class PreviewsTest {
             .topic("other", List.of(1));
     private final FakeLogs logs = new FakeLogs(cluster);
     private final FakeTopics topics = new FakeTopics(cluster, 4_000);
-    private final User user = FakeUser.without("alice", Set.of());
+    private final Set<String> denied = new HashSet<>();
+    private final User user = FakeUser.without("alice", denied);
     private final ActionPages pages = new ActionPages(Time.SYSTEM, 1, new Templates());
     /** The schema ids of the subjects, by the topic and whether they are for keys. */
     private final Map<String, Integer> subjects = new HashMap<>();
@@ -198,6 +200,37 @@ class PreviewsTest {
 
         assertRefused("The value cannot be sent. The schema registry does not", preview("produce", "value", "1"));
         assertRefused("does not answer", preview("resend", "to", "other", "partition", "0", "offset", "0"));
+    }
+
+    @Test
+    void shouldShowNothingOfSchemasAndMessagesWithoutRead() {
+        append("orders", Duration.ZERO, "000000000931");
+        denied.add("READ TOPIC orders");
+
+        String preview = preview("produce", "value", "2");
+        assertFalse(preview.contains("schema 9") || preview.contains("read as"), preview);
+        confirm(preview);
+        assertEquals(List.of("null 000000000932"), produced);
+
+        encoders = () -> {
+            throw new IllegalStateException("Schema 9 not found");
+        };
+        String refusal = preview("produce", "value", "2");
+        assertRefused("The details need Read on orders", refusal);
+        assertFalse(refusal.contains("Schema 9"), refusal);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DESCRIBE TOPIC orders", "DESCRIBE_CONFIGS TOPIC orders"})
+    void shouldNotShowSettingsOrCountMessagesWithoutPermission(String permission) {
+        denied.add(permission);
+
+        assertRefused("has no permission", preview("setting", "setting", "retention.ms", "value", "1"));
+    }
+
+    @Test
+    void shouldReadAValueAsTheBrokerDoes() {
+        assertWarns(true, preview("setting", "setting", "unclean.leader.election.enable", "value", "\1true"));
     }
 
     @Test
