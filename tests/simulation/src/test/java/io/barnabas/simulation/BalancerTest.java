@@ -142,6 +142,16 @@ class BalancerTest {
         assertEquals(0, resume.plannedMoves());
         assertEquals("none", resume.task());
         assertEquals(List.of(), resume.drained());
+
+        // When a topic needs all brokers
+        admin.create("secret", List.of(ids));
+        cluster.run(2_000);
+
+        // Then the refusal does not name it
+        assertEquals(
+                "Broker 1 cannot be drained. A partition cannot leave broker 1: it has 3 replicas, and 2 of the brokers"
+                        + " can take one.",
+                dryRun(cluster, new DescribeBalancerRequestData().setDrain(1)).errorMessage());
     }
 
     /** Returns the response of the broker that runs the balancer. */

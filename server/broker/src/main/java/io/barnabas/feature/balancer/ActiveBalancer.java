@@ -7,6 +7,7 @@ import io.barnabas.balancer.BalancerState.Task;
 import io.barnabas.balancer.Goal;
 import io.barnabas.balancer.Move;
 import io.barnabas.common.Failures;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.AlterBalancerRequestData;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -273,17 +275,17 @@ final class ActiveBalancer {
         CompletableFuture<Survey> surveyed = parts.calls()
                 .allLogDirs()
                 .thenCompose(logDirs -> Survey.take(parts, logDirs, rates, runner, next.drained()));
-        return surveyed.thenAccept(survey -> throwIfUndrainable(broker, survey.snapshot()));
+        return surveyed.thenAccept(survey -> throwIfUndrainable(broker, survey.snapshot(), TopicPartition::toString));
     }
 
-    private void throwIfUndrainable(int broker, Snapshot snapshot) {
+    private void throwIfUndrainable(int broker, Snapshot snapshot, Function<TopicPartition, String> subject) {
         if (!stored.orders().drained().contains(broker)
                 && !parts.calls().metadata().brokers().containsKey(broker)
                 && snapshot.partitions().stream()
                         .noneMatch(each -> each.replicas().contains(broker))) {
             throw OrderChanges.refusal("Broker " + broker + " does not run and has no replicas.");
         }
-        Planner.whyUndrainable(snapshot).ifPresent(why -> {
+        Planner.whyUndrainable(snapshot, subject).ifPresent(why -> {
             throw OrderChanges.refusal("Broker " + broker + " cannot be drained. " + why);
         });
     }
@@ -347,7 +349,8 @@ final class ActiveBalancer {
             dryRuns++;
             response = surveyed.whenComplete((survey, thrown) -> dryRuns--).thenCompose(survey -> {
                 if (request.drain() != OrderChanges.NO_BROKER) {
-                    throwIfUndrainable(request.drain(), survey.snapshot());
+                    // The console shows the refusal to users who may not see every topic.
+                    throwIfUndrainable(request.drain(), survey.snapshot(), name -> "A partition");
                 }
                 return report(Preview.of(survey, plan(survey, goalsOf(next.task()))), request.maxMoves());
             });

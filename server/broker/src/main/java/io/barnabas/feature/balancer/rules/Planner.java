@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -75,8 +76,12 @@ public final class Planner {
         return new Planner(snapshot, options).plan();
     }
 
-    /** Says in a sentence why the drained brokers can never be emptied, if that is so. What passes with time is no reason. */
-    public static Optional<String> whyUndrainable(Snapshot snapshot) {
+    /**
+     * Says in a sentence why the drained brokers can never be emptied, if that is so. What passes with time is no reason.
+     *
+     * @param subject names the partition
+     */
+    public static Optional<String> whyUndrainable(Snapshot snapshot, Function<TopicPartition, String> subject) {
         Placement placement = new Placement(new Snapshot(
                 snapshot.brokers().stream()
                         .map(each -> new Snapshot.Broker(
@@ -98,7 +103,7 @@ public final class Planner {
         Capacities.assign(placement.hosts);
         Repairs repairs = new Repairs(placement, new Volumes(placement).ceiling());
         repairs.drain();
-        return repairs.drainObstacles(TopicPartition::toString).findFirst();
+        return repairs.drainObstacles(subject).findFirst();
     }
 
     private Plan plan() {

@@ -392,7 +392,7 @@ class PlannerTest {
     }
 
     private static Optional<String> whyNot(TestCluster cluster) {
-        return Planner.whyUndrainable(cluster.snapshot());
+        return Planner.whyUndrainable(cluster.snapshot(), Object::toString);
     }
 
     private static long copied(Plan plan) {
