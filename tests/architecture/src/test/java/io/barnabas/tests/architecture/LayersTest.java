@@ -3,6 +3,9 @@ package io.barnabas.tests.architecture;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -31,6 +34,12 @@ class LayersTest {
 
     /** The module server/plugins. Yammer's metrics can be extended only in their own package. */
     private static final String[] ADAPTERS = {"io.barnabas.plugins..", "com.yammer.."};
+
+    /** The main method and the wiring, without the subpackages. */
+    private static final String WIRING = "io.barnabas.server";
+
+    private static final String FEATURES = "io.barnabas.feature..";
+    private static final String RULES = "io.barnabas.feature.*.rules..";
 
     private final JavaClasses product = ProductClasses.ALL;
 
@@ -155,6 +164,67 @@ class LayersTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.barnabas.server..", "io.barnabas.coordination..", "io.barnabas.controller..")
+                .check(product);
+    }
+
+    /** The console and the tools are built on top of the broker. */
+    @Test
+    void shouldKeepFeaturesOutOfTheCore() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(FEATURES, WIRING, "io.barnabas.console..", "io.barnabas.tools..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(FEATURES)
+                .check(product);
+    }
+
+    @Test
+    void shouldKeepTheWiringOutOfTheCoreAndTheFeatures() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(FEATURES, WIRING + ".*..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(WIRING)
+                .check(product);
+    }
+
+    @Test
+    void shouldCreateFeaturesOnlyInTheirList() {
+        noClasses()
+                .that()
+                .doNotHaveFullyQualifiedName(WIRING + ".BrokerFeatures")
+                .should()
+                .accessTargetWhere(
+                        targetOwner(assignableTo("io.barnabas.feature.Feature")).and(target(name("<init>"))))
+                .check(product);
+    }
+
+    @Test
+    void shouldHaveNoCyclesBetweenFeatures() {
+        slices().matching("io.barnabas.feature.(*)..").should().beFreeOfCycles().check(product);
+    }
+
+    @Test
+    void shouldKeepTheRulesOfFeaturesApartFromTheBroker() {
+        noClasses()
+                .that()
+                .resideInAPackage(RULES)
+                .should()
+                .dependOnClassesThat(
+                        resideInAnyPackage("io.barnabas.server..", "io.barnabas.coordination..", "io.netty..")
+                                .or(resideInAPackage(FEATURES).and(not(resideInAPackage(RULES)))))
+                .check(product);
+        // The balancer places replicas by the controller's rules.
+        noClasses()
+                .that()
+                .resideInAPackage(RULES)
+                .and()
+                .resideOutsideOfPackage("io.barnabas.feature.balancer..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.barnabas.controller..")
                 .check(product);
     }
 
