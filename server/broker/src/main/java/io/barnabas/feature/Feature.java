@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A service that a broker runs on top of its partitions. The broker calls each method at most once, in the order in which they are
- * declared here. None of them may block.
+ * A service that a broker runs on top of its partitions. The broker calls each method at most once, and none of them may block.
+ * The order of the life cycle is {@link #beforeLogsLoad}, {@link #onLogsLoading}, {@link #onRegistered}, {@link #start}, {@link #loaded},
+ * {@link #stop}.
  */
 public interface Feature {
     /** Names the state that the feature reads at the start, for the error message if it cannot. */

@@ -1,5 +1,5 @@
 /**
- * The types that all handlers share, and the table of all handlers. The handlers are in one subpackage per subject.
+ * The types that all handlers share, and the table of all handlers. The core's handlers are in one subpackage per subject.
  *
  * <p>{@link io.barnabas.server.handler.RequestHandlers} lists the APIs that this broker serves. ApiVersions is derived from it,
  * so that it advertises only those. A handler is called on a network thread and must not block: it answers at once or keeps the

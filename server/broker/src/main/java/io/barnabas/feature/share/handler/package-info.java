@@ -1,2 +1,2 @@
-/** The handlers of the APIs with which share consumers get and acknowledge records (KIP-932). */
+/** The handlers of share groups (KIP-932): members, offsets, delivery, and the state in the share coordinator. */
 package io.barnabas.feature.share.handler;

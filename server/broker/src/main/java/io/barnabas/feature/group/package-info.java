@@ -1,0 +1,2 @@
+/** Groups and their committed offsets. {@code GroupFeature} is the entry. */
+package io.barnabas.feature.group;

@@ -1,0 +1,2 @@
+/** Transactions and producer ids. {@code TransactionFeature} is the entry. */
+package io.barnabas.feature.transaction;
