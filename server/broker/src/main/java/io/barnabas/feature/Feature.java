@@ -23,7 +23,9 @@ public interface Feature {
         return CompletableFuture.completedFuture(null);
     }
 
-    /** Follows {@link #beforeLogsLoad}, when the logs have begun to load. */
+    /**
+     * Called after {@link #beforeLogsLoad}, when the logs have begun to load.
+     */
     default void onLogsLoading() {}
 
     /** Creates the handlers of the feature's APIs. */

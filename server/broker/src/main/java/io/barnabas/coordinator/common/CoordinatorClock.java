@@ -2,10 +2,14 @@ package io.barnabas.coordinator.common;
 
 /** The shard's clock, with one wake-up alarm. */
 public interface CoordinatorClock {
-    /** Ms since the epoch; may step back. */
+    /**
+     * Returns the wall-clock time, in ms since the epoch. It may step back.
+     */
     long nowMs();
 
-    /** Monotonic ms of an arbitrary origin: what durations are counted in. */
+    /**
+     * Returns the monotonic time for durations, in ms from an arbitrary origin.
+     */
     long elapsedMs();
 
     /**

@@ -20,6 +20,7 @@ public interface CoordinatorLog {
      *
      * @throws io.barnabas.common.protocol.ApiException when nothing was appended; INVALID_PRODUCER_EPOCH when a newer
      *     epoch of the producer has written or ended something here
+     * @throws UnsupportedOperationException if this log takes no transactional records
      */
     default long appendTransactional(
             TransactionalProducer producer, List<CoordinatorRecord> records, long timestampMs) {
@@ -34,7 +35,9 @@ public interface CoordinatorLog {
     @Nullable
     Errors acknowledgement(long endOffset);
 
-    /** Records below this offset are committed and survive a failure of this broker. */
+    /**
+     * Returns the high watermark. Records below it are committed and survive a failure of this broker.
+     */
     long highWatermark();
 
     /** The offset of the next record. */

@@ -14,13 +14,19 @@ public final class CoordinatorMemory {
     private final LongSupplier producerBytes;
     private final AtomicLong bytes = new AtomicLong();
 
-    /** @param limitBytes beyond it, requests make no new groups or ids. These are still loaded, and may grow by half, so it needs a margin */
+    /**
+     * Creates an empty account with a limit.
+     *
+     * @param limitBytes beyond it, requests make no new groups or ids. These are still loaded, and may grow by half, so it needs a margin
+     */
     public CoordinatorMemory(long limitBytes, LongSupplier producerBytes) {
         this.limitBytes = limitBytes;
         this.producerBytes = producerBytes;
     }
 
-    /** Without producers. */
+    /**
+     * Creates an account that does not count the state of producers.
+     */
     public CoordinatorMemory(long limitBytes) {
         this(limitBytes, () -> 0);
     }
@@ -38,13 +44,19 @@ public final class CoordinatorMemory {
         return bytes.get() + producerBytes.getAsLong();
     }
 
-    /** A flood of new groups or ids must not stop the known ones, so these have a reserve. */
+    /**
+     * Whether this many more bytes fit within the limit. A flood of new groups or ids must not stop the known ones, so these have a reserve.
+     */
     public boolean hasRoom(long moreBytes, boolean isKnown) {
         long total = totalBytes() + moreBytes;
         return (isKnown ? total - total / 3 : total) < limitBytes;
     }
 
-    /** @throws ApiException GROUP_MAX_SIZE_REACHED */
+    /**
+     * Checks that the limit has not been reached.
+     *
+     * @throws ApiException GROUP_MAX_SIZE_REACHED
+     */
     public void throwIfFull() {
         if (totalBytes() >= limitBytes) {
             throw new ApiException(

@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Loads and timers of an earlier term have no effect.
  */
 public final class CoordinatorPartition<S extends CoordinatorShard> {
-    /** If an alarm is later than this, the broker was paused or is very busy. */
+    /**
+     * The largest normal delay of an alarm. A longer one means that the broker was paused or is very busy.
+     */
     static final long MAX_DELAY_MS = 100;
 
     /** How long timers are put off after a pause, so that the requests that came meanwhile are handled first. */
@@ -33,7 +35,11 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
     /** Creates an empty shard for a term. */
     @FunctionalInterface
     public interface ShardFactory<S extends CoordinatorShard> {
-        /** @param epoch the first leader epoch of the term */
+        /**
+         * Creates the shard.
+         *
+         * @param epoch the first leader epoch of the term
+         */
         S newShard(int epoch, CoordinatorTimer timer);
     }
 
@@ -52,7 +58,9 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
     private final Consumer<RuntimeException> bugs;
     private final Queue<Pending> pending = new ArrayDeque<>();
     private volatile CoordinatorState<S> state = new Absent<>(CoordinatorState.NO_EPOCH);
-    /** Where the newest append of this term ends, transaction markers included; 0 before the first. */
+    /**
+     * The end offset of the newest append of this term, transaction markers included; 0 before the first.
+     */
     private long appendedEnd;
 
     private long alarmMs = CoordinatorTimers.NEVER;
@@ -60,6 +68,8 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
     private long graceEndMs = Long.MIN_VALUE;
 
     /**
+     * Creates a partition that has no shard yet.
+     *
      * @param commitTimeoutMs offsets.commit.timeout.ms: how long records may take to be committed
      * @param bugs receives exceptions that no caller gets
      */
@@ -87,7 +97,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
     }
 
     /**
-     * This broker leads from now on.
+     * Begins a term, because this broker has become the leader.
      *
      * @param epoch the first leader epoch of this leadership
      * @return the shard, into which the caller replays the partition from start to end before it calls {@link
@@ -169,7 +179,9 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
         }
     }
 
-    /** This broker no longer leads. All waiting requests fail with this error. */
+    /**
+     * Ends the term, because this broker no longer leads. All waiting requests fail with this error.
+     */
     public void resign(Errors error) {
         unload(error);
         state = state.toAbsent();
@@ -191,8 +203,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
     }
 
     /**
-     * Like {@link #run}, for an event that only reads. With too few in-sync replicas nothing can be committed, but
-     * groups can still read their offsets. Apache answers in this case, too.
+     * Like {@link #run}, for an event that only reads. With too small an ISR nothing can be committed, but groups can still read their offsets, as in Apache Kafka.
      */
     public void read(Function<S, CoordinatorResult> event, Consumer<Errors> refused) {
         if (state instanceof Loaded<S> loaded) {
@@ -221,7 +232,9 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
         persist(shard, result);
     }
 
-    /** Called when the high watermark, the in-sync set or the leadership may have changed. */
+    /**
+     * Releases the responses whose outcome is known. Call it when the high watermark, the ISR or the leadership may have changed.
+     */
     public void onHighWatermark() {
         maybeActivate();
         if (state instanceof Active<S> active) {
@@ -262,7 +275,9 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
         }
     }
 
-    /** All have the same timeout, so the first one expires first. */
+    /**
+     * Fails the results that were not committed in time. All have the same timeout, so the first one expires first.
+     */
     private void expirePending() {
         onHighWatermark();
         long now = clock.elapsedMs();
@@ -299,7 +314,9 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
         }
     }
 
-    /** Tombstones need not be written atomically, so they are split into several batches if they are too large for one. */
+    /**
+     * Appends and replays records. Tombstones need not be written atomically, so they are split into several batches if they are too large for one.
+     */
     private void appendAll(S shard, CoordinatorResult result, List<CoordinatorRecord> records) {
         int size = records.size();
         try {

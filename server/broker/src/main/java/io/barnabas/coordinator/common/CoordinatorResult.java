@@ -42,29 +42,37 @@ public record CoordinatorResult(
         Objects.requireNonNull(onFailed);
     }
 
-    /** No records and no actions. */
+    /**
+     * Returns a result without records and actions.
+     */
     public static CoordinatorResult nothing() {
         return new CoordinatorResult(List.of(), null, false, false, NOTHING, IGNORED);
     }
 
-    /** Nothing to write; the answer is given at once. */
+    /**
+     * Returns a result that writes nothing and responds at once.
+     */
     public static CoordinatorResult answer(Runnable answer) {
         return new CoordinatorResult(List.of(), null, false, false, answer, IGNORED);
     }
 
-    /** No records. The answer is based on written records, so it waits until those are committed. */
+    /**
+     * Returns a result that writes nothing and responds when all earlier records are committed, because the response is based on them.
+     */
     public static CoordinatorResult read(Runnable answer, Consumer<Errors> onFailed) {
         return new CoordinatorResult(List.of(), null, true, false, answer, onFailed);
     }
 
-    /** Records to append, with the callbacks for success and failure. */
+    /**
+     * Returns a result that appends records, with the callbacks for success and failure.
+     */
     public static CoordinatorResult write(
             List<CoordinatorRecord> records, Runnable onCommitted, Consumer<Errors> onFailed) {
         return new CoordinatorResult(records, null, false, false, onCommitted, onFailed);
     }
 
     /**
-     * Records of a transaction, with the callbacks for their append. The callbacks do not wait for the end of the transaction.
+     * Returns a result that appends records of a transaction, with the callbacks for their append. The callbacks do not wait for the end of the transaction.
      */
     public static CoordinatorResult writeTransactional(
             TransactionalProducer producer,

@@ -19,10 +19,10 @@ public interface CoordinatorShard {
     void replay(long offset, long timestampMs, CoordinatorRecord record);
 
     /**
-     * Applies a record of an open transaction. It takes effect, with its own offset, when the transaction is committed. Shards
-     * that write no transactional records throw.
+     * Applies a record of an open transaction. It takes effect, with its own offset, when the transaction is committed.
      *
      * @param producerId the producer of the transaction
+     * @throws IllegalStateException if this shard writes no transactional records
      */
     default void replayTransactional(long producerId, long offset, long timestampMs, CoordinatorRecord record) {
         throw new IllegalStateException("A record of a transaction at offset " + offset + ", where there can be none");
@@ -36,14 +36,18 @@ public interface CoordinatorShard {
      */
     default void replayMarker(long producerId, long offset, boolean committed) {}
 
-    /** Records below this offset are committed. Not called before {@link #onLoaded}. */
+    /**
+     * Called with the high watermark, below which all records are committed. Not called before {@link #onLoaded}.
+     */
     default void onHighWatermark(long highWatermark) {}
 
-    /** All records have been replayed. From now on, read-only events may come. */
+    /**
+     * Called when all records have been replayed. From now on, read-only events may come.
+     */
     default void onReplayed() {}
 
     /**
-     * All replayed records are committed and this broker leads. The shard sets its timers and logs what it has loaded.
+     * Called when all replayed records are committed and this broker leads. The shard sets its timers and logs what it has loaded.
      */
     void onLoaded(long nowMs);
 

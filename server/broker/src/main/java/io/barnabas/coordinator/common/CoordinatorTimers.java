@@ -14,10 +14,14 @@ import org.jspecify.annotations.Nullable;
  * checks it when the former deadline comes. So a timer costs one queue entry per period instead of one per heartbeat.
  */
 final class CoordinatorTimers implements CoordinatorTimer {
-    /** Nothing is set. */
+    /**
+     * The deadline that means that no timer is set.
+     */
     static final long NEVER = Long.MAX_VALUE;
 
-    /** A timer never fires within the event that sets it. */
+    /**
+     * The shortest delay, which keeps a timer from firing within the event that sets it.
+     */
     private static final long MIN_DELAY_MS = 1;
 
     /** The number of cancelled timers that may stay in the queue, in addition to one for each active timer. */
@@ -28,7 +32,9 @@ final class CoordinatorTimers implements CoordinatorTimer {
         private long deadlineMs;
         /** The deadline under which the queue has it; never later than {@link #deadlineMs}. */
         private long queuedMs;
-        /** Null once it is cancelled. */
+        /**
+         * The event to run; null once the timer is cancelled.
+         */
         private @Nullable LongFunction<CoordinatorResult> event;
 
         private Timer(String key) {
@@ -43,6 +49,8 @@ final class CoordinatorTimers implements CoordinatorTimer {
     private int cancelled;
 
     /**
+     * Creates an empty set of timers.
+     *
      * @param elapsedMs monotonic ms
      * @param onSooner called when {@link #nextMs} may have become earlier
      */

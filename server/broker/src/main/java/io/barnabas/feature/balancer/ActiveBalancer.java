@@ -44,15 +44,21 @@ import org.slf4j.LoggerFactory;
 final class ActiveBalancer {
     private static final Logger LOG = LoggerFactory.getLogger(ActiveBalancer.class);
     private static final long ROUND_MS = 1_000;
-    /** After a move has started or ended, because small ones take no time. */
+    /**
+     * The delay of the next round after a move has started or ended. It is short, because small moves take no time.
+     */
     private static final long QUICK_ROUND_MS = 200;
-    /** Between plans while something is in the way. */
+    /**
+     * The backoff between plans after a failure, or while an obstacle holds up the task.
+     */
     private static final long RETRY_MS = 5_000;
 
     private static final String PAUSED = "It is paused, and starts no move until kafka-balance.sh --resume.";
     private static final long PREVIEW_LIFE_MS = 5_000;
     private static final int MAX_JOBS = 16;
-    /** Each one plans on the loop, which delays the rounds. */
+    /**
+     * The most dry runs at a time. Each one plans on the loop, which delays the rounds.
+     */
     private static final int MAX_DRY_RUNS = 2;
 
     private final BalancerParts parts;
@@ -62,7 +68,9 @@ final class ActiveBalancer {
     private final MoveRunner runner;
     private final OperatorRates.Reader operatorRates;
     private final long intervalMs;
-    /** A removed replica frees its space only after a delay. Until then its volume looks as full as before. */
+    /**
+     * How long a removed replica may take to free its space. Until then its volume looks as full as before.
+     */
     private final long deletionMs;
 
     private CompletableFuture<?> lastJob = CompletableFuture.completedFuture(null);
@@ -74,9 +82,13 @@ final class ActiveBalancer {
     private long nextPlanMs;
     /** Whether to measure again as soon as the moves have ended. */
     private boolean planned;
-    /** See {@link Planner.Options#begun}. */
+    /**
+     * Whether an earlier plan was not finished; see {@link Planner.Options#begun}.
+     */
     private boolean begun;
-    /** Rises with each change of the orders, which makes a plan that is under way useless. */
+    /**
+     * Counts the changes of the orders. Each makes a plan that is under way useless.
+     */
     private int changes;
 
     private List<String> notes = List.of();
@@ -223,7 +235,9 @@ final class ActiveBalancer {
         return stored.change(state -> state.withOrders(state.orders().withTask(next)));
     }
 
-    /** The queue may be wrong by now, so a new plan follows after a pause. */
+    /**
+     * Records a failure and clears the queue, which may be wrong by now. A new plan follows after a backoff.
+     */
     private void onProblem(Throwable thrown) {
         Throwable cause = Futures.cause(thrown);
         String sentence = (cause instanceof Error ? Failures.triage(cause) : cause).getMessage() + ".";
@@ -249,7 +263,7 @@ final class ActiveBalancer {
     }
 
     /**
-     * Completes when the change is stored, with sentences about the rates that replace the throttle. It fails with an {@link
+     * Changes the orders. Completes when the change is stored, with sentences about the rates that replace the throttle. It fails with an {@link
      * ApiException} if the change is refused.
      */
     CompletableFuture<List<String>> alter(AlterBalancerRequestData request) {

@@ -30,7 +30,9 @@ public final class Balancer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Balancer.class);
     private static final int NO_LEADER = -1;
     private static final long RETRY_MS = 1_000;
-    /** A request is answered within this time, also if the balancer is not. */
+    /**
+     * The time within which a request gets its response, even if the balancer is stuck.
+     */
     private static final long ANSWER_MS = 20_000;
 
     private final ClusterCoordination coordination;
@@ -40,7 +42,9 @@ public final class Balancer implements AutoCloseable {
     private boolean electing;
     private boolean electAgain;
 
-    /** Why nobody can be elected, or an empty string. */
+    /**
+     * The reason why no broker can be elected, or an empty string.
+     */
     private volatile String damage = "";
 
     private volatile int leader = NO_LEADER;
@@ -81,7 +85,9 @@ public final class Balancer implements AutoCloseable {
         });
     }
 
-    /** Call once, when the broker is registered. */
+    /**
+     * Joins the election. Call it once, when the broker is registered.
+     */
     public void start() {
         Runnable election = () -> loop.execute(this::elect);
         BalancerStore opened = coordination.balancerStore(parts.brokerId(), election);
@@ -107,13 +113,15 @@ public final class Balancer implements AutoCloseable {
         return leader;
     }
 
-    /** Fails with NOT_CONTROLLER if another broker runs the balancer. */
+    /**
+     * Describes the balancer's status, and a plan on request. The future fails with NOT_CONTROLLER if another broker runs the balancer, with INVALID_REQUEST if a dry run is impossible, and with REQUEST_TIMED_OUT after a temporary failure.
+     */
     public CompletableFuture<DescribeBalancerResponseData> describe(DescribeBalancerRequestData request) {
         return ask(balancer -> balancer.describe(request));
     }
 
     /**
-     * Fails with NOT_CONTROLLER if another broker runs the balancer, and with INVALID_REQUEST if the change is impossible.
+     * Changes the balancer's orders. The future fails with NOT_CONTROLLER if another broker runs the balancer, with INVALID_REQUEST if the change is impossible, and with REQUEST_TIMED_OUT after a temporary failure.
      *
      * @return sentences about the operator's rates that replace the throttle
      */
@@ -223,7 +231,9 @@ public final class Balancer implements AutoCloseable {
         }
     }
 
-    /** Running moves and their throttles stay for the successor, which is elected when this broker's session ends. */
+    /**
+     * Stops the balancer on this broker. Running moves and their throttles stay for the successor, which is elected when this broker's session ends.
+     */
     @Override
     public void close() {
         loop.close();

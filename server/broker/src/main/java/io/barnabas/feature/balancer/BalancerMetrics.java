@@ -21,7 +21,11 @@ final class BalancerMetrics {
     private final Meter cancelledMoves;
     private final Meter copied;
 
-    /** @param status the latest status, or null if this broker does not run the balancer; it must not block */
+    /**
+     * Registers the metrics.
+     *
+     * @param status the latest status, or null if this broker does not run the balancer; it must not block
+     */
     BalancerMetrics(Metrics metrics, Supplier<@Nullable DescribeBalancerResponseData> status) {
         this.metrics = metrics;
         this.status = status;

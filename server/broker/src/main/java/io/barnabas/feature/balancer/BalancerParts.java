@@ -6,7 +6,7 @@ import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.server.config.KafkaConfig;
 
 /**
- * What a broker gives the balancer, whether it is elected or not.
+ * The services that a broker gives the balancer, whether it is elected or not.
  *
  * @param config has the balancer's settings
  */

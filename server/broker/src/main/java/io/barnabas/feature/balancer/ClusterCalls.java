@@ -40,7 +40,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The balancer's requests to brokers, which Apache's serve too. The futures complete on the loop, within seconds. */
 final class ClusterCalls implements AutoCloseable {
-    /** Shorter than the limit of {@link BrokerClient}, which closes the connection. */
+    /**
+     * The time-out in requests to the controller. It is shorter than that of {@link BrokerClient}, which closes the connection.
+     */
     private static final int TIMEOUT_MS = 3_000;
 
     private final BrokerClient brokers;
@@ -59,13 +61,15 @@ final class ClusterCalls implements AutoCloseable {
         return metadata.get();
     }
 
-    /** See {@link PartitionOffsets#ask}. */
+    /**
+     * Looks up the partitions' offsets for a timestamp with {@link PartitionOffsets}.
+     */
     CompletableFuture<Map<TopicPartition, Long>> offsets(Collection<TopicPartition> partitions, long time) {
         return offsets.ask(partitions, time).thenApplyAsync(found -> found, loop);
     }
 
     /**
-     * Leaves out the brokers that do not answer.
+     * Describes the log directories of brokers. It leaves out the brokers that do not respond.
      *
      * @param partitions null for all
      */
@@ -91,12 +95,16 @@ final class ClusterCalls implements AutoCloseable {
         return Futures.all(answers).thenApply(nothing -> found);
     }
 
-    /** The same for all live brokers and all partitions. */
+    /**
+     * Describes the log directories of all live brokers, with all partitions.
+     */
     CompletableFuture<Map<Integer, LogDirs>> allLogDirs() {
         return logDirs(metadata().brokers().keySet(), null);
     }
 
-    /** The running reassignments, whoever has started them. */
+    /**
+     * Lists the running reassignments, including an operator's.
+     */
     CompletableFuture<Map<TopicPartition, ReplicaAssignment>> reassignments() {
         ApiMessage request = new ListPartitionReassignmentsRequestData()
                 .setTimeoutMs(TIMEOUT_MS)
@@ -146,7 +154,9 @@ final class ClusterCalls implements AutoCloseable {
         return new ReassignablePartition().setPartitionIndex(index).setReplicas(replicas.isEmpty() ? null : replicas);
     }
 
-    /** Tells a broker in which directory replicas belong, also such that it gets only later. Returns the refusals. */
+    /**
+     * Assigns replicas to a log directory of a broker, including replicas that it gets only later. Returns the refusals.
+     */
     CompletableFuture<Map<TopicPartition, Errors>> moveToDir(int broker, String dir, Set<TopicPartition> partitions) {
         ApiMessage request = new AlterReplicaLogDirsRequestData()
                 .setDirs(List.of(new AlterReplicaLogDir()
@@ -164,7 +174,9 @@ final class ClusterCalls implements AutoCloseable {
         });
     }
 
-    /** Asks for the election of the preferred leaders. The caller sees the outcome in the state of the partitions. */
+    /**
+     * Requests the election of the preferred leaders. The caller sees the outcome in the state of the partitions.
+     */
     CompletableFuture<?> electPreferred(Set<TopicPartition> partitions) {
         if (partitions.isEmpty()) {
             return CompletableFuture.completedFuture(null);

@@ -17,7 +17,9 @@ import java.util.Optional;
  * @param logDirs by broker, with the logs of the moves
  */
 record CopyBudget(Map<Integer, LogDirs> logDirs, SharedVolumes volumes) {
-    /** Above the limit for a start, so that a little growth does not waste a copy. */
+    /**
+     * The share of a volume above which a running copy is cancelled. It is above the limit for a start, so that a little growth does not waste a copy.
+     */
     private static final double CANCEL_FILL = Volumes.MAX_FILL + 0.02;
 
     /** A target directory whose volume has no room for this move on top of the running ones. */

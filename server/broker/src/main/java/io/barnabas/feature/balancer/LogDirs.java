@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a broker has told about its log directories that work.
+ * A broker's online log directories, from its DescribeLogDirs response.
  *
  * @param dirs by path
  * @param futures the copies that are on their way to another directory of the broker (KIP-113)
@@ -62,7 +62,9 @@ record LogDirs(SortedMap<String, Dir> dirs, Map<TopicPartition, Log> logs, Map<T
         return log == null ? 0 : log.bytes();
     }
 
-    /** The same for the copy that is on its way to this broker or to another of its directories. */
+    /**
+     * The size of the copy that is on its way to this broker or to another of its directories; 0 if there is none.
+     */
     long copiedBytes(TopicPartition partition) {
         Log future = futures.get(partition);
         return future == null ? bytes(partition) : future.bytes();

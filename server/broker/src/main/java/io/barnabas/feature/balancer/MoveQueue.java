@@ -13,9 +13,13 @@ import java.util.Set;
 
 /** The planned moves that have not started. It hands out as many as the brokers can take at a time. */
 final class MoveQueue {
-    /** Keeps the stored state far below ZooKeeper's limit. */
+    /**
+     * The most moves at a time. It keeps the stored state far below ZooKeeper's limit.
+     */
     private static final int MAX_RUNNING = 200;
-    /** A broker sends or receives 4 copies at a time, or 20 small ones. */
+    /**
+     * A broker's budget for copies: it sends or receives 4 at a time, or 20 small ones.
+     */
     private static final int CAPACITY = 20;
 
     private static final int COST = 5;
@@ -24,7 +28,11 @@ final class MoveQueue {
     private final Map<TopicPartition, Move> moves = new LinkedHashMap<>();
     private Map<Integer, Integer> operatorsCopies = Map.of();
 
-    /** @param copies see {@link Survey#operatorsCopies} */
+    /**
+     * Replaces all queued moves.
+     *
+     * @param copies see {@link Survey#operatorsCopies}
+     */
     void replace(List<Move> planned, Map<Integer, Integer> copies) {
         moves.clear();
         planned.forEach(move -> moves.put(move.partition(), move));
@@ -35,7 +43,9 @@ final class MoveQueue {
         return moves.values();
     }
 
-    /** Returns whether it was still there. */
+    /**
+     * Removes a move, and returns whether it was still queued.
+     */
     boolean remove(Move move) {
         return moves.remove(move.partition(), move);
     }

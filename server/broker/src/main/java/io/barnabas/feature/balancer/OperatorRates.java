@@ -67,7 +67,9 @@ record OperatorRates(Map<String, SortedMap<Integer, Long>> byName, List<String> 
 
     /** Reads the rates for each report, because an operator can change them at any time. It runs on the loop. */
     static final class Reader {
-        /** Operators need the status also while ZooKeeper is slow. */
+        /**
+         * The time-out of a read. Operators need the status also while ZooKeeper is slow.
+         */
         private static final long TIMEOUT_MS = 2_000;
 
         private final ConfigStore configs;
@@ -81,7 +83,9 @@ record OperatorRates(Map<String, SortedMap<Integer, Long>> byName, List<String> 
             this.loop = loop;
         }
 
-        /** Never fails: a sentence of the result says if the rates are unknown. Concurrent calls share one read. */
+        /**
+         * Reads the operator's rates. Never fails: a sentence of the result says if the rates are unknown. Concurrent calls share one read.
+         */
         CompletableFuture<OperatorRates> read(Collection<Integer> brokers) {
             if (reading == null || reading.isDone()) {
                 reading = start(brokers);

@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What an AlterBalancer request means. Each request can be repeated without harm. */
+/**
+ * Applies an AlterBalancer request to the balancer's orders. Each request can be repeated without harm.
+ */
 final class OrderChanges {
     static final int NO_BROKER = -1;
 
@@ -21,7 +23,11 @@ final class OrderChanges {
 
     private OrderChanges() {}
 
-    /** @throws ApiException INVALID_REQUEST */
+    /**
+     * Returns the orders after a request.
+     *
+     * @throws ApiException INVALID_REQUEST
+     */
     static Orders apply(Orders before, AlterBalancerRequestData request) {
         Mode mode = request.mode() == null
                 ? before.mode()

@@ -24,7 +24,11 @@ final class StoredState {
     private BalancerState state;
     private boolean ended;
 
-    /** @param onFailure called when the term ends, and when it may have ended */
+    /**
+     * Wraps a term.
+     *
+     * @param onFailure called when the term ends, and when it may have ended
+     */
     StoredState(BalancerStore.Term term, Loop loop, Runnable onFailure) {
         this.term = term;
         this.loop = loop;
@@ -32,7 +36,9 @@ final class StoredState {
         this.state = term.state();
     }
 
-    /** Null if it has ended. */
+    /**
+     * The term; null if it has ended.
+     */
     BalancerStore.@Nullable Term term() {
         return ended ? null : term;
     }

@@ -56,7 +56,9 @@ final class Survey {
         }
     }
 
-    /** What the balancer knows without asking other brokers. */
+    /**
+     * The balancer's own knowledge of its moves, which needs no request to other brokers.
+     */
     interface Own {
         /** Its running move of a partition. */
         @Nullable
@@ -80,7 +82,9 @@ final class Survey {
         this.limits = limits;
     }
 
-    /** Uses the write rates that were measured last. Fails if the controller does not answer. */
+    /**
+     * Surveys the cluster, with the write rates that were measured last. The future fails if the controller does not respond.
+     */
     static CompletableFuture<Survey> take(
             BalancerParts parts, Map<Integer, LogDirs> logDirs, WriteRates rates, Own own, Set<Integer> drained) {
         ClusterCalls calls = parts.calls();
@@ -218,7 +222,9 @@ final class Survey {
                 .orElse("");
     }
 
-    /** Logs that are no replicas take room, but no move can free it. */
+    /**
+     * Sums up a broker's stray logs, which are no replicas. They take space, but no move can free it.
+     */
     private void addStrays(int id, LogDirs described) {
         Map<String, Long> bytes = new HashMap<>();
         described.logs().forEach((name, log) -> {
@@ -247,7 +253,9 @@ final class Survey {
         return new Snapshot(brokers, partitions);
     }
 
-    /** By broker; without those that have not answered. */
+    /**
+     * The log directories by broker, without the brokers that have not responded.
+     */
     Map<Integer, LogDirs> logDirs() {
         return logDirs;
     }

@@ -17,7 +17,11 @@ record WriteRate(Sample last, double bytesPerSecond, long observedMs, double byt
         this(first, 0, 0, 0);
     }
 
-    /** @param memoryMs the most weight that earlier samples keep */
+    /**
+     * Returns the rate after another sample.
+     *
+     * @param memoryMs the most weight that earlier samples keep
+     */
     WriteRate with(Sample next, long memoryMs) {
         long offsets = next.end - last.end;
         double grown = (double) (next.bytes - last.bytes);

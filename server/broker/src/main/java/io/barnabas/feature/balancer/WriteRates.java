@@ -30,7 +30,9 @@ final class WriteRates {
         this.memoryMs = INTERVALS * Math.max(MIN_SPAN_MS, intervalMs);
     }
 
-    /** Takes two seconds, unless there is an earlier sample of the right age. Returns the log directories that it saw last. */
+    /**
+     * Updates the rates, and returns the log directories that it saw last. It takes two seconds, unless there is an earlier sample of the right age.
+     */
     CompletableFuture<Map<Integer, LogDirs>> measure() {
         if (measurement == null || measurement.isDone()) {
             boolean recent = !rates.isEmpty() && loop.nowMs() - sampledMs < memoryMs;
@@ -41,13 +43,17 @@ final class WriteRates {
         return measurement;
     }
 
-    /** Bytes per second; 0 if unknown. */
+    /**
+     * A partition's write rate in bytes per second; 0 if unknown.
+     */
     long of(TopicPartition partition) {
         WriteRate known = rates.get(partition);
         return known == null ? 0 : (long) known.bytesPerSecond();
     }
 
-    /** Whether no leader has told an offset. */
+    /**
+     * Whether no leader has returned an offset.
+     */
     boolean isBlind() {
         return rates.isEmpty();
     }
@@ -74,7 +80,9 @@ final class WriteRates {
                         })));
     }
 
-    /** A partition whose leader has not answered keeps its rate. */
+    /**
+     * Adds a sample to each rate. A partition whose leader has not responded keeps its rate.
+     */
     private void update(
             Map<TopicPartition, PartitionImage> all,
             Map<TopicPartition, Long> starts,

@@ -20,7 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 
-/** DescribeEncryption and RewrapKeys. */
+/**
+ * Handles DescribeEncryption and RewrapKeys.
+ */
 public final class EncryptionHandlers {
     private final Encryption encryption;
     private final Executor slowWork;
@@ -30,7 +32,11 @@ public final class EncryptionHandlers {
         this.slowWork = slowWork;
     }
 
-    /** @param slowWork may wait for the master key */
+    /**
+     * Creates the handlers.
+     *
+     * @param slowWork may wait for the master key
+     */
     public static List<RequestHandler<?>> of(Encryption encryption, Executor slowWork) {
         EncryptionHandlers handlers = new EncryptionHandlers(encryption, slowWork);
         return List.of(

@@ -44,7 +44,9 @@ final class KeyCheck {
     private volatile @Nullable String problem;
     private volatile @Nullable EncryptionRules cluster;
     private volatile boolean recorded;
-    /** From the last check; null if the master key has failed it. */
+    /**
+     * The new key that the last check has wrapped; null if the master key has failed that check.
+     */
     private @Nullable Wrapped sample;
 
     private long beganNs;
@@ -113,7 +115,9 @@ final class KeyCheck {
         }
     }
 
-    /** Once after each start and rotation, so it also returns after a restore of ZooKeeper. */
+    /**
+     * Records the master key in ZooKeeper. It does so once after each start and rotation, so the record also returns after a restore of ZooKeeper.
+     */
     private void record(KeySample key) {
         EncryptionRules rules = cluster;
         if (rules != null) {
@@ -176,7 +180,9 @@ final class KeyCheck {
         strays.stored().forEach((stray, key) -> prove(stray.partition().topic(), key));
     }
 
-    /** The message names no topic, because the console shows it to users who may not see all of them. */
+    /**
+     * Checks that a stored key can be unwrapped. The message names no topic, because the console shows it to users who may not see all of them.
+     */
     private void prove(String topic, Wrapped key) {
         try {
             if (!proven.contains(key)) {

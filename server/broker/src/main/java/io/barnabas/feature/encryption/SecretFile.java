@@ -16,7 +16,7 @@ final class SecretFile {
     private SecretFile() {}
 
     /**
-     * Returns one character for each byte.
+     * Reads the file, with one character for each byte.
      *
      * @throws IOException with a sentence that names the file
      */

@@ -40,7 +40,7 @@ final class StrayKeys {
     }
 
     /**
-     * Runs on the rewriter's thread.
+     * Reads the key of each stray directory, and rotates or decrypts where that is due. It runs on the rewriter's thread.
      *
      * @param isPlain whether a log belongs to a living topic, and has given up its key
      */

@@ -13,7 +13,11 @@ final class TopicGauges {
         this.metrics = metrics;
     }
 
-    /** @param topics for each encrypted topic, whether all its logs on this broker are settled */
+    /**
+     * Adds, updates and removes the gauges.
+     *
+     * @param topics for each encrypted topic, whether all its logs on this broker are settled
+     */
     void show(Map<String, Boolean> topics) {
         shown.keySet().stream()
                 .filter(topic -> !topics.containsKey(topic))

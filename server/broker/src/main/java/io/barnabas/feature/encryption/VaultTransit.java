@@ -33,11 +33,15 @@ final class VaultTransit implements MasterKey {
 
     private static final Pattern NAME = Pattern.compile(PREFIX + "(" + MasterKeyConfig.VAULT_NAME + "):v(\\d{1,9})");
     private static final Pattern CIPHERTEXT = Pattern.compile("\\w+:(v\\d+):[A-Za-z0-9+/=]+");
-    /** 32 bytes in Base64. */
+    /**
+     * Matches 32 bytes in Base64.
+     */
     private static final Pattern PLAINTEXT = Pattern.compile("[A-Za-z0-9+/]{43}=");
 
     private final MasterKeyConfig.Vault config;
-    /** Null before the first request and after a failed one, so that renewed certificates are read. */
+    /**
+     * The HTTP client. It is null before the first request and after a failed one, so that renewed certificates are read.
+     */
     private volatile @Nullable RestClient client;
 
     VaultTransit(MasterKeyConfig.Vault config) {
@@ -67,7 +71,11 @@ final class VaultTransit implements MasterKey {
         }
     }
 
-    /** @param version 0 for the newest */
+    /**
+     * Wraps a key with a version of a transit key.
+     *
+     * @param version 0 for the newest
+     */
     private Wrapped encrypt(String transitKey, int version, byte[] key) throws IOException {
         Map<?, ?> data = post(
                 "encrypt/" + transitKey,
@@ -85,7 +93,9 @@ final class VaultTransit implements MasterKey {
         return name;
     }
 
-    /** Uses the transit key that has wrapped it. So a change of the configured one works like a new version. */
+    /**
+     * Unwraps a key with the transit key that has wrapped it. So a change of the configured one works like a new version.
+     */
     @Override
     public byte[] unwrap(Wrapped wrapped) {
         Matcher name = parse(wrapped.masterKey());
@@ -104,6 +114,8 @@ final class VaultTransit implements MasterKey {
     }
 
     /**
+     * Sends a request to the transit engine, and returns the data of the response.
+     *
      * @param secret the field of the request that no message may show
      * @throws IOException with sentences for the operator
      */
@@ -171,7 +183,9 @@ final class VaultTransit implements MasterKey {
         };
     }
 
-    /** The parser's message is dropped, because it can show a key. */
+    /**
+     * Parses a response, or returns an empty map if it is invalid. The parser's message is dropped, because it can show a key.
+     */
     private static Map<String, Object> json(byte[] body) {
         try {
             return Json.object(body, "Vault");

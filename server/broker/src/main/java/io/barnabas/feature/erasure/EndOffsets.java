@@ -28,7 +28,7 @@ final class EndOffsets {
     }
 
     /**
-     * Leaves out the partitions that have no leader, or whose end is not committed yet.
+     * Finds the end offsets of partitions. It leaves out those that have no leader, or whose end is not committed yet.
      *
      * @param requestVersion the ends are read anew when it changes, because a broker may have started and erased beyond them
      */

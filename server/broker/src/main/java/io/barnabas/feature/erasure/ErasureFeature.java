@@ -42,7 +42,9 @@ public final class ErasureFeature implements Feature {
                 new Loop(context.executors().scheduler(), context.rewrites().time()));
     }
 
-    /** Erasures did not wait for this broker until now. Its first roles must know those that have finished. */
+    /**
+     * Reads the erasures again. Erasures did not wait for this broker until now. Its first roles must know those that have finished.
+     */
     @Override
     public CompletableFuture<Void> onRegistered() {
         return erasures.load();

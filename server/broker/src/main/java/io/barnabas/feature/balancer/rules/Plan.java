@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the planner proposes.
+ * The moves that the planner proposes, with their effect on the load.
  *
  * @param moves at most one for each partition: leader changes first, then in the order of the goals
  * @param notes sentences about the goals that these moves do not reach

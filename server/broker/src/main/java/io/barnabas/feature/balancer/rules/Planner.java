@@ -28,11 +28,15 @@ import org.jspecify.annotations.Nullable;
  * cannot be reached becomes a note, and does not hold up the others.
  */
 public final class Planner {
-    /** Bounds the time. Random clusters need less than half as many. */
+    /**
+     * The most passes over the goals, which bounds the time. Random clusters need less than half as many.
+     */
     private static final int MAX_PASSES = 40;
 
     private static final int MAX_NOTES = 20;
-    /** Bytes per second. Smaller differences are not worth the pause that a leader change means for clients. */
+    /**
+     * The smallest distance from the mean write rate that counts, in bytes per second. Smaller differences are not worth the pause that a leader change means for clients.
+     */
     private static final long MIN_WRITE_RATE = 100 * 1024;
 
     private static final int MIN_REPLICAS = 2;
@@ -41,9 +45,13 @@ public final class Planner {
 
     private final Placement placement;
     private final Options options;
-    /** A broker that is away counts for the mean, because it is expected back. */
+    /**
+     * The brokers that are not drained. A broker that is away counts for the mean, because it is expected back.
+     */
     private final List<Host> members;
-    /** Otherwise the others would share out what has to go to that broker soon. */
+    /**
+     * Whether no member is restarting. While one is, the others must not share out what has to go to that broker soon.
+     */
     private final boolean nobodyRestarts;
     // Once a plan changes anything, it levels what was uneven at its start. Else other goals could leave that just
     // below the trigger.
@@ -53,7 +61,7 @@ public final class Planner {
     private final RackExits exits = new RackExits();
 
     /**
-     * What to plan.
+     * The goals and thresholds of a plan.
      *
      * @param minBytes a smaller distance from the mean moves nothing; 1 or more
      * @param begun whether an earlier plan was not finished. Then it also acts between 5 and 10 % from the mean
@@ -71,7 +79,9 @@ public final class Planner {
         this.ratesWereUneven = writeRates().isUneven(Host::isSteady);
     }
 
-    /** The same arguments give the same plan, in whatever order the snapshot lists brokers and partitions. */
+    /**
+     * Plans the moves for a snapshot. The same arguments give the same plan, in whatever order the snapshot lists brokers and partitions.
+     */
     public static Plan plan(Snapshot snapshot, Options options) {
         return new Planner(snapshot, options).plan();
     }
@@ -228,7 +238,9 @@ public final class Planner {
                 && move(swap.light(), to, back, Goal.BYTES, reason);
     }
 
-    /** Prefers one that leaves the disks and the shares of leaders even, which saves later moves. */
+    /**
+     * Picks a replica to move. It prefers one that leaves the disks and the shares of leaders even, which saves later moves.
+     */
     private static @Nullable Part pickReplica(Host from, Host to, Amount amount) {
         Predicate<Part> allowed = part -> part.mayLevel(from, to);
         Disk fullest = Collections.max(from.disks, Comparator.comparingDouble(Disk::scaledBytes));
@@ -253,7 +265,9 @@ public final class Planner {
         });
     }
 
-    /** Changes only the order of replicas, so it copies nothing. */
+    /**
+     * Evens out the leaders. It changes only the order of replicas, so it copies nothing.
+     */
     private boolean levelLeaders() {
         boolean changed = TopicLeaders.spreadAll(placement, nobodyRestarts);
         return levelWriteRates() || changed;
@@ -287,7 +301,11 @@ public final class Planner {
         });
     }
 
-    /** @param led the partitions with writes that each broker leads, the lowest rate first */
+    /**
+     * Changes a partition's preferred leader, and returns true.
+     *
+     * @param led the partitions with writes that each broker leads, the lowest rate first
+     */
     private boolean lead(Part part, Host leader, Map<Host, List<Part>> led, String reason) {
         if (part.writeRate > 0) {
             Objects.requireNonNull(led.get(part.hosts[0])).remove(part);

@@ -10,7 +10,7 @@ public final class Racks {
     private Racks() {}
 
     /**
-     * Checks a move.
+     * Whether a move keeps the rule.
      *
      * @param before the rack of each replica. A broker that is down is left out, and any rack may replace it
      * @param after the same after the move

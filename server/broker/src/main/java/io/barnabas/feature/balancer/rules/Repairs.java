@@ -21,10 +21,16 @@ final class Repairs {
     private final List<Host> steady;
     private final List<Host> restarting;
     private final double ceiling;
-    /** Smaller replicas go where the fewest replicas are, larger ones where the fewest bytes are. */
+    /**
+     * A tenth of the mean size of a replica. Smaller replicas go where the fewest replicas are, larger ones where the fewest bytes are.
+     */
     private final long smallBytes;
 
-    /** @param ceiling see {@link Volumes#ceiling} */
+    /**
+     * Prepares the repairs of a placement.
+     *
+     * @param ceiling see {@link Volumes#ceiling}
+     */
     Repairs(Placement placement, double ceiling) {
         this.placement = placement;
         this.steady = placement.steadyHosts();
@@ -39,7 +45,9 @@ final class Repairs {
                 / 10;
     }
 
-    /** Returns whether it has moved anything. The largest go first, so that the small ones can even out the rest. */
+    /**
+     * Moves replicas off the drained brokers, and returns whether it has moved any. The largest go first, so that the small ones can even out the rest.
+     */
     boolean drain() {
         boolean changed = false;
         for (Host host : placement.hosts) {
@@ -73,7 +81,9 @@ final class Repairs {
         return changed;
     }
 
-    /** The rack of a broker that is down is unknown. Its replica waits if a restarting broker may offer a better rack. */
+    /**
+     * Whether a broker may take a replica from a drained one. The rack of a broker that is down is unknown. Its replica waits if a restarting broker may offer a better rack.
+     */
     private boolean mayTake(Host to, Part part, Host from) {
         boolean mayLoseRack = from.broker.rack() == null && to.broker.rack() != null;
         return part.mayGo(from, to)
@@ -123,7 +133,9 @@ final class Repairs {
                         + from.broker.rack();
     }
 
-    /** Returns whether it has moved anything. As for new topics, racks count only if every broker has one. */
+    /**
+     * Spreads each partition over more racks, and returns whether it has moved anything. As for new topics, racks count only if every broker has one.
+     */
     boolean spreadOverRacks() {
         List<ReplicaPlacer.Candidate> candidates = steady.stream()
                 .map(host -> new ReplicaPlacer.Candidate(host.broker.id(), Optional.ofNullable(host.broker.rack())))
@@ -153,7 +165,9 @@ final class Repairs {
         return true;
     }
 
-    /** Null if no replica that may move shares its rack. */
+    /**
+     * The fullest broker in the rack with the most replicas of a partition. Null if no replica that may move shares its rack.
+     */
     private static @Nullable Host fullestInLargestRack(Part part) {
         Host fullest = null;
         int most = 1;
@@ -167,7 +181,9 @@ final class Repairs {
         return fullest;
     }
 
-    /** The rack with the fewest replicas counts most, then a volume with plenty of room, then the topic, then the load. */
+    /**
+     * Picks the disk for a replica, or null if no allowed broker has room. The rack with the fewest replicas counts most, then a volume with plenty of room, then the topic, then the load.
+     */
     private @Nullable Disk target(Part part, Host from, Predicate<Host> allowed) {
         return steady.stream()
                 .filter(host -> allowed.test(host) && host.diskFor(part, Volumes.MAX_FILL) != null)

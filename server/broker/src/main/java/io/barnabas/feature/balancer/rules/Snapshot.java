@@ -6,7 +6,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the planner knows of a cluster. Running moves count as finished. Sizes are in bytes.
+ * The planner's view of a cluster. Running moves count as finished. Sizes are in bytes.
  *
  * @param brokers all that run, have replicas or are drained
  */

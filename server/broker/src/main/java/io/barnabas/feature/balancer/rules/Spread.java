@@ -10,15 +10,21 @@ import java.util.List;
  * out of reach.
  */
 final class Spread {
-    /** For topics with one partition, which have nothing to spread. */
+    /**
+     * The spread of topics with one partition, which have nothing to spread.
+     */
     static final Spread NONE = new Spread(0, false, 1, 1);
 
     private static final double TOLERANCE = 0.1;
-    /** Volumes of nearly the same size get the same range. */
+    /**
+     * The margin in rounding a share, so that volumes of nearly the same size get the same range.
+     */
     private static final double ROUNDING = 0.05;
 
     private static final double EPSILON = 1e-9;
-    /** Smaller topics are counted on demand, so that the memory does not grow with topics times brokers. */
+    /**
+     * The most brokers per partition for which a topic keeps a count for each broker. Smaller topics are counted on demand, so that the memory does not grow with topics times brokers.
+     */
     private static final int MAX_COUNTS_PER_PARTITION = 8;
 
     /** Whether no step can improve it before one of its partitions changes. */
@@ -34,7 +40,9 @@ final class Spread {
 
     /** A broker. */
     interface Member {
-        /** From 0 on, without gaps. */
+        /**
+         * Its number, from 0 on without gaps.
+         */
         int number();
 
         /** Its capacity, as a multiple of the mean. */
@@ -42,6 +50,8 @@ final class Spread {
     }
 
     /**
+     * Creates a spread whose counts are 0.
+     *
      * @param hosts the number of brokers
      * @param members the number of those that are not drained
      */
@@ -52,7 +62,11 @@ final class Spread {
         this.slots = new int[indexed ? hosts : partitions];
     }
 
-    /** @param change -1, 0 or 1 */
+    /**
+     * Changes a broker's count.
+     *
+     * @param change -1, 0 or 1
+     */
     void add(Member host, int change) {
         if (this == NONE) {
             return;
@@ -84,7 +98,9 @@ final class Spread {
         return count;
     }
 
-    /** Replicas follow the capacity of the disks. Leaders take no room. */
+    /**
+     * A broker's fair count. Replicas follow the capacity of the disks. Leaders take no room.
+     */
     double share(Member host) {
         return (leaders ? 1 : host.weight()) * total / members;
     }

@@ -72,7 +72,9 @@ final class TopicLeaders {
         return changed;
     }
 
-    /** Searches breadth first, for the shortest chain. */
+    /**
+     * Passes one leadership from a broker along the shortest chain, found breadth first. Returns false if there is none.
+     */
     private boolean shift(Host from) {
         @Nullable Part[] reachedBy = new Part[led.size()];
         List<Host> reached = List.of(from);

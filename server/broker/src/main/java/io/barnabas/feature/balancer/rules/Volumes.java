@@ -59,7 +59,7 @@ public final class Volumes {
     }
 
     /**
-     * Returns whether it has moved anything.
+     * Moves replicas off the volumes that are too full, and returns whether it has moved any.
      *
      * @param begun whether it has begun earlier, and so goes on down to the ceiling
      */
@@ -81,7 +81,9 @@ public final class Volumes {
                         + ", and nothing more can move from it to a volume with room.");
     }
 
-    /** Another directory of the same broker comes first, because that keeps the other goals. */
+    /**
+     * Moves one replica off a full disk, and returns whether it could. Another directory of the same broker comes first, because that keeps the other goals.
+     */
     private boolean moveOne(Disk full, String reason) {
         Host from = full.host;
         List<Host> targets = new ArrayList<>(steady);
