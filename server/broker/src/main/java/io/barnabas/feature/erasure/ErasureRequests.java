@@ -35,14 +35,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What clients ask of erasures. The caller has checked their permissions. Thread-safe. Refusals are {@link ApiException}s. */
+/**
+ * Serves the clients' requests about erasures. The caller has checked their permissions. Thread-safe. Refusals are {@link ApiException}s.
+ */
 public final class ErasureRequests {
     private static final Logger LOG = LoggerFactory.getLogger(Erasures.class);
     private static final int MAX_TOPICS = 100;
-    /** The receipts of one broker must fit into a znode. */
+    /**
+     * The most partitions of one erasure. The receipts of one broker must fit into a znode.
+     */
     private static final int MAX_PARTITIONS = 10_000;
 
-    /** It is printed on the terminals of other users. */
+    /**
+     * Matches a valid reference. It has no control characters, because it is printed on the terminals of other users.
+     */
     private static final Pattern REFERENCE = Pattern.compile("\\P{Cc}{0,200}");
 
     private static final int PREVIEW_BYTES = 16 * 1024 * 1024;
@@ -57,7 +63,11 @@ public final class ErasureRequests {
         this.rewrites = rewrites;
     }
 
-    /** Reads a part of a log, and so may wait for the disk. */
+    /**
+     * Counts the records that an erasure would remove from a part of a log. It may wait for the disk.
+     *
+     * @throws ApiException INVALID_TOPIC_EXCEPTION for an internal topic, INVALID_REQUEST for invalid hashes, NOT_LEADER_OR_FOLLOWER if this broker has no such log, KAFKA_STORAGE_ERROR if the log cannot be read
+     */
     public PreviewErasureResponseData preview(PreviewErasureRequestData request) {
         throwIfInternal(request.topic());
         KeyHashes keys = keys(request.secret(), request.hashes());
@@ -81,7 +91,11 @@ public final class ErasureRequests {
         }
     }
 
-    /** Completes when the request is stored. */
+    /**
+     * Opens an erasure. The future completes when the request is stored, and fails with INVALID_REQUEST if the topics have too many partitions.
+     *
+     * @throws ApiException INVALID_REQUEST for an invalid id, reference, hashes or number of topics; INVALID_TOPIC_EXCEPTION for an internal topic
+     */
     public CompletableFuture<Void> erase(EraseRecordsRequestData request, String principal) {
         KeyHashes keys = keys(request.secret(), request.hashes());
         Set<String> names = new TreeSet<>(request.topics());
@@ -128,6 +142,8 @@ public final class ErasureRequests {
     /**
      * Lets withheld logs be served, and returns their partitions. Only leaders are accepted: their followers copy them, and those of
      * other leaders must not bring erased records back. It waits for the disk.
+     *
+     * @throws ApiException KAFKA_STORAGE_ERROR if a log is moving to another directory
      */
     public List<String> acceptRestored(Set<String> topics, String principal) {
         List<String> accepted = new ArrayList<>();
@@ -159,12 +175,16 @@ public final class ErasureRequests {
         return accepted;
     }
 
-    /** Reads no receipts. Empty if there is no such erasure. */
+    /**
+     * Reads an erasure without its receipts. The result is empty if there is no such erasure.
+     */
     public CompletableFuture<Optional<Erasure>> find(Uuid id) {
         return store.summary(id);
     }
 
-    /** Does nothing if the erasure has ended. */
+    /**
+     * Ends an open erasure as abandoned. It does nothing if the erasure has ended.
+     */
     public CompletableFuture<Void> abandon(Erasure erasure, String principal) {
         return read(erasure).thenCompose(found -> found.filter(
                         seen -> seen.erasure().state() == Erasure.State.OPEN)
@@ -187,7 +207,9 @@ public final class ErasureRequests {
                 .toList());
     }
 
-    /** Clients choose the ids, so one that was pruned may belong to other topics by now. */
+    /**
+     * Reads an erasure's progress, unless its topics differ from the authorized ones. Clients choose the ids, so one that was pruned may belong to other topics by now.
+     */
     private CompletableFuture<Optional<Progress>> read(Erasure authorized) {
         return store.read(authorized.id())
                 .thenApply(
@@ -238,7 +260,11 @@ public final class ErasureRequests {
         return described;
     }
 
-    /** @param isOurs null if the broker does not run */
+    /**
+     * The state of a replica as DescribeErasures shows it.
+     *
+     * @param isOurs null if the broker does not run
+     */
     private static String state(Receipt receipt, @Nullable Boolean isOurs) {
         if (receipt.isSigned()) {
             return "signed";

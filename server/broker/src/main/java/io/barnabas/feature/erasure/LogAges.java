@@ -25,12 +25,18 @@ final class LogAges {
     /** The logs that were empty while {@link #behind}. Their marks may lack erasures that had finished before. */
     private final Set<UnifiedLog> unsure = ConcurrentHashMap.newKeySet();
 
-    /** From a registration until the next read. An erasure waits only for registered brokers, so this one may have missed some. */
+    /**
+     * Whether the store has not been read since the last registration. An erasure waits only for registered brokers, so this one may have missed some.
+     */
     private volatile boolean behind;
 
     private volatile Known known = new Known(Set.of(), Map.of(), Map.of());
 
-    /** @param signed the topics of the open erasures that all replicas have signed at some time. These may finish at any moment */
+    /**
+     * The erasures as they were last read from the store.
+     *
+     * @param signed the topics of the open erasures that all replicas have signed at some time. These may finish at any moment
+     */
     private record Known(Set<Uuid> open, Map<Uuid, List<String>> signed, Map<String, FinishedErasures> finished) {
         FinishedErasures finishedOf(UnifiedLog log) {
             return finished.getOrDefault(log.topicPartition().topic(), FinishedErasures.NONE)
@@ -115,7 +121,9 @@ final class LogAges {
         return known.isAnyMissedBy(log, log.repair().erasureMark());
     }
 
-    /** The log no longer has the records of an open erasure. That does not make up for one that it has missed. */
+    /**
+     * Marks a log that no longer has the records of an open erasure. That does not make up for one that it has missed.
+     */
     void onErased(UnifiedLog log, Uuid erasure) throws IOException {
         log.repair().updateErasureMark(mark -> {
             Known now = known;
@@ -128,7 +136,9 @@ final class LogAges {
         });
     }
 
-    /** An operator wants the log served, with the erased records that it may have. */
+    /**
+     * Renews a log's mark, because an operator wants it served with the erased records that it may have.
+     */
     void accept(UnifiedLog log) throws IOException {
         log.repair().updateErasureMark(mark -> known.renew(log, mark, Set.of()));
     }

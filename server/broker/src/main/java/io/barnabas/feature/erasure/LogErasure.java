@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One erasure in this broker's log of one partition. One thread at a time erases, and any thread may ask. */
+/**
+ * One erasure in this broker's log of one partition. One thread at a time erases, and any thread may read the state.
+ */
 final class LogErasure {
     private static final Logger LOG = LoggerFactory.getLogger(LogErasure.class);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
@@ -52,12 +54,20 @@ final class LogErasure {
         }
     }
 
-    /** @param removedBefore by earlier runs of this broker */
+    /**
+     * Creates the state of a log that has not been read yet.
+     *
+     * @param removedBefore by earlier runs of this broker
+     */
     LogErasure(long removedBefore) {
         this.removed = new AtomicLong(removedBefore);
     }
 
-    /** @param endOffset records from here on stay */
+    /**
+     * Removes the records of the keys from the log, and keeps the result or the failure.
+     *
+     * @param endOffset records from here on stay
+     */
     void erase(
             Uuid id,
             UnifiedLog log,

@@ -27,10 +27,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This broker's part in one erasure. The loop calls it, and so do the threads that load logs. The work is done on the rewriter's thread. */
+/**
+ * This broker's part in one erasure. The loop calls it, and so do the threads that load logs. The work is done on the rewriter's thread.
+ */
 final class OpenErasure {
     private static final Logger LOG = LoggerFactory.getLogger(OpenErasure.class);
-    /** Keeps a report far below ZooKeeper's limit. */
+    /**
+     * The most problems whose text a report has. It keeps a report far below ZooKeeper's limit.
+     */
     private static final int MAX_PROBLEMS = 100;
 
     private static final long NOT_SWEPT = -2;
@@ -106,7 +110,9 @@ final class OpenErasure {
                 && !now.progress().receipt(partition, brokerId).isSigned();
     }
 
-    /** Erases a log before it is served. Whatever it has is older than an end offset that is fixed later. */
+    /**
+     * Erases a log before it is served. Whatever it has is older than an end offset that is pinned later.
+     */
     void eraseAtStart(UnifiedLog log, BooleanSupplier cancelled) throws IOException {
         long end = requireNonNull(view.ends().get(log.topicPartition()));
         if (isOfTopic(log)) {
@@ -114,7 +120,9 @@ final class OpenErasure {
         }
     }
 
-    /** A topic of the same name that was created later is none of its business. */
+    /**
+     * Whether a log belongs to the erasure's topic, and not to a later one of the same name.
+     */
     private boolean isOfTopic(UnifiedLog log) {
         Uuid wanted = view.topicIds().getOrDefault(log.topicPartition().topic(), Uuid.ZERO_UUID);
         return wanted.equals(Uuid.ZERO_UUID) || log.topicId().orElse(wanted).equals(wanted);
@@ -133,7 +141,9 @@ final class OpenErasure {
         markIfErased(log, end);
     }
 
-    /** A follower that has not reached the end offset may still copy the keys. */
+    /**
+     * Whether a log is erased up to the end offset, but not marked yet. A follower that has not reached the end offset may still copy the keys.
+     */
     private boolean needsMark(UnifiedLog log, long end) {
         return !isMarked(log) && of(log.topicPartition()).isProven(log, end, end);
     }
@@ -257,7 +267,9 @@ final class OpenErasure {
         });
     }
 
-    /** Of this broker's replicas, as they are now. */
+    /**
+     * The current receipts of this broker's replicas.
+     */
     SortedMap<TopicPartition, Receipt> receipts() {
         SortedMap<TopicPartition, Receipt> receipts = new TreeMap<>();
         Map<TopicPartition, String> postponed = logs.loading().postponed();

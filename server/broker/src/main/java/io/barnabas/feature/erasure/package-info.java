@@ -1,5 +1,5 @@
 /**
- * Erases the records with certain keys from this broker's logs, and signs for it in the store. No broker coordinates: each does its
+ * Erases the records with certain keys from this broker's logs, and writes receipts for it to the store. No broker coordinates: each does its
  * part, and the one that sees the last confirmation ends the erasure.
  */
 @NullMarked

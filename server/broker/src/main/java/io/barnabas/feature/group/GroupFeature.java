@@ -18,7 +18,9 @@ public final class GroupFeature implements Feature {
     private final ClusterFeatures levels;
     private final GroupCoordinator coordinator;
 
-    /** The coordinator follows its partitions at once, so that it misses no leadership. */
+    /**
+     * Creates and starts the coordinator. It follows its partitions at once, so that it misses no leadership.
+     */
     public GroupFeature(
             FeatureContext context,
             ClusterFeatures levels,

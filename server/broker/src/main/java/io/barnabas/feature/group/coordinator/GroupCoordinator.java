@@ -58,6 +58,8 @@ public final class GroupCoordinator {
     private volatile boolean active = true;
 
     /**
+     * Creates a coordinator without shards, and registers its metrics.
+     *
      * @param brokerId this broker's
      * @param metadataCache which topics there are
      * @param memberIds random ids
@@ -97,7 +99,9 @@ public final class GroupCoordinator {
         GroupMetrics.register(metrics, this::count, threads.time());
     }
 
-    /** Brings the results of background work back to the shard that has asked for it, and not to one of a later term. */
+    /**
+     * Brings the results of background work back to the shard that has requested it, and not to one of a later term.
+     */
     private final class ShardBackground implements ModernPorts.Background {
         private final int partition;
         private volatile GroupCoordinatorShard shard;
@@ -130,7 +134,9 @@ public final class GroupCoordinator {
         runAll(GroupCoordinatorShard::count, (error, counts) -> done.accept(GroupCounts.sum(counts)));
     }
 
-    /** The keys of the configuration that groups know of. */
+    /**
+     * Extracts the settings of groups from the broker's configuration.
+     */
     static GroupConfig groupConfig(int brokerId, KafkaConfig config) {
         return new GroupConfig(
                 brokerId,
@@ -150,14 +156,18 @@ public final class GroupCoordinator {
         threads.loader().scheduleWithFixedDelay(this::expireOffsets, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
     }
 
-    /** Which partition of {@code __consumer_offsets} keeps the group. */
+    /**
+     * Returns the partition of {@code __consumer_offsets} that stores the group.
+     */
     public int partitionFor(String groupId) {
         TopicImage topic = metadataCache.image().topic(InternalTopics.GROUP_METADATA);
         int partitions = topic == null ? config.get(OffsetsConfigs.OFFSETS_TOPIC_NUM_PARTITIONS) : topic.indexLimit();
         return GroupPartitioner.partitionFor(groupId, partitions);
     }
 
-    /** Ms since the epoch. */
+    /**
+     * The current time, in ms since the epoch.
+     */
     public long nowMs() {
         return threads.time().milliseconds();
     }
@@ -256,7 +266,9 @@ public final class GroupCoordinator {
         CoordinatorResult ask(GroupCoordinatorShard shard, Consumer<T> reply);
     }
 
-    /** Receives the answers of {@link #runAll}. The answer of an unavailable shard is null. */
+    /**
+     * Receives the responses of {@link #runAll}. The response of an unavailable shard is null.
+     */
     @FunctionalInterface
     public interface AllAnswers<T> {
         void accept(Errors error, List<T> answers);

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.concurrent.Executor;
 
 /**
- * What the group coordinator needs only for Kafka 4's groups.
+ * The services that the group coordinator needs only for Kafka 4's groups.
  *
  * @param assignors computes their assignments
  */

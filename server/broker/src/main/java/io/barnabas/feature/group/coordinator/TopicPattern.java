@@ -16,7 +16,9 @@ import java.util.concurrent.TimeUnit;
  * recurses. So expressions are bounded here. Nothing in this class may run on a network thread.
  */
 public final class TopicPattern {
-    /** About the number of instructions of the compiled expression. */
+    /**
+     * The limit for the estimated number of instructions of the compiled expression.
+     */
     private static final long MAX_SIZE = 50_000;
 
     private static final long MAX_SEARCH_NS = TimeUnit.SECONDS.toNanos(10);
@@ -27,7 +29,11 @@ public final class TopicPattern {
 
     private final Pattern pattern;
 
-    /** @throws ApiException INVALID_REGULAR_EXPRESSION */
+    /**
+     * Compiles an expression, and refuses one that is invalid or too large.
+     *
+     * @throws ApiException INVALID_REGULAR_EXPRESSION
+     */
     public TopicPattern(String regex) {
         if (isTooLarge(regex)) {
             throw invalid("its length, multiplied by all counts that follow a group, exceeds " + MAX_SIZE
@@ -46,7 +52,9 @@ public final class TopicPattern {
         }
     }
 
-    /** Errs on the safe side: a repetition of anything but a single character counts as one of the whole expression. */
+    /**
+     * Whether the compiled expression may exceed the limit. It errs on the safe side: a repetition of anything but a single character counts as one of the whole expression.
+     */
     private static boolean isTooLarge(String regex) {
         double size = regex.length();
         double factor = 1;

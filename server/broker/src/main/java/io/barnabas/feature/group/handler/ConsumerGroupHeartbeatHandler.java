@@ -21,7 +21,9 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** ConsumerGroupHeartbeat 0 to 1 (KIP-848). It is advertised also while the feature is off, so that clients report an error. */
+/**
+ * Handles ConsumerGroupHeartbeat 0 to 1 (KIP-848). It is advertised also while the feature is off, so that clients report an error.
+ */
 final class ConsumerGroupHeartbeatHandler implements RequestHandler<ConsumerGroupHeartbeatRequestData> {
     private final GroupCoordinator coordinator;
     private final ClusterFeatures features;
@@ -29,7 +31,11 @@ final class ConsumerGroupHeartbeatHandler implements RequestHandler<ConsumerGrou
     private final Executor background;
     private final Time time;
 
-    /** @param background compiles and matches regular expressions. A connection has at most one task in it */
+    /**
+     * Creates the handler.
+     *
+     * @param background compiles and matches regular expressions. A connection has at most one task in it
+     */
     ConsumerGroupHeartbeatHandler(
             GroupCoordinator coordinator,
             ClusterFeatures features,
@@ -96,7 +102,9 @@ final class ConsumerGroupHeartbeatHandler implements RequestHandler<ConsumerGrou
                 error -> reply.accept(HeartbeatOutcome.failed(error, null)));
     }
 
-    /** The response waits for this, because the permissions of a client can be checked only during its request. */
+    /**
+     * Resolves a regular expression to the topics that the client may describe. The response waits for this, because the permissions of a client can be checked only during its request.
+     */
     private void resolve(RequestContext context, String groupId, HeartbeatOutcome outcome) {
         String regex = outcome.regexToResolve();
         MetadataImage image = metadata.image();

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * OffsetCommit and OffsetFetch of version 0. The offsets are in ZooKeeper. Any broker serves them, and they are
+ * Handles OffsetCommit and OffsetFetch of version 0. The offsets are in ZooKeeper. Any broker serves them, and they are
  * independent of the group's members. Metadata in the request is not stored.
  */
 final class ConsumerOffsetsInStore {
@@ -33,14 +33,22 @@ final class ConsumerOffsetsInStore {
     private final MetadataCache metadataCache;
     private final int maxMetadataLength;
 
-    /** @param maxMetadataLength offset.metadata.max.bytes */
+    /**
+     * Creates the handler.
+     *
+     * @param maxMetadataLength offset.metadata.max.bytes
+     */
     ConsumerOffsetsInStore(ConsumerOffsets offsets, MetadataCache metadataCache, int maxMetadataLength) {
         this.offsets = offsets;
         this.metadataCache = metadataCache;
         this.maxMetadataLength = maxMetadataLength;
     }
 
-    /** @param readable the topics that the client may read */
+    /**
+     * Writes the offsets to ZooKeeper, and responds.
+     *
+     * @param readable the topics that the client may read
+     */
     void commit(RequestContext context, OffsetCommitRequestData request, Predicate<String> readable) {
         List<CompletableFuture<Void>> ends = new ArrayList<>();
         List<OffsetCommitResponseTopic> topics =
@@ -84,7 +92,11 @@ final class ConsumerOffsetsInStore {
         return note != null && note.length() > maxMetadataLength ? Errors.OFFSET_METADATA_TOO_LARGE : Errors.NONE;
     }
 
-    /** @param describable the topics that the client may describe */
+    /**
+     * Reads the offsets from ZooKeeper, and responds.
+     *
+     * @param describable the topics that the client may describe
+     */
     void fetch(RequestContext context, OffsetFetchRequestData request, Predicate<String> describable) {
         List<CompletableFuture<Void>> ends = new ArrayList<>();
         List<OffsetFetchResponseTopic> topics = new ArrayList<>(request.topics().size());

@@ -67,7 +67,9 @@ public final class GroupHandler<Q extends ApiMessage, R extends ApiMessage> impl
         return maxVersion;
     }
 
-    /** The broker treats subscriptions and assignments as bytes. They can be large in Kafka Streams applications. */
+    /**
+     * Sets no limit for JoinGroup and SyncGroup. The broker treats subscriptions and assignments as bytes. They can be large in Kafka Streams applications.
+     */
     @Override
     public int maxRequestBytes() {
         return switch (apiKey) {
@@ -102,7 +104,7 @@ public final class GroupHandler<Q extends ApiMessage, R extends ApiMessage> impl
     }
 
     /**
-     * While a group is loading, Heartbeat gets NONE and SyncGroup gets REBALANCE_IN_PROGRESS, as in Apache Kafka. Some clients
+     * Maps the coordinator's refusal to the error of the response. While a group is loading, Heartbeat gets NONE and SyncGroup gets REBALANCE_IN_PROGRESS, as in Apache Kafka. Some clients
      * (aiokafka) give up on any other error.
      */
     public static Errors answerTo(ApiKeys api, Errors refusal) {

@@ -14,7 +14,7 @@ public final class GroupPermissions {
     private GroupPermissions() {}
 
     /**
-     * A member's assignment shows the ids and partitions of its topics.
+     * Checks that the client may read the group and describe the subscribed topics. A member's assignment shows the ids and partitions of its topics.
      *
      * @param topics null if the subscription has not changed
      * @throws ApiException GROUP_AUTHORIZATION_FAILED or TOPIC_AUTHORIZATION_FAILED
@@ -26,7 +26,11 @@ public final class GroupPermissions {
         }
     }
 
-    /** @throws ApiException GROUP_AUTHORIZATION_FAILED */
+    /**
+     * Checks that the client is allowed an operation on a group.
+     *
+     * @throws ApiException GROUP_AUTHORIZATION_FAILED
+     */
     public static void require(RequestContext context, AclOperation operation, String groupId) {
         if (!context.authorize(operation, ResourceType.GROUP, groupId)) {
             throw new ApiException(Errors.GROUP_AUTHORIZATION_FAILED);

@@ -12,7 +12,7 @@ public final class LateHeartbeats {
     private LateHeartbeats() {}
 
     /**
-     * Call in an event of the group's shard.
+     * Handles a heartbeat, or closes its connection if the heartbeat is late. Call it in an event of the group's shard.
      *
      * @param heartbeat handles the request, and passes the result to its argument
      */

@@ -16,7 +16,9 @@ import io.barnabas.server.handler.RequestHandler;
 import java.util.ArrayList;
 import java.util.List;
 
-/** ListGroups 0 to 5: the groups of all shards of this broker. */
+/**
+ * Handles ListGroups 0 to 5: the groups of all shards of this broker.
+ */
 public final class ListGroupsHandler implements RequestHandler<ListGroupsRequestData> {
     private final GroupCoordinator coordinator;
 

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What ConsumerGroupDescribe and ShareGroupDescribe have in common. Each group is described by its own shard, and only to a client
+ * The base of the handlers of ConsumerGroupDescribe and ShareGroupDescribe. Each group is described by its own shard, and only to a client
  * that may describe all assigned topics.
  *
  * @param <G> the description of one group

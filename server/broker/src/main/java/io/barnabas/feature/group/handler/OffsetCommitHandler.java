@@ -30,15 +30,18 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * OffsetCommit 0 to 9. Partitions the cluster does not have are answered UNKNOWN_TOPIC_OR_PARTITION and not committed.
- * Version 0 goes to ZooKeeper.
+ * Handles OffsetCommit 0 to 9. Partitions that the cluster does not have get UNKNOWN_TOPIC_OR_PARTITION and are not committed. Version 0 goes to ZooKeeper.
  */
 public final class OffsetCommitHandler implements RequestHandler<OffsetCommitRequestData> {
     private final GroupCoordinator coordinator;
     private final MetadataCache metadataCache;
     private final ConsumerOffsetsInStore inStore;
 
-    /** @param metadataCache which partitions there are */
+    /**
+     * Creates the handler.
+     *
+     * @param metadataCache which partitions there are
+     */
     OffsetCommitHandler(GroupCoordinator coordinator, MetadataCache metadataCache, ConsumerOffsetsInStore inStore) {
         this.coordinator = coordinator;
         this.metadataCache = metadataCache;

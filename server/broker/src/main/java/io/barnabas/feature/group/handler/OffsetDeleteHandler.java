@@ -22,12 +22,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** OffsetDelete 0. Partitions the cluster does not have are answered UNKNOWN_TOPIC_OR_PARTITION. */
+/**
+ * Handles OffsetDelete 0. Partitions that the cluster does not have get UNKNOWN_TOPIC_OR_PARTITION.
+ */
 public final class OffsetDeleteHandler implements RequestHandler<OffsetDeleteRequestData> {
     private final GroupCoordinator coordinator;
     private final MetadataCache metadataCache;
 
-    /** @param metadataCache which partitions there are */
+    /**
+     * Creates the handler.
+     *
+     * @param metadataCache which partitions there are
+     */
     public OffsetDeleteHandler(GroupCoordinator coordinator, MetadataCache metadataCache) {
         this.coordinator = coordinator;
         this.metadataCache = metadataCache;

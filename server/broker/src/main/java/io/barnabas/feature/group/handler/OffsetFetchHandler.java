@@ -35,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * OffsetFetch 0 to 9: one group, from version 8 on several (KIP-709). Version 0 asks ZooKeeper.
+ * Handles OffsetFetch 0 to 9: one group, from version 8 on several (KIP-709). Version 0 reads from ZooKeeper.
  */
 public final class OffsetFetchHandler implements RequestHandler<OffsetFetchRequestData> {
     private static final short FIRST_VERSION_WITH_ERROR = 2;
@@ -47,7 +47,9 @@ public final class OffsetFetchHandler implements RequestHandler<OffsetFetchReque
 
     private final GroupCoordinator coordinator;
     private final ConsumerOffsetsInStore inStore;
-    /** Monitoring tools request all groups at once. Before it is encoded, such a response takes several times its size. */
+    /**
+     * Serves the requests for several groups one at a time. Monitoring tools request all groups at once. Before it is encoded, such a response takes several times its size.
+     */
     private final ExclusiveTasks manyGroups = new ExclusiveTasks();
 
     OffsetFetchHandler(GroupCoordinator coordinator, ConsumerOffsetsInStore inStore) {
@@ -110,7 +112,9 @@ public final class OffsetFetchHandler implements RequestHandler<OffsetFetchReque
                                         .setErrorCode(error.code())))));
     }
 
-    /** The answer to a group can be large, and an offset has up to 4 KB of metadata. */
+    /**
+     * Removes repeated groups and partitions from a request. The response for a group can be large, and an offset has up to 4 KB of metadata.
+     */
     private static void dropRepetitions(OffsetFetchRequestData request) {
         if (request.topics() != null) {
             NamedPartitions named = new NamedPartitions();

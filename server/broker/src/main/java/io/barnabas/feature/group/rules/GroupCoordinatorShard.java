@@ -116,7 +116,9 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         }
     }
 
-    /** Only offsets are transactional. The records of groups take effect at once. */
+    /**
+     * Applies a record of an open transaction. Only offsets are transactional. The records of groups take effect at once.
+     */
     @Override
     public void replayTransactional(long producerId, long offset, long timestampMs, CoordinatorRecord record) {
         if (record.key() instanceof OffsetCommitKey) {
@@ -189,7 +191,9 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         protocol.onUnloaded(error);
     }
 
-    /** JoinGroup, versions 0 to 9. The reply waits until the group's rebalance has gathered its members. */
+    /**
+     * Handles JoinGroup, versions 0 to 9. The reply waits until the group's rebalance has gathered its members.
+     */
     public CoordinatorResult joinGroup(
             GroupRequest from, JoinGroupRequestData request, Consumer<JoinGroupResponseData> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
@@ -202,7 +206,9 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return decision.result();
     }
 
-    /** SyncGroup, versions 0 to 5. The reply waits for the leader's assignment and until that is committed. */
+    /**
+     * Handles SyncGroup, versions 0 to 5. The reply waits for the leader's assignment and until that is committed.
+     */
     public CoordinatorResult syncGroup(
             GroupRequest from, SyncGroupRequestData request, Consumer<SyncGroupResponseData> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
@@ -215,7 +221,9 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return decision.result();
     }
 
-    /** Heartbeat, versions 0 to 4. */
+    /**
+     * Handles Heartbeat, versions 0 to 4.
+     */
     public CoordinatorResult heartbeat(
             GroupRequest from, HeartbeatRequestData request, Consumer<HeartbeatResponseData> reply) {
         ModernGroup group = groups.modern(request.groupId());
@@ -228,7 +236,9 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return decision.result();
     }
 
-    /** LeaveGroup, versions 0 to 5. */
+    /**
+     * Handles LeaveGroup, versions 0 to 5.
+     */
     public CoordinatorResult leaveGroup(
             GroupRequest from, LeaveGroupRequestData request, Consumer<LeaveGroupResponseData> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
@@ -252,7 +262,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     }
 
     /**
-     * Call before {@link #commitOffsets}. TCP can deliver a commit on a connection that the member has abandoned, after
+     * Checks whether a commit is late; call it before {@link #commitOffsets}. TCP can deliver a commit on a connection that the member has abandoned, after
      * its later commits. Some clients use several connections at once, so a commit that lowers no offset always passes.
      *
      * @param connection higher for a connection that was accepted later
@@ -277,7 +287,9 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return member == null || member.admitHeartbeat(connection);
     }
 
-    /** OffsetCommit, versions 1 to 9. */
+    /**
+     * Handles OffsetCommit, versions 1 to 9.
+     */
     public CoordinatorResult commitOffsets(
             GroupRequest from, OffsetCommitRequestData request, Consumer<OffsetCommitResponseData> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
@@ -286,7 +298,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     }
 
     /**
-     * TxnOffsetCommit, versions 0 to 4: offsets that become valid when the transaction is committed. The caller must
+     * Handles TxnOffsetCommit, versions 0 to 4: offsets that become valid when the transaction is committed. The caller must
      * have verified that the transaction is open.
      *
      * @param producer the request's
@@ -300,7 +312,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     }
 
     /**
-     * One group of an OffsetFetch. Versions before 8 have exactly one. Returns the committed offsets and does not wait
+     * Handles one group of an OffsetFetch. Versions before 8 have exactly one. Returns the committed offsets and does not wait
      * for pending ones.
      *
      * @param group with null for topics: all of them
@@ -329,7 +341,9 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
                         .setErrorCode(AppendErrors.ofRead(error).code())));
     }
 
-    /** ListGroups: those of this partition that pass both filters. */
+    /**
+     * Handles ListGroups: lists the groups of this partition that pass both filters.
+     */
     public CoordinatorResult listGroups(
             GroupRequest from, ListGroupsRequestData request, Consumer<List<ListedGroup>> reply) {
         reply.accept(GroupListing.list(groups.all(), request));
@@ -361,7 +375,9 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return CoordinatorResult.nothing();
     }
 
-    /** One group of a DeleteGroups. The reply waits until its end is committed. */
+    /**
+     * Handles one group of a DeleteGroups. The reply waits until its end is committed.
+     */
     public CoordinatorResult deleteGroup(GroupRequest from, String groupId, Consumer<DeletableGroupResult> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
         ModernGroup group = groups.modern(groupId);
@@ -379,7 +395,9 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return decision.result();
     }
 
-    /** OffsetDelete, version 0. The reply waits until the tombstones are committed. */
+    /**
+     * Handles OffsetDelete, version 0. The reply waits until the tombstones are committed.
+     */
     public CoordinatorResult deleteOffsets(
             GroupRequest from, OffsetDeleteRequestData request, Consumer<OffsetDeleteResponseData> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
@@ -387,7 +405,9 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return decision.result();
     }
 
-    /** A topic was deleted: deletes all its committed offsets. */
+    /**
+     * Deletes all committed offsets of a topic that was deleted.
+     */
     public CoordinatorResult onTopicDeleted(String topic, long nowMs) {
         GroupDecision decision = new GroupDecision(nowMs);
         stored.forgetName(topic);

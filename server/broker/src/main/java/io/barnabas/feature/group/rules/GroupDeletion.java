@@ -27,7 +27,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** DeleteGroups and OffsetDelete. */
+/**
+ * Handles DeleteGroups and OffsetDelete.
+ */
 final class GroupDeletion {
     private final StoredGroups stored;
     private final Groups groups;

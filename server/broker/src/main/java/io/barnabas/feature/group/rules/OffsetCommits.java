@@ -22,9 +22,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** OffsetCommit: by members of their group's generation, or by anyone if the group has no members. */
+/**
+ * Handles OffsetCommit. Members of the group's generation may commit, and so may any client if the group has no members.
+ */
 final class OffsetCommits {
-    /** The request sets no time, so the broker chooses it. */
+    /**
+     * The value of a time that the request does not set, so that the broker chooses it.
+     */
     private static final long DEFAULT = -1L;
 
     private final GroupConfig config;

@@ -13,7 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** OffsetFetch. */
+/**
+ * Handles OffsetFetch.
+ */
 final class OffsetFetches {
     private static final long NO_OFFSET = -1L;
     private static final OffsetAndMetadata NOTHING = new OffsetAndMetadata(
@@ -21,7 +23,11 @@ final class OffsetFetches {
 
     private OffsetFetches() {}
 
-    /** @param requireStable whether an offset that an open transaction may change is an error (KIP-447) */
+    /**
+     * Returns the committed offsets of one group.
+     *
+     * @param requireStable whether an offset that an open transaction may change is an error (KIP-447)
+     */
     static OffsetFetchResponseGroup fetch(
             CommittedOffsets committed, OffsetFetchRequestGroup request, boolean requireStable) {
         Set<TopicPartition> unstable = requireStable ? committed.unstableOf(request.groupId()) : Set.of();

@@ -33,7 +33,9 @@ final class UniformAssignment {
         private final int position;
         private final NavigableMap<Uuid, Deque<PartitionId>> byTopic = new TreeMap<>();
         private int size;
-        /** Topics take turns in being given away, so that each one is spread too. */
+        /**
+         * The topic of the partition that it gave away last. Topics take turns in being given away, so that each one is spread too.
+         */
         private Uuid lastGiven = Uuid.ZERO_UUID;
 
         Share(Subscriber member, int position) {
@@ -123,7 +125,9 @@ final class UniformAssignment {
         }
     }
 
-    /** Returns whether a partition has moved. Each move lowers the sum of the squares of the sizes, so this ends. */
+    /**
+     * Moves partitions from fuller members to emptier ones, and returns whether it has moved any. Each move lowers the sum of the squares of the sizes, so this ends.
+     */
     private boolean balance() {
         boolean moved = false;
         TreeSet<Share> donors = new TreeSet<>(bySize);

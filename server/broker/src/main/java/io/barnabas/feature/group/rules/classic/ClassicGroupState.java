@@ -53,7 +53,9 @@ enum ClassicGroupState {
         };
     }
 
-    /** As Kafka's protocol and tools spell it. */
+    /**
+     * The name as Kafka's protocol and tools spell it.
+     */
     @Override
     public String toString() {
         return text;

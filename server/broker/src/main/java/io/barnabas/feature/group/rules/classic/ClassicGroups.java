@@ -46,7 +46,9 @@ public final class ClassicGroups {
         return groups.containsKey(groupId);
     }
 
-    /** Returns null if the group is not in memory. */
+    /**
+     * Returns a snapshot of a group, or null if it is not in memory.
+     */
     public @Nullable ClassicSnapshot snapshot(String groupId) {
         ClassicGroup group = groups.get(groupId);
         return group == null ? null : ClassicSnapshot.of(group);

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** A classic group in memory, for its conversion to a consumer group. */
 public record ClassicSnapshot(@Nullable String protocolType, int generation, List<Member> members) {
     /**
+     * A member of the group.
+     *
      * @param metadata all but the subscription
      * @param protocols the subscription for each protocol, the preferred one first
      */

@@ -15,7 +15,11 @@ final class GroupMetadata {
 
     private final Function<String, List<CoordinatorRecord>> replaced;
 
-    /** @param replaced returns the tombstones that must precede the record of a group */
+    /**
+     * Creates the converter.
+     *
+     * @param replaced returns the tombstones that must precede the record of a group
+     */
     GroupMetadata(Function<String, List<CoordinatorRecord>> replaced) {
         this.replaced = replaced;
     }

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JoinGroup that waits for its answer.
+ * A JoinGroup that waits for its response.
  *
  * @param from who sent it
  * @param data the request
@@ -53,7 +53,9 @@ record JoinRequest(
         return from.apiVersion() >= FIRST_VERSION_SKIPPING_ASSIGNMENT;
     }
 
-    /** Version 0 has one timeout for both purposes. */
+    /**
+     * The member's rebalance timeout. Version 0 has one timeout for both purposes.
+     */
     int rebalanceTimeoutMs() {
         return from.apiVersion() == 0 ? data.sessionTimeoutMs() : data.rebalanceTimeoutMs();
     }

@@ -8,7 +8,7 @@ final class MemberChecks {
     private MemberChecks() {}
 
     /**
-     * NONE, if the member is in the group and no other has taken its place (KIP-345).
+     * Returns NONE if the member is in the group and no other has taken its place (KIP-345).
      *
      * @param instanceId null for a dynamic member
      */

@@ -6,20 +6,25 @@ import io.barnabas.feature.group.rules.common.GroupDecision;
 import io.barnabas.feature.group.rules.common.GroupTimers;
 import org.jspecify.annotations.Nullable;
 
-/** Sessions of members: how long each may stay silent. */
+/**
+ * Times the sessions of members, which limit how long each may stay silent.
+ */
 final class Sessions {
     /**
-     * A new member does not know its id, so it cannot send heartbeats while it waits for its first rebalance. If its
-     * connection breaks, it returns with a new id. This time limit removes the old entry.
+     * The session timeout of a new member. It does not know its id, so it cannot send heartbeats while it waits for its first rebalance. If its connection breaks, it returns with a new id. This time limit removes the old entry.
      */
     static final long NEW_MEMBER_JOIN_TIMEOUT_MS = 5 * 60 * 1000L;
 
     /** Called when the session of a member has expired. */
     interface Expiry {
-        /** A member's session has run out. */
+        /**
+         * Called when a member's session has expired.
+         */
         void onMemberExpired(GroupDecision decision, ClassicGroup group, ClassicGroupMember member);
 
-        /** No client has joined with this id before the timeout. */
+        /**
+         * Called when no client has joined with this id before the timeout.
+         */
         void onPendingMemberExpired(GroupDecision decision, ClassicGroup group, String memberId);
     }
 
@@ -35,17 +40,23 @@ final class Sessions {
         expiry = listener;
     }
 
-    /** The member has sent a request: its session restarts. */
+    /**
+     * Restarts a member's session.
+     */
     void restart(ClassicGroup group, ClassicGroupMember member) {
         start(group, member, member.sessionTimeoutMs());
     }
 
-    /** The member joined for the first time. */
+    /**
+     * Starts the session of a member that has joined for the first time.
+     */
     void startNew(ClassicGroup group, ClassicGroupMember member) {
         start(group, member, NEW_MEMBER_JOIN_TIMEOUT_MS);
     }
 
-    /** A static member has returned, perhaps before its first generation. */
+    /**
+     * Starts the session of a static member that has returned, perhaps before its first generation.
+     */
     void startAgain(ClassicGroup group, ClassicGroupMember member) {
         if (member.isNew()) {
             startNew(group, member);
@@ -70,7 +81,9 @@ final class Sessions {
         }
     }
 
-    /** A client was given an id and must join with it before the timeout. */
+    /**
+     * Starts the time within which a client must join with the id that it was given.
+     */
     void startPending(ClassicGroup group, String memberId, long timeoutMs) {
         timers.scheduleSession(group, memberId, timeoutMs, decision -> {
             if (group.pendingMembers().contains(memberId)) {

@@ -88,7 +88,9 @@ final class StaticMembers {
         return "Member " + member + " " + what + "; client reason: " + join.reason();
     }
 
-    /** Answers the requests that still wait under the old id. */
+    /**
+     * Fails the requests that still wait under the old id with FENCED_INSTANCE_ID.
+     */
     private static void fence(ClassicGroup group, ClassicGroupMember member) {
         JoinRequest join = group.takeAwaitedJoin(member);
         if (join != null) {
@@ -136,7 +138,7 @@ final class StaticMembers {
     }
 
     /**
-     * A client that supports skipping the assignment learns that it is the leader (KIP-814). An older client would
+     * Builds the response for a static member that has returned. A client that supports skipping the assignment learns that it is the leader (KIP-814). An older client would
      * compute an assignment for the stable group, so it gets the old id of the leader.
      */
     private static JoinGroupResponseData welcome(

@@ -47,7 +47,9 @@ record SubscribedTopics(boolean known, Set<String> topics) {
                 .sum();
     }
 
-    /** Unknown topics may be subscribed. */
+    /**
+     * Whether a member may be subscribed to the topic, which is always so if the topics are unknown.
+     */
     boolean mayContain(String topic) {
         return !known || topics.contains(topic);
     }

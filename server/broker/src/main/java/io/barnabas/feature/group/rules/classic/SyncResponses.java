@@ -3,7 +3,9 @@ package io.barnabas.feature.group.rules.classic;
 import io.barnabas.common.message.SyncGroupResponseData;
 import io.barnabas.common.protocol.Errors;
 
-/** Answers to SyncGroup. */
+/**
+ * Builds SyncGroup responses.
+ */
 final class SyncResponses {
     private SyncResponses() {}
 
@@ -14,7 +16,9 @@ final class SyncResponses {
                 .setProtocolName(null);
     }
 
-    /** What the member is assigned in the group's generation. */
+    /**
+     * The response with the member's assignment in the group's generation.
+     */
     static SyncGroupResponseData assignment(ClassicGroup group, ClassicGroupMember member) {
         return new SyncGroupResponseData()
                 .setProtocolType(group.protocolType())

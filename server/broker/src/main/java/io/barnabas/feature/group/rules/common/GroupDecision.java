@@ -20,7 +20,9 @@ public final class GroupDecision {
         this.nowMs = nowMs;
     }
 
-    /** Ms since the epoch. */
+    /**
+     * The time of the event, in ms since the epoch.
+     */
     public long nowMs() {
         return nowMs;
     }
@@ -32,7 +34,9 @@ public final class GroupDecision {
         onFailed.add(failed);
     }
 
-    /** The records need not be written atomically. If they are too large for one batch, the first ones may be written alone. */
+    /**
+     * Declares that the records need not be written atomically. If they are too large for one batch, the first ones may be written alone.
+     */
     public void allowSeveralBatches() {
         divisible = true;
     }

@@ -41,7 +41,11 @@ public final class StoredGroups {
         return memory;
     }
 
-    /** Applies a committed or uncommitted record outside transactions. */
+    /**
+     * Applies a committed or uncommitted record outside transactions.
+     *
+     * @throws IllegalArgumentException if it is neither an offset nor a classic group
+     */
     public void replay(long offset, CoordinatorRecord record) {
         if (record.key() instanceof OffsetCommitKey key) {
             TopicPartition partition = partition(key);
@@ -115,7 +119,9 @@ public final class StoredGroups {
         return new TopicPartition(known == null ? key.topic() : known, key.partition());
     }
 
-    /** A topic was deleted. */
+    /**
+     * Drops the shared name of a deleted topic.
+     */
     public void forgetName(String topic) {
         topicNames.remove(topic);
     }

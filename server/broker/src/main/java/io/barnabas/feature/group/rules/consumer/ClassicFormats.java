@@ -28,12 +28,20 @@ import org.jspecify.annotations.Nullable;
 final class ClassicFormats {
     private ClassicFormats() {}
 
-    /** @throws ApiException INCONSISTENT_GROUP_PROTOCOL if the bytes are not a subscription */
+    /**
+     * Parses a subscription.
+     *
+     * @throws ApiException INCONSISTENT_GROUP_PROTOCOL if the bytes are not a subscription
+     */
     static ConsumerProtocolSubscription subscription(byte[] bytes) {
         return read(new ConsumerProtocolSubscription(), bytes);
     }
 
-    /** @throws ApiException INCONSISTENT_GROUP_PROTOCOL if the bytes are not an assignment */
+    /**
+     * Parses an assignment; no bytes are an empty one.
+     *
+     * @throws ApiException INCONSISTENT_GROUP_PROTOCOL if the bytes are not an assignment
+     */
     static ConsumerProtocolAssignment assignment(byte[] bytes) {
         ConsumerProtocolAssignment none = new ConsumerProtocolAssignment();
         return bytes.length == 0 ? none : read(none, bytes);
@@ -52,7 +60,9 @@ final class ClassicFormats {
         }
     }
 
-    /** Later versions only add fields at the end. */
+    /**
+     * The version of the bytes, at most the highest known one. Later versions only add fields at the end.
+     */
     private static short version(ApiMessage message, byte[] bytes) {
         return (short) Math.min(ByteBuffer.wrap(bytes).getShort(), message.highestSupportedVersion());
     }
@@ -82,7 +92,9 @@ final class ClassicFormats {
                 classic);
     }
 
-    /** What a member of a cooperative assignor keeps during a rebalance. */
+    /**
+     * The partitions that a member of a cooperative assignor keeps during a rebalance.
+     */
     static NavigableSet<PartitionId> owned(Subscription.Classic classic, MetadataImage image) {
         return known(PartitionId.fromTopics(
                 subscription(classic.protocols().get(0).bytes()).ownedPartitions(),
