@@ -99,6 +99,8 @@ public final class Broker {
     private volatile Controller controller;
 
     /**
+     * Creates and connects the components of a broker.
+     *
      * @param brokerId this broker's id
      * @param clusterId the cluster it belongs to
      * @param brokerConfigs the file's configuration with what is stored for this broker
@@ -319,7 +321,9 @@ public final class Broker {
         return handlers;
     }
 
-    /** Reads the quotas of clients and follows their changes. Completed when they apply: clients must wait for that. */
+    /**
+     * Reads the client quotas and follows their changes. The future completes when they apply. Clients must wait for that.
+     */
     public CompletableFuture<Void> loadClientQuotas() {
         return clientQuotas.start();
     }

@@ -103,7 +103,9 @@ final class BrokerAuthorizer implements AutoCloseable {
         }
     }
 
-    /** On a listener without logins, other brokers are anonymous. Without a permission they cannot replicate. */
+    /**
+     * Logs a warning if other brokers may not replicate from this one. On a listener without logins, they are anonymous and need a permission.
+     */
     private static void warnIfBrokersAreRefused(KafkaConfig config, AuthorizerConfig settings, AclStore acls) {
         String anonymous = KafkaPrincipal.ANONYMOUS.toString();
         if (config.listeners().interBrokerSecurityProtocol() != SecurityProtocol.PLAINTEXT

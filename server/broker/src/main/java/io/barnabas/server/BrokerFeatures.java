@@ -85,7 +85,11 @@ public final class BrokerFeatures {
         return reversed;
     }
 
-    /** @throws java.util.NoSuchElementException if the list has no feature of this class */
+    /**
+     * Returns the feature of this class.
+     *
+     * @throws java.util.NoSuchElementException if the list has no feature of this class
+     */
     public <F extends Feature> F get(Class<F> type) {
         return all.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
     }

@@ -46,7 +46,11 @@ public final class BrokerIdentity {
         return identity;
     }
 
-    /** @throws StartupException when a directory belongs to another cluster */
+    /**
+     * Checks that the log directories belong to this cluster.
+     *
+     * @throws StartupException when a directory belongs to another cluster
+     */
     public void throwIfOtherCluster(String clusterId) {
         remembered.forEach(
                 (dir, meta) -> meta.flatMap(MetaProperties::clusterId).ifPresent(found -> {

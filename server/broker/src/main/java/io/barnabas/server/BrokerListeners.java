@@ -49,7 +49,7 @@ final class BrokerListeners implements BrokerReconfigurable {
     private boolean usesTls;
 
     /**
-     * Blocks until the credentials of users are read, if a listener needs them.
+     * Sets up the security of the configured listeners. Blocks until the credentials of users are read, if a listener needs them.
      *
      * @param tokens null if there are no delegation tokens
      * @throws StartupException if a listener cannot be protected as its settings say

@@ -35,7 +35,9 @@ public record BrokerPlugins(
         BrokerPlugins load(PluginHost host);
     }
 
-    /** Asks the plugins that follow the changed settings, and then the policy. Null if the broker cannot have plugins. */
+    /**
+     * Returns the check of changed broker settings: first by the plugins that follow them, then by the policy. Null if the broker cannot have plugins.
+     */
     ConfigPolicy brokerConfigPolicy(Supplier<BrokerConfigs> current) {
         if (host == null) {
             return null;
@@ -55,7 +57,11 @@ public record BrokerPlugins(
         };
     }
 
-    /** @throws io.barnabas.common.config.ConfigException if a plugin cannot be loaded */
+    /**
+     * Loads the configured authorizer, policies and quota callback.
+     *
+     * @throws io.barnabas.common.config.ConfigException if a plugin cannot be loaded
+     */
     static BrokerPlugins load(PluginHost host) {
         for (PluginSetting setting : PluginSetting.of(host.config())) {
             if (List.of(Kind.AUTHORIZER, Kind.CREATE_TOPIC_POLICY, Kind.ALTER_CONFIG_POLICY, Kind.QUOTA_CALLBACK)

@@ -37,7 +37,9 @@ final class BrokerReconfigurables {
                 config -> logManager.reconfigureDefaultLogConfig(LogConfig.of(config.topicConfigDefaults())));
     }
 
-    /** The expiration time of idle producers. It applies from the next check on. */
+    /**
+     * Applies a changed expiration time of idle producers. It applies from the next check on.
+     */
     static BrokerReconfigurable producers(LogManager logManager) {
         return new Part(
                 names(TransactionConfigs.PRODUCER_ID_EXPIRATION_MS),
@@ -45,12 +47,16 @@ final class BrokerReconfigurables {
                         config.get(TransactionConfigs.PRODUCER_ID_EXPIRATION_MS)));
     }
 
-    /** Every request with a transaction reads whether transactions are verified. */
+    /**
+     * Marks the verification of transactions as reconfigurable. There is nothing to apply, because every transactional request reads the setting.
+     */
     static BrokerReconfigurable verification() {
         return new Part(names(TransactionConfigs.TRANSACTION_PARTITION_VERIFICATION_ENABLE), config -> {});
     }
 
-    /** How many connections there may be. */
+    /**
+     * Applies changed connection limits.
+     */
     static BrokerReconfigurable connections(SocketServer socketServer) {
         return new Part(
                 names(
@@ -62,12 +68,16 @@ final class BrokerReconfigurables {
                 config -> socketServer.updateConnectionLimits(Listeners.connectionLimits(config)));
     }
 
-    /** The certificates of listeners and links. */
+    /**
+     * Applies changed certificates to listeners and links.
+     */
     static BrokerReconfigurable certificates(BrokerSecurity security) {
         return new Part(security.reconfigurableConfigs(), security::reconfigure);
     }
 
-    /** Threads, memory and speed of compaction. */
+    /**
+     * Applies changed threads, memory and speed to the log cleaner.
+     */
     static BrokerReconfigurable cleaner(LogCleaner cleaner) {
         return new Part(
                 names(
@@ -80,7 +90,9 @@ final class BrokerReconfigurables {
                 config -> cleaner.reconfigure(LogSettings.cleaner(config)));
     }
 
-    /** How many fetchers there are for each leader. */
+    /**
+     * Applies a changed number of fetchers per leader.
+     */
     static BrokerReconfigurable fetchers(LeaderFetchers fetchers) {
         return new Part(
                 names(ReplicationConfigs.NUM_REPLICA_FETCHERS),

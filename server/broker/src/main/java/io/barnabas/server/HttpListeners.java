@@ -13,7 +13,9 @@ final class HttpListeners {
 
     private HttpListeners() {}
 
-    /** Returns null if it cannot start. */
+    /**
+     * Starts the HTTP listener. Returns null if it cannot start.
+     */
     static HttpListener start(BrokerView broker) {
         Optional<HttpListener> found = ServiceLoader.load(HttpListener.class).findFirst();
         if (found.isEmpty()) {

@@ -64,10 +64,14 @@ public final class KafkaServer {
     private static final long STARTUP_PATIENCE_MS = 1_000;
 
     private static final long RECORD_STOP_MS = 2_000;
-    /** For one attempt to connect to another broker. */
+    /**
+     * The time-out of one attempt to connect to another broker.
+     */
     private static final int CONNECT_TIMEOUT_MS = 10_000;
 
-    /** Uses the file's settings until the broker knows its id, and then also the overrides in ZooKeeper. */
+    /**
+     * The settings in effect: those of the file until the broker knows its id, and then also the overrides in ZooKeeper.
+     */
     private KafkaConfig config;
 
     private BrokerConfigs brokerConfigs;
@@ -84,14 +88,20 @@ public final class KafkaServer {
     private LogManager logManager;
     private LogRewrites rewrites;
     private BrokerFeatures logFeatures;
-    /** Null if log.cleaner.enable is false. */
+    /**
+     * The log cleaner; null if log.cleaner.enable is false.
+     */
     private LogCleaner cleaner;
 
     private volatile Broker broker;
-    /** Null until it takes part in the cluster. */
+    /**
+     * The broker, once it takes part in the cluster; null before.
+     */
     private Broker started;
 
-    /** Null without authorizer.class.name. */
+    /**
+     * The ACL authorizer; null without authorizer.class.name.
+     */
     private BrokerAuthorizer authorizer;
 
     private PluginHost plugins;
@@ -202,7 +212,11 @@ public final class KafkaServer {
         return overrides;
     }
 
-    /** @throws StartupException if a feature cannot read its state in time */
+    /**
+     * Waits until each feature has read its state.
+     *
+     * @throws StartupException if a feature cannot read its state in time
+     */
     private void await(List<Feature> features, Function<Feature, CompletableFuture<Void>> read) {
         for (Feature feature : features) {
             BrokerCoordination.await(
@@ -304,7 +318,9 @@ public final class KafkaServer {
                 time);
     }
 
-    /** Has all ACLs before a listener accepts requests. */
+    /**
+     * Creates the authorizer. It loads all ACLs before a listener accepts requests.
+     */
     private Authorizer authorizer() {
         if (config.get(SecurityConfigs.AUTHORIZER_CLASS_NAME).isEmpty()) {
             return Authorizer.ALLOW_ALL;
@@ -313,7 +329,9 @@ public final class KafkaServer {
         return authorizer.authorizer();
     }
 
-    /** Called on the thread that detected the failure. If no directory is left, the broker ends without an orderly shutdown. */
+    /**
+     * Stops serving a failed log directory. Called on the thread that detected the failure. If no directory is left, the broker ends without an orderly shutdown.
+     */
     private void onLogDirFailure(LogDir dir) {
         if (logManager.areAllOffline()) {
             LOG.error("Shutdown broker because all log dirs in {} have failed", config.logDirs());

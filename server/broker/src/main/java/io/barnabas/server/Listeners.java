@@ -34,7 +34,11 @@ final class Listeners {
                         config.get(NetworkConfigs.QUEUED_MAX_REQUEST_BYTES)));
     }
 
-    /** @param protections by the names of the listeners */
+    /**
+     * Returns the endpoints that the socket server binds.
+     *
+     * @param protections by the names of the listeners
+     */
     static List<ListenerEndpoint> endpoints(KafkaConfig config, Map<String, ListenerSecurity> protections) {
         return config.listeners().listeners().stream()
                 .map(listener -> new ListenerEndpoint(
@@ -43,7 +47,7 @@ final class Listeners {
     }
 
     /**
-     * Half as many threads as processors, or fewer if the setting says so. The other half serves followers, clients and
+     * Returns the number of network threads: half the processors, or fewer if the setting says so. The other half serves followers, clients and
      * the disk. More threads only pass work to each other: three on two processors cost 30 % more CPU time than one.
      */
     private static int networkThreads(int limit) {

@@ -18,9 +18,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
-/** The values of the broker as a whole, under Apache Kafka's names. */
+/**
+ * The metrics of the broker as a whole, under Apache Kafka's names.
+ */
 final class ServerMetrics {
-    /** What the broker does. The numbers are Apache's. */
+    /**
+     * The values of the BrokerState metric. The numbers are Apache's.
+     */
     enum State {
         STARTING(1),
         RUNNING(3),
@@ -35,7 +39,9 @@ final class ServerMetrics {
     }
 
     private static final String DOMAIN = "kafka.server";
-    /** Where Linux counts the bytes that the process has read from disks and written to them. */
+    /**
+     * The file in which Linux counts the bytes that the process has read from disks and written to them.
+     */
     private static final Path DISK_BYTES = Path.of("/proc/self/io");
 
     private final Metrics metrics;
@@ -52,7 +58,7 @@ final class ServerMetrics {
     }
 
     /**
-     * Shows the values.
+     * Registers the metrics.
      *
      * @param partitions visits each partition of this broker
      */

@@ -31,7 +31,11 @@ public record AuthorizerConfig(Set<String> superUsers, boolean allowEveryoneIfNo
         superUsers = Set.copyOf(superUsers);
     }
 
-    /** @throws ConfigException if a setting is invalid */
+    /**
+     * Reads the authorizer's settings.
+     *
+     * @throws ConfigException if a setting is invalid
+     */
     public static AuthorizerConfig of(KafkaConfig config) {
         return new AuthorizerConfig(
                 superUsers(config.originals().getOrDefault(SUPER_USERS, "")),
@@ -39,7 +43,9 @@ public record AuthorizerConfig(Set<String> superUsers, boolean allowEveryoneIfNo
                 config.get(BarnabasConfigs.AUTHORIZER_DENIAL_LOG_INTERVAL_MS));
     }
 
-    /** Semicolons separate them, because names in certificates contain commas. */
+    /**
+     * Parses super.users. Semicolons separate the users, because names in certificates contain commas.
+     */
     private static Set<String> superUsers(String value) {
         Set<String> users = new HashSet<>();
         for (String user : value.split(";")) {
@@ -64,7 +70,11 @@ public record AuthorizerConfig(Set<String> superUsers, boolean allowEveryoneIfNo
         return Boolean.parseBoolean(value);
     }
 
-    /** The connection of authorizer.zookeeper.*, if any of these settings places the ACLs elsewhere. */
+    /**
+     * The connection of authorizer.zookeeper.*, if any of these settings places the ACLs elsewhere.
+     *
+     * @throws ConfigException if a time-out is not a number
+     */
     public static Optional<ZooKeeperConfig> separateZooKeeper(KafkaConfig config) {
         Map<String, String> own = new HashMap<>();
         config.originals().forEach((key, value) -> {

@@ -36,9 +36,12 @@ final class BrokerChangeRules {
     private BrokerChangeRules() {}
 
     /**
+     * Checks that a running broker can take these overrides.
+     *
      * @param overrides all overrides as they would be
      * @param touched the keys among them that are being set now
      * @param perBroker whether one broker is meant, not all
+     * @throws ApiException INVALID_REQUEST if it cannot
      */
     static void throwIfInvalid(
             BrokerConfigs brokers, Map<String, String> overrides, Collection<String> touched, boolean perBroker) {
@@ -99,7 +102,7 @@ final class BrokerChangeRules {
     }
 
     /**
-     * A known key that cannot be changed. Unknown keys are for plugins and are accepted. A fixed secret with the prefix of a
+     * Whether this is a known key that cannot be changed. Unknown keys are for plugins and are accepted. A fixed secret with the prefix of a
      * listener would have no effect, and would be stored in clear text.
      */
     private static boolean isFixed(String name) {
@@ -125,7 +128,9 @@ final class BrokerChangeRules {
                         .isPresent();
     }
 
-    /** Classes are loaded at the start. Accepting others without an effect would mislead. */
+    /**
+     * Refuses changes of the settings that name a class. Classes are loaded at the start. Accepting others without an effect would mislead.
+     */
     private static void throwIfClass(Collection<String> touched) {
         Set<String> classes = new TreeSet<>(touched);
         classes.removeIf(name -> !CLASSES.contains(ConfigSynonyms.baseName(name)));
@@ -137,7 +142,9 @@ final class BrokerChangeRules {
         }
     }
 
-    /** A pool may at most double or halve in one step, so that a typing error does not stop the broker. */
+    /**
+     * Checks changed sizes of thread pools. A pool may at most double or halve in one step, so that a typing error does not stop the broker.
+     */
     private static void throwIfThreadsJump(KafkaConfig before, KafkaConfig after) {
         for (ConfigKey<Integer> pool : THREAD_POOLS) {
             int current = before.get(pool);
@@ -178,7 +185,9 @@ final class BrokerChangeRules {
         }
     }
 
-    /** The local retention of tiered storage must not exceed the total retention. -1 means no limit, -2 the total retention. */
+    /**
+     * Checks that the local retention of tiered storage does not exceed the total retention. -1 means no limit, -2 the total retention.
+     */
     private static void throwIfLocalExceedsTotal(
             ConfigKey<Long> localKey, String totalKey, long total, KafkaConfig after) {
         long local = after.get(localKey);

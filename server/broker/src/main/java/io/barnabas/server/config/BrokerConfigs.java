@@ -45,13 +45,15 @@ public final class BrokerConfigs {
         this.effective = effective(fileConfig, defaultOverrides, brokerOverrides);
     }
 
-    /** Without any dynamic configuration. */
+    /**
+     * Returns the file's configuration without dynamic overrides.
+     */
     public static BrokerConfigs of(KafkaConfig fileConfig) {
         return new BrokerConfigs(fileConfig, Map.of(), Map.of());
     }
 
     /**
-     * With these overrides of all brokers (znode brokers/&lt;default&gt;).
+     * Returns a copy with these overrides of all brokers (znode brokers/&lt;default&gt;).
      *
      * @throws ConfigException when the broker could not run with them
      */
@@ -60,7 +62,7 @@ public final class BrokerConfigs {
     }
 
     /**
-     * With these overrides of this broker (znode brokers/ID).
+     * Returns a copy with these overrides of this broker (znode brokers/ID).
      *
      * @throws ConfigException when the broker could not run with them
      */
@@ -131,7 +133,9 @@ public final class BrokerConfigs {
         return KafkaConfig.ofResolved(settings);
     }
 
-    /** An override of a duration replaces its synonyms in other units. Otherwise a synonym in the file could still apply. */
+    /**
+     * Puts overrides into the settings. An override of a duration replaces its synonyms in other units. Otherwise a synonym in the file could still apply.
+     */
     private static void override(Map<String, String> settings, Map<String, String> overrides) {
         overrides.forEach((name, value) -> {
             if (!ConfigSynonyms.isListenerKey(name)) {
@@ -141,7 +145,9 @@ public final class BrokerConfigs {
         });
     }
 
-    /** The configuration that counts now. */
+    /**
+     * The configuration in effect.
+     */
     public KafkaConfig effective() {
         return effective;
     }

@@ -10,6 +10,8 @@ public interface BrokerReconfigurable {
      */
     Set<String> reconfigurableConfigs();
 
-    /** At least one of its keys has another value. One call at a time, in the order of the changes; may take a while. */
+    /**
+     * Applies the new settings, after at least one of its keys has changed. Calls come one at a time, in the order of the changes, and may take a while.
+     */
     void reconfigure(KafkaConfig before, KafkaConfig after);
 }

@@ -32,7 +32,9 @@ final class ConfigAdvice {
             Map.entry("replica.lag.max.messages", "replica.lag.time.max.ms"),
             Map.entry("controlled.shutdown.socket.timeout.ms", "controller.socket.timeout.ms"));
 
-    /** Not the broker's own keys, but read by plugins or written for tools that read the same file. */
+    /**
+     * Keys that are not the broker's own. Plugins read them, or tools that use the same file.
+     */
     private static final Set<String> FOREIGN = Set.of("super.users", "allow.everyone.if.no.acl.found");
 
     private static final List<String> FOREIGN_PREFIXES =
@@ -44,7 +46,9 @@ final class ConfigAdvice {
 
     private ConfigAdvice() {}
 
-    /** One line each, at most one for all keys without effect. */
+    /**
+     * Returns the warnings, one line each. All keys without effect share one line.
+     */
     static List<String> warnings(KafkaConfig config) {
         List<String> warnings = new ArrayList<>();
         List<String> withoutEffect = new ArrayList<>();

@@ -26,9 +26,10 @@ public final class ConfigChanges {
     private ConfigChanges() {}
 
     /**
-     * IncrementalAlterConfigs of a topic.
+     * Applies IncrementalAlterConfigs to the overrides of a topic.
      *
      * @param current the overrides the topic has
+     * @throws ApiException INVALID_REQUEST, INVALID_CONFIG or POLICY_VIOLATION if the change is refused
      */
     public static Map<String, String> alterTopic(
             KafkaConfig config, String topic, Map<String, String> current, List<ConfigOp> ops) {
@@ -48,7 +49,11 @@ public final class ConfigChanges {
         });
     }
 
-    /** AlterConfigs of a topic: what is not named goes back to its default. */
+    /**
+     * Applies AlterConfigs to a topic. A setting that is not named goes back to its default.
+     *
+     * @throws ApiException INVALID_REQUEST, INVALID_CONFIG or POLICY_VIOLATION if the change is refused
+     */
     public static Map<String, String> replaceTopic(KafkaConfig config, String topic, Map<String, String> replacement) {
         throwIfNull(replacement);
         throwIfNotTopic(topic);
@@ -61,10 +66,11 @@ public final class ConfigChanges {
     }
 
     /**
-     * IncrementalAlterConfigs of a broker.
+     * Applies IncrementalAlterConfigs to the overrides that a broker has in effect.
      *
      * @param resourceName the broker's id, or empty for the default of all brokers
      * @param brokers the configuration of the broker that answers
+     * @throws ApiException INVALID_REQUEST, INVALID_CONFIG or POLICY_VIOLATION if the change is refused
      */
     public static Map<String, String> alterBroker(
             BrokerConfigs brokers, int brokerId, String resourceName, List<ConfigOp> ops) {
@@ -78,11 +84,12 @@ public final class ConfigChanges {
     }
 
     /**
-     * IncrementalAlterConfigs of a broker.
+     * Applies IncrementalAlterConfigs to the stored overrides of a broker.
      *
      * @param resourceName the broker's id, or empty for the default of all brokers
      * @param brokers the configuration of the broker that answers
      * @param current the overrides that are stored
+     * @throws ApiException INVALID_REQUEST, INVALID_CONFIG or POLICY_VIOLATION if the change is refused
      */
     public static Map<String, String> alterBroker(
             BrokerConfigs brokers, int brokerId, String resourceName, Map<String, String> current, List<ConfigOp> ops) {
@@ -99,7 +106,11 @@ public final class ConfigChanges {
         });
     }
 
-    /** AlterConfigs of a broker or of the default of all brokers: what is not named is no longer overridden. */
+    /**
+     * Applies AlterConfigs to a broker or to the default of all brokers. A setting that is not named is no longer overridden.
+     *
+     * @throws ApiException INVALID_REQUEST or POLICY_VIOLATION if the change is refused
+     */
     public static Map<String, String> replaceBroker(
             BrokerConfigs brokers, int brokerId, String resourceName, Map<String, String> replacement) {
         throwIfNull(replacement);
@@ -110,9 +121,10 @@ public final class ConfigChanges {
     }
 
     /**
-     * IncrementalAlterConfigs of a group.
+     * Applies IncrementalAlterConfigs to the overrides of a group.
      *
      * @param current the overrides the group has. Those that stay may be outside this broker's limits
+     * @throws ApiException INVALID_REQUEST or INVALID_CONFIG if the change is refused
      */
     public static Map<String, String> alterGroup(KafkaConfig config, Map<String, String> current, List<ConfigOp> ops) {
         throwIfMalformed(ops);
@@ -134,7 +146,11 @@ public final class ConfigChanges {
         return changed;
     }
 
-    /** AlterConfigs of a group: what is not named goes back to the broker's value. */
+    /**
+     * Applies AlterConfigs to a group. A setting that is not named goes back to the broker's value.
+     *
+     * @throws ApiException INVALID_REQUEST or INVALID_CONFIG if the change is refused
+     */
     public static Map<String, String> replaceGroup(KafkaConfig config, Map<String, String> replacement) {
         List<ConfigOp> ops = new ArrayList<>();
         replacement.forEach((name, value) -> ops.add(new ConfigOp(name, ConfigOp.Type.SET, value)));
@@ -196,7 +212,11 @@ public final class ConfigChanges {
         return text.isEmpty() ? new ArrayList<>() : new ArrayList<>(List.of(text.split(",")));
     }
 
-    /** Refuses changes that name a key twice or have no value. */
+    /**
+     * Refuses changes that name a key twice or have no value.
+     *
+     * @throws ApiException INVALID_REQUEST for such a change
+     */
     public static void throwIfMalformed(List<ConfigOp> ops) {
         Set<String> names = new HashSet<>();
         Set<String> nulls = new TreeSet<>();

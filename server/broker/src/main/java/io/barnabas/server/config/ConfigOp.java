@@ -17,13 +17,17 @@ public record ConfigOp(String name, Type type, String value) {
         Objects.requireNonNull(type, "type");
     }
 
-    /** Without the value, which may be a secret. */
+    /**
+     * Returns the operation and the key. It omits the value, which may be a secret.
+     */
     @Override
     public String toString() {
         return type + " " + name;
     }
 
-    /** Numbered as on the wire. */
+    /**
+     * The operations, numbered as on the wire.
+     */
     public enum Type {
         /** Replaces the value. */
         SET(0),
@@ -44,7 +48,11 @@ public record ConfigOp(String name, Type type, String value) {
             return id;
         }
 
-        /** @return empty for a number that means nothing */
+        /**
+         * Returns the operation with this id.
+         *
+         * @return empty for a number that means nothing
+         */
         public static Optional<Type> forId(byte id) {
             return Arrays.stream(values()).filter(each -> each.id == id).findFirst();
         }

@@ -10,7 +10,9 @@ public enum ConfigSource {
     DYNAMIC_DEFAULT_BROKER_CONFIG(3),
     /** server.properties. */
     STATIC_BROKER_CONFIG(4),
-    /** Built in. */
+    /**
+     * The built-in default.
+     */
     DEFAULT_CONFIG(5),
     /** Level of a logger (KIP-412). */
     DYNAMIC_BROKER_LOGGER_CONFIG(6),

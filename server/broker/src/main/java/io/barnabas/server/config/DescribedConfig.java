@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One line of an answer to DescribeConfigs.
+ * One entry of a DescribeConfigs response.
  *
  * @param name the key
  * @param value its value as text; null when it has none and when it is a secret
@@ -34,10 +34,16 @@ public record DescribedConfig(
         return type.map(ConfigType::id).orElse((byte) 0);
     }
 
-    /** @param value as text, null for a secret */
+    /**
+     * One place that gives a key a value.
+     *
+     * @param value as text, null for a secret
+     */
     public record Synonym(String name, String value, ConfigSource source) {}
 
-    /** The first synonym defines the value. Without any, it is the built-in default. */
+    /**
+     * Returns the source of the first synonym, which defines the value. Without synonyms, it is the built-in default.
+     */
     static ConfigSource sourceOf(List<Synonym> synonyms) {
         return synonyms.isEmpty()
                 ? ConfigSource.DEFAULT_CONFIG

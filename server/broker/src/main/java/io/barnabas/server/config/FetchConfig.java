@@ -1,7 +1,7 @@
 package io.barnabas.server.config;
 
 /**
- * Limits of answering fetches.
+ * The limits of fetch responses and fetch sessions.
  *
  * @param fetchMaxBytes largest answer to a consumer, bytes
  * @param incrementalFetchSessionCacheSlots fetch sessions remembered (KIP-227)

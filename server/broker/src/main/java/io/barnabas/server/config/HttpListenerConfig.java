@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * {@code barnabas.http.listener}.
+ * The parsed value of {@code barnabas.http.listener}.
  *
  * @param host name or address, IPv6 without brackets; empty for all interfaces
  * @param port TCP port; 0 lets the system choose

@@ -43,6 +43,8 @@ public final class KafkaConfig {
     }
 
     /**
+     * Resolves and validates a broker's settings.
+     *
      * @param settings keys and values as in server.properties; unknown keys are kept in {@link #originals()}
      * @throws ConfigException when a value cannot be used; its message is one line naming key and value
      */
@@ -51,12 +53,16 @@ public final class KafkaConfig {
         return ofResolved(ConfigProviders.resolve(settings));
     }
 
-    /** Asks no configuration provider, so it does not block. */
+    /**
+     * Validates settings without calling configuration providers, so it does not block.
+     */
     static KafkaConfig ofResolved(Map<String, String> settings) {
         return new KafkaConfig(withSynonyms(settings));
     }
 
-    /** broker.id and node.id are two names of the same setting. */
+    /**
+     * Completes broker.id and node.id, which are two names of the same setting.
+     */
     private static Map<String, String> withSynonyms(Map<String, String> settings) {
         Map<String, String> completed = new HashMap<>(settings);
         if (settings.containsKey("broker.id")) {
@@ -67,7 +73,11 @@ public final class KafkaConfig {
         return completed;
     }
 
-    /** A copy in which these settings replace or add to the present ones. */
+    /**
+     * A copy in which these settings replace or add to the present ones.
+     *
+     * @throws ConfigException if the resulting settings are invalid
+     */
     public KafkaConfig with(Map<String, String> changes) {
         Map<String, String> changed = new HashMap<>(originals);
         changed.putAll(changes);
@@ -76,7 +86,9 @@ public final class KafkaConfig {
 
     // Any key.
 
-    /** What was configured, unread, unknown keys included. May hold secrets: do not print. */
+    /**
+     * The settings as they were given, unparsed, including unknown keys. May hold secrets: do not print.
+     */
     public Map<String, String> originals() {
         return originals;
     }
@@ -91,7 +103,11 @@ public final class KafkaConfig {
         return key.cast(value(key.name()));
     }
 
-    /** The value of a key whose name is known only at run time, null when it has none. */
+    /**
+     * The value of a key whose name is known only at run time, null when it has none.
+     *
+     * @throws IllegalArgumentException if the key is not a broker setting
+     */
     public Object value(String key) {
         Object value = values.get(key);
         if (value == null && !values.containsKey(key)) {
@@ -189,7 +205,11 @@ public final class KafkaConfig {
         return BrokerRules.maxConnectionsPerIpOverrides(this);
     }
 
-    /** What {@code listener.name.NAME.KEY} sets, 1 or more; the largest int if it is not set. */
+    /**
+     * The limit that {@code listener.name.NAME.KEY} sets, 1 or more; the largest int if it is not set.
+     *
+     * @throws ConfigException if the value is not a positive number
+     */
     public int listenerLimit(String listener, String key) {
         return BrokerRules.listenerLimit(this, listener, key);
     }
@@ -260,7 +280,7 @@ public final class KafkaConfig {
     }
 
     /**
-     * Leaves out the reporters, which are checked when they are added. One that is stored in ZooKeeper must not stop all brokers.
+     * Checks that the broker supports these settings. It leaves out the reporters, which are checked when they are added. One that is stored in ZooKeeper must not stop all brokers.
      *
      * @throws ConfigException with the first of the other {@link #refusals}
      */

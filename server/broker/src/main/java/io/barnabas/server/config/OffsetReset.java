@@ -37,7 +37,12 @@ public record OffsetReset(Strategy strategy, Duration age) {
         BY_DURATION
     }
 
-    /** Reads a value that the settings have accepted. */
+    /**
+     * Reads a value that the settings have accepted.
+     *
+     * @throws IllegalArgumentException if the text has another form, or its duration is out of range
+     * @throws DateTimeParseException if the duration is malformed
+     */
     public static OffsetReset parse(String text) {
         if (text.equals("earliest") || text.equals("latest")) {
             return new OffsetReset(text.equals("latest") ? Strategy.LATEST : Strategy.EARLIEST, Duration.ZERO);

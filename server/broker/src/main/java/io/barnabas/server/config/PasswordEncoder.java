@@ -50,7 +50,7 @@ final class PasswordEncoder {
     private final SecureRandom random = new SecureRandom();
 
     /**
-     * Uses the algorithms in {@code password.encoder.*}.
+     * Creates an encoder with the algorithms in {@code password.encoder.*}.
      *
      * @param settings as in server.properties
      */

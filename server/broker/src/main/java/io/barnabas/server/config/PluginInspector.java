@@ -10,6 +10,10 @@ import java.util.Optional;
 public interface PluginInspector {
     Optional<String> inspect(PluginSetting plugin);
 
-    /** @param source the setting or the JAAS section that names the class */
+    /**
+     * Checks the class of a JAAS login module.
+     *
+     * @param source the setting or the JAAS section that names the class
+     */
     Optional<String> inspectLoginModule(String source, String className);
 }

@@ -31,7 +31,11 @@ public final class PropertiesFile {
         return settings;
     }
 
-    /** @throws ConfigException when the file cannot be read; the message names it */
+    /**
+     * Reads the file.
+     *
+     * @throws ConfigException when the file cannot be read; the message names it
+     */
     public static Map<String, String> read(Path file) {
         if (!Files.exists(file)) {
             throw new ConfigException("Cannot read configuration: " + file.toAbsolutePath() + " does not exist");

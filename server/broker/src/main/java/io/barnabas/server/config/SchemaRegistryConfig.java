@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The schema registry that a broker asks for schema ids.
+ * The schema registry in which a broker looks up schema ids.
  *
  * @param servers confluent.schema.registry.url, without user names and passwords
  * @param tls confluent.ssl.*; empty for the JDK's trusted certificates

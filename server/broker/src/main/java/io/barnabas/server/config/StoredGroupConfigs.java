@@ -21,10 +21,14 @@ public final class StoredGroupConfigs implements ConfigChangeListener {
     private final ConfigStore store;
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
 
-    /** By group id. The store limits their number. */
+    /**
+     * The settings of each group with overrides, by group id. The store limits their number.
+     */
     private final Map<String, GroupConfig> groups = new ConcurrentHashMap<>();
 
-    /** Reads follow one another, so that none overwrites the result of a later one. */
+    /**
+     * The latest read of all settings. Reads follow one another, so that none overwrites the result of a later one.
+     */
     private CompletableFuture<Void> lastRead = CompletableFuture.completedFuture(null);
 
     /** The changes during the running read, which may be newer than its result. Null between reads. */
@@ -47,7 +51,9 @@ public final class StoredGroupConfigs implements ConfigChangeListener {
         });
     }
 
-    /** Completes after the first read. */
+    /**
+     * Returns a future that completes after the first read, or fails with its error.
+     */
     public CompletableFuture<Void> loaded() {
         return loaded;
     }
@@ -87,7 +93,11 @@ public final class StoredGroupConfigs implements ConfigChangeListener {
         return store.readAll(ConfigEntity.GROUPS);
     }
 
-    /** @param stored null if the read has failed */
+    /**
+     * Applies the result of a read, and the changes that arrived during it.
+     *
+     * @param stored null if the read has failed
+     */
     private synchronized void onRead(Map<ConfigEntity, Map<String, String>> stored) {
         Map<ConfigEntity, Map<String, String>> newer = changed;
         changed = null;

@@ -54,14 +54,18 @@ public final class TopicConfigs {
         return defaults;
     }
 
-    /** If the limit is not set, it takes the value of the older key that covered both past and future (KIP-937). */
+    /**
+     * Completes a limit of timestamps. If the limit is not set, it takes the value of the older key that covered both past and future (KIP-937).
+     */
     private static void putTimestampLimit(Map<String, String> defaults, String key) {
         if (defaults.get(key).equals(Long.toString(Long.MAX_VALUE))) {
             defaults.put(key, defaults.get("message.timestamp.difference.max.ms"));
         }
     }
 
-    /** From inter.broker.protocol.version 3.0 on there is only one format, and the setting is ignored (KIP-724). */
+    /**
+     * Returns the message format version in effect. From inter.broker.protocol.version 3.0 on there is only one format, and the setting is ignored (KIP-724).
+     */
     private static String messageFormatVersion(KafkaConfig config) {
         if (config.interBrokerProtocolVersion().isAtLeast(MetadataVersion.IBP_3_0_IV1)) {
             return MetadataVersion.IBP_3_0_IV1.version();
@@ -98,7 +102,7 @@ public final class TopicConfigs {
     }
 
     /**
-     * Names first, then values, then values against each other.
+     * Checks a topic's overrides: first the names, then the values, then the values against each other.
      *
      * @throws ApiException INVALID_CONFIG for an unknown name or values that conflict
      * @throws ConfigException for a value that is wrong in itself
@@ -165,7 +169,9 @@ public final class TopicConfigs {
         }
     }
 
-    /** Tiered storage needs a remote storage system, which no ZooKeeper-mode cluster of ours has. */
+    /**
+     * Refuses the settings of tiered storage, which this broker does not have.
+     */
     private static void throwIfTiered(Map<String, Object> values) {
         if ((Boolean) values.get("remote.log.delete.on.disable") || (Boolean) values.get("remote.log.copy.disable")) {
             throw new ApiException(

@@ -15,7 +15,11 @@ final class TrustCheck {
 
     private TrustCheck() {}
 
-    /** @throws ConfigException if the trust store does not accept the certificate */
+    /**
+     * Checks that brokers with these TLS settings trust each other.
+     *
+     * @throws ConfigException if the trust store does not accept the certificate
+     */
     static void throwIfNotTrusted(TlsContext tls) {
         try {
             connect(tls, tls);
@@ -24,7 +28,11 @@ final class TrustCheck {
         }
     }
 
-    /** @throws ConfigException if a broker with the new settings and one with the present settings cannot connect */
+    /**
+     * Checks that brokers with the present and the new TLS settings can connect, in both directions.
+     *
+     * @throws ConfigException if a broker with the new settings and one with the present settings cannot connect
+     */
     static void throwIfNotCompatible(TlsContext present, TlsContext renewed) {
         try {
             connect(present, present);

@@ -35,7 +35,7 @@ public final class ControlledShutdown {
     private final Time time;
 
     /**
-     * From the configuration.
+     * The settings of a controlled shutdown.
      *
      * @param enabled controlled.shutdown.enable
      * @param maxRetries controlled.shutdown.max.retries: the number of attempts
@@ -63,7 +63,9 @@ public final class ControlledShutdown {
         this.time = time;
     }
 
-    /** Returns when this broker leads no partition that another could lead, or when the retries are used up. */
+    /**
+     * Runs the controlled shutdown. Returns when this broker leads no partition that another could lead, or when the retries are used up.
+     */
     public void run() {
         if (!settings.enabled() || finder.isAlone()) {
             return;
@@ -115,7 +117,9 @@ public final class ControlledShutdown {
         return false;
     }
 
-    /** Null when there was no answer. */
+    /**
+     * Sends one ControlledShutdown request and waits for the response. Returns null if none arrives.
+     */
     private ControlledShutdownResponseData ask(String id) throws InterruptedException {
         long patienceMs = finder.find().isPresent() ? settings.socketTimeoutMs() : CONTROLLER_PATIENCE_MS;
         CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
@@ -137,7 +141,9 @@ public final class ControlledShutdown {
         }
     }
 
-    /** The pause ends early if all other brokers have stopped, as in the shutdown of a whole cluster. */
+    /**
+     * Waits for the backoff. It ends early if all other brokers have stopped, as in the shutdown of a whole cluster.
+     */
     private void pause(long ms) throws InterruptedException {
         long endNs = time.nanoseconds() + TimeUnit.MILLISECONDS.toNanos(ms);
         CountDownLatch never = new CountDownLatch(1);

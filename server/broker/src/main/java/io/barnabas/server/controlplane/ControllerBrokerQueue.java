@@ -70,7 +70,9 @@ final class ControllerBrokerQueue {
         this.onOverflow = onOverflow;
     }
 
-    /** From the controller's thread. */
+    /**
+     * Queues a request. Called on the controller's thread.
+     */
     void send(ApiMessage request, short version, Consumer<ApiMessage> onResponse) {
         if (closed) {
             return;
@@ -165,12 +167,16 @@ final class ControllerBrokerQueue {
                         TimeUnit.MILLISECONDS);
     }
 
-    /** How many requests the broker has not answered. Thread-safe. */
+    /**
+     * The number of requests without a response. Thread-safe.
+     */
     int size() {
         return size.get();
     }
 
-    /** Drops what is queued; no answer is passed on any more. */
+    /**
+     * Drops the queued requests and closes the link. No response is passed on any more.
+     */
     void close() {
         closed = true;
         Loop.tryExecute(link.loop(), orders::clear);

@@ -202,7 +202,9 @@ public final class LinkToController implements ControllerLink, AutoCloseable {
         }
     }
 
-    /** A broker that is not the controller may answer ControlledShutdown with STALE_CONTROLLER_EPOCH. */
+    /**
+     * Whether the response comes from a broker that is not the controller. For ControlledShutdown, its error may be STALE_CONTROLLER_EPOCH.
+     */
     private static boolean isNotControllers(ApiMessage response) {
         if (response instanceof ControlledShutdownResponseData answer) {
             return answer.errorCode() == Errors.STALE_CONTROLLER_EPOCH.code()

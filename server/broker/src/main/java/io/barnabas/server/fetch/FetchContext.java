@@ -18,9 +18,13 @@ public record FetchContext(
         Kind kind, Errors error, FetchSession session, FetchSubscription subscription, List<FetchPartition> wanted) {
     /** The type of the request. */
     public enum Kind {
-        /** Without a session: all partitions are answered. */
+        /**
+         * A request without a session. The response contains all partitions.
+         */
         SESSIONLESS,
-        /** Names all partitions and would have a session from now on. */
+        /**
+         * A request that names all its partitions and opens a session, if the cache has room.
+         */
         FULL,
         /** Names only changed partitions. The response contains only partitions with changes. */
         INCREMENTAL,

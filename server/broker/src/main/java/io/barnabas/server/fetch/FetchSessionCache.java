@@ -29,7 +29,9 @@ public final class FetchSessionCache {
     private final int slots;
     private final long maxBytes;
     private final IntSupplier randomIds;
-    /** Changed under the lock. Metrics read it without. */
+    /**
+     * The sessions by id. They change under the lock, and metrics read them without it.
+     */
     private final Map<Integer, FetchSession> sessions = new ConcurrentHashMap<>();
 
     private final Meter evictions = new Meter("evictions");

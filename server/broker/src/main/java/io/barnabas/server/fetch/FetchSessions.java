@@ -101,7 +101,9 @@ public final class FetchSessions {
         return new FetchContext(FetchContext.Kind.INCREMENTAL, Errors.NONE, session, session.subscription(), active);
     }
 
-    /** A partition that is named twice keeps its first place and gets its last position, as in Apache Kafka. */
+    /**
+     * Returns the partitions of a full request. A partition that is named twice keeps its first place and gets its last position, as in Apache Kafka.
+     */
     private List<FetchPartition> partitionsOf(FetchRequestData request, short version) {
         Map<FetchSession.Key, FetchPartition> partitions = new LinkedHashMap<>();
         for (FetchTopic topic : request.topics()) {

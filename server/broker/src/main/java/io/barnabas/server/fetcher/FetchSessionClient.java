@@ -88,7 +88,9 @@ final class FetchSessionClient {
         }
     }
 
-    /** Whether offsets or epochs of a partition differ from those in the last request. */
+    /**
+     * Puts the partition's current position into the next request.
+     */
     void markChanged(FollowedPartition partition) {
         if (!partition.changed) {
             partition.changed = true;
@@ -117,7 +119,9 @@ final class FetchSessionClient {
         return request;
     }
 
-    /** All partitions of a session are named in one way: by id when all have one. */
+    /**
+     * Chooses the version of the next request. All partitions of a session are named in one way: by id when all have one.
+     */
     private void chooseVersion() {
         short next = withoutTopicId > 0
                 ? config.versions().fetchByName()
@@ -155,7 +159,7 @@ final class FetchSessionClient {
     }
 
     /**
-     * There was no response, so the leader's state is unknown. The next request closes the session and opens a new one.
+     * Handles a request without a response. The leader's state is unknown, so the next request closes the session and opens a new one.
      */
     void onFailure() {
         epoch = INITIAL_EPOCH;
@@ -173,7 +177,9 @@ final class FetchSessionClient {
         changes.clear();
     }
 
-    /** The partitions are in the order of the last response. A new topic entry starts whenever the topic changes. */
+    /**
+     * Returns the changed partitions for an incremental request, in the order of the last response. A new topic entry starts whenever the topic changes.
+     */
     private List<FetchTopic> topicsOfChanges() {
         List<FollowedPartition> now = changes;
         changes = sent;

@@ -18,7 +18,9 @@ final class FetcherLogger {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.ReplicaFetcherThread");
     private static final Logger MANAGER_LOG = LoggerFactory.getLogger("kafka.server.ReplicaFetcherManager");
 
-    /** Pauses double. Before the third failure, brokers had a tenth of a second to learn of the topic. */
+    /**
+     * The number of failures at which an unknown topic is logged as a warning. The backoff doubles, so brokers have had a tenth of a second to learn of the topic.
+     */
     private static final int FAILURES_THAT_ARE_NOT_TRANSIENT = 3;
 
     private final String ident;

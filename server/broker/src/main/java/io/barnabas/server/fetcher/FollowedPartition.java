@@ -25,15 +25,23 @@ import io.barnabas.storage.log.epoch.EpochEndOffset;
 final class FollowedPartition implements Runnable {
     /** The next request that the partition needs. */
     enum Phase {
-        /** Where the log's latest leader epoch ends at the leader (OffsetForLeaderEpoch). */
+        /**
+         * Requests the leader's end offset of the log's latest leader epoch (OffsetForLeaderEpoch).
+         */
         TRUNCATING,
         /** Fetches records (Fetch). */
         FETCHING,
-        /** Where the leader's log ends (ListOffsets): the offset to fetch is not in it. */
+        /**
+         * Requests the leader's log end offset (ListOffsets), because the fetch offset is out of range.
+         */
         SEEKING_END,
-        /** Where the leader's log starts (ListOffsets): it is above this log's end. */
+        /**
+         * Requests the leader's log start offset (ListOffsets), which may be above this log's end.
+         */
         SEEKING_START,
-        /** Nothing, until there is a new role. */
+        /**
+         * Needs no request until there is a new role.
+         */
         STOPPED
     }
 
@@ -53,10 +61,14 @@ final class FollowedPartition implements Runnable {
     private final ReplicaFetcher fetcher;
     private volatile boolean released;
 
-    /** Changed on the fetcher's loop. Metrics read it, too. */
+    /**
+     * The current phase. Metrics read it from other threads.
+     */
     private volatile Phase phase = Phase.STOPPED;
 
-    /** How many offsets were missing to the leader's high watermark after the last answer. */
+    /**
+     * The lag behind the leader's high watermark after the last response, in offsets.
+     */
     private volatile long lag;
 
     private long fetchOffset;
@@ -136,12 +148,16 @@ final class FollowedPartition implements Runnable {
         return lastFetchedEpoch;
     }
 
-    /** Whether it had everything up to the leader's high watermark after the last answer. */
+    /**
+     * Whether it had everything up to the leader's high watermark after the last response.
+     */
     boolean isCaughtUp() {
         return caughtUp;
     }
 
-    /** How many offsets were missing to the leader's high watermark after the last answer. Thread-safe. */
+    /**
+     * The lag behind the leader's high watermark after the last response, in offsets. Thread-safe.
+     */
     long lag() {
         return lag;
     }
@@ -151,7 +167,9 @@ final class FollowedPartition implements Runnable {
         return log.isFull();
     }
 
-    /** Thread-safe. Responses in flight must not change the log any more. */
+    /**
+     * Ends this role, so that responses in flight do not change the log any more. Thread-safe.
+     */
     void release() {
         released = true;
     }
@@ -170,7 +188,9 @@ final class FollowedPartition implements Runnable {
         }
     }
 
-    /** Hands an answer without an error to the partition's owner; {@link ReplicaFetcher#onApplied} follows. */
+    /**
+     * Hands a response without an error to the partition's owner; {@link ReplicaFetcher#onApplied} follows.
+     */
     void append(PartitionData data) {
         answer = data;
         hand(isDiverging(data) ? Task.DIVERGENCE : Task.APPEND);
@@ -220,7 +240,9 @@ final class FollowedPartition implements Runnable {
         noteLag(data, fetchOffset);
     }
 
-    /** Runs as an event of the partition's owner. */
+    /**
+     * Performs the current task, as an event of the partition's owner.
+     */
     @Override
     public void run() {
         Task current = task;
@@ -248,7 +270,9 @@ final class FollowedPartition implements Runnable {
         }
     }
 
-    /** The log's position is read again, whatever the result was. */
+    /**
+     * Reads the log's position again, whatever the result of the task was.
+     */
     private void readPosition() {
         if (phase != Phase.STOPPED) {
             fetchOffset = log.logEndOffset();
@@ -267,7 +291,9 @@ final class FollowedPartition implements Runnable {
         }
     }
 
-    /** A log without a leader epoch cannot be compared with the leader's, so it is truncated to the high watermark. */
+    /**
+     * Chooses the first phase. A log without a leader epoch cannot be compared with the leader's, so it is truncated to the high watermark.
+     */
     private void chooseStart() {
         FetcherVersions versions = fetcher.versions();
         if (log.latestEpoch() < 0) {

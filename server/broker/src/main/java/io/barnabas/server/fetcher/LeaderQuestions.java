@@ -18,8 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Asks a leader for the offsets that are needed before a partition can be fetched: the end of an epoch, the end of its
- * log, or its start.
+ * Requests from a leader the offsets that are needed before a partition can be fetched: the end of an epoch, the end of its log, or its start.
  */
 final class LeaderQuestions {
     private static final long LATEST = -1;
@@ -34,11 +33,17 @@ final class LeaderQuestions {
         this.config = config;
     }
 
-    /** Receives the answer for one partition. */
+    /**
+     * Receives the result for one partition.
+     */
     interface Answers {
         void onError(FollowedPartition partition, Errors error);
 
-        /** @param epoch of the requested end offset, -1 for a start offset or if unknown */
+        /**
+         * Receives the offset that the leader has returned.
+         *
+         * @param epoch of the requested end offset, -1 for a start offset or if unknown
+         */
         void onAnswer(FollowedPartition partition, Phase phase, int epoch, long offset);
     }
 

@@ -40,7 +40,9 @@ import java.util.function.LongSupplier;
  * </pre>
  */
 final class ReplicaFetcher {
-    /** A leader that has just moved is often ready in a moment: pauses begin short and double. */
+    /**
+     * The first backoff, which doubles with each failure. It is short, because a leader that has just moved is often ready in a moment.
+     */
     static final int FIRST_PAUSE_MS = 20;
 
     private enum Activity {
@@ -112,7 +114,9 @@ final class ReplicaFetcher {
         return log.appendsMayBlock() ? log.diskThreads() : null;
     }
 
-    /** A fetcher waits for all appends of a response, so its partitions must wait for the same disk, or for none. */
+    /**
+     * Whether the partition belongs on this fetcher. A fetcher waits for all appends of a response, so its partitions must wait for the same disk, or for none.
+     */
     boolean suits(OwnedPartition partition) {
         return diskThreadsOf(partition) == diskThreads;
     }
@@ -137,7 +141,9 @@ final class ReplicaFetcher {
         command(() -> onRemoved(partition));
     }
 
-    /** The leader may be back: pauses end. */
+    /**
+     * Ends the fetcher's backoff, because the leader may be back.
+     */
     void wake() {
         command(() -> {
             if (activity == Activity.PAUSED) {
@@ -238,7 +244,9 @@ final class ReplicaFetcher {
         return request;
     }
 
-    /** The answer to a Fetch. */
+    /**
+     * Handles the response to a Fetch.
+     */
     private final class FetchHandler implements ResponseHandler {
         @Override
         public void onResponse(ApiMessage response, Runnable release) {
@@ -266,7 +274,9 @@ final class ReplicaFetcher {
         }
     }
 
-    /** The answer to a question. */
+    /**
+     * Handles the response to OffsetForLeaderEpoch or ListOffsets.
+     */
     private final class AnswerHandler implements ResponseHandler, LeaderQuestions.Answers {
         @Override
         public void onResponse(ApiMessage response, Runnable release) {
@@ -306,8 +316,7 @@ final class ReplicaFetcher {
     }
 
     /**
-     * The fetcher waits until the response has been applied, whatever it contains. Therefore it counts one more than
-     * the partitions.
+     * Begins to apply a response. The response itself counts as one unapplied part besides its partitions, so the fetcher waits until all of it is processed.
      */
     private void beginApplying(Runnable release) {
         if (activity == Activity.ASKING) {
@@ -401,7 +410,9 @@ final class ReplicaFetcher {
         }
     }
 
-    /** A partition has applied its part of the response. Called on any thread. */
+    /**
+     * Notes that a partition has applied its part of the response. Called on any thread.
+     */
     void onApplied() {
         if (unapplied.decrementAndGet() == 0) {
             Loop.tryExecute(link.loop(), () -> {
@@ -475,14 +486,18 @@ final class ReplicaFetcher {
         }
     }
 
-    /** Not fetched any more, until there is a new role. */
+    /**
+     * Stops fetching the partition until there is a new role.
+     */
     private void stop(FollowedPartition partition) {
         partition.phase(Phase.STOPPED);
         session.remove(partition);
         questions.remove(partition);
     }
 
-    /** Pauses this partition. The others continue. */
+    /**
+     * Backs off for this partition. The others continue.
+     */
     private void delay(FollowedPartition partition) {
         delay(partition, ++partition.failures);
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 @FunctionalInterface
 public interface ConfigPolicy {
     /**
-     * Does not block. A veto fails the future with an {@code ApiException}.
+     * Checks a change of one resource's settings. Does not block. A veto fails the future with an {@code ApiException}.
      *
      * @param resourceType the number in the protocol
      * @param name of a topic or group, a broker's id, or empty for all brokers

@@ -47,7 +47,9 @@ public interface ObservedRequest {
         return null;
     }
 
-    /** All phases. The throttle time is not one of them. */
+    /**
+     * The sum of all phases. The throttle time is not one of them.
+     */
     default long totalNs() {
         return queuedNs() + processingNs() + waitingNs() + responseQueuedNs() + sendingNs();
     }

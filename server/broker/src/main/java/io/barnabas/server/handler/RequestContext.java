@@ -25,12 +25,13 @@ public interface RequestContext extends AuthorizableRequest {
     /** The client's name for itself; empty when it gave none (null on the wire). */
     String clientId();
 
-    /** Decides for {@link #authorize} and the methods after it. */
+    /**
+     * The authorizer behind {@link #authorize} and the other permission checks.
+     */
     Authorizer authorizer();
 
     /**
-     * Continues on a thread that may ask the authorizer: at once, unless that is a plugin. Only {@link RequestHandler#handle} and
-     * such work may ask it. The work ends the request, now or later. If it throws, the request fails.
+     * Runs work on a thread that may call the authorizer: at once, unless that is a plugin. Only {@link RequestHandler#handle} and such work may call it. The work ends the request, now or later. If it throws, the request fails.
      */
     void authorizing(Runnable work);
 
@@ -70,7 +71,9 @@ public interface RequestContext extends AuthorizableRequest {
     /** Whether the client logged in with a delegation token (KIP-48). */
     boolean isTokenAuthenticated();
 
-    /** What the quotas of the client allow this request. */
+    /**
+     * The client's quotas, applied to this request.
+     */
     RequestQuota quota();
 
     /** Kafka's name of the connection: {@code localHost:localPort-remoteHost:remotePort-index}. */

@@ -9,10 +9,14 @@ public interface RequestObserver {
     /** Observes nothing. */
     RequestObserver NONE = request -> {};
 
-    /** The response was handed to the socket, or there was none, or the connection is closed. */
+    /**
+     * Called when the response was handed to the socket, or there was none, or the connection is closed.
+     */
     void onEnd(ObservedRequest request);
 
-    /** This observer and another one. */
+    /**
+     * Returns an observer that calls this one and then the other.
+     */
     default RequestObserver and(RequestObserver other) {
         return request -> {
             onEnd(request);

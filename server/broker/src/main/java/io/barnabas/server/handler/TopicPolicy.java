@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 @FunctionalInterface
 public interface TopicPolicy {
     /**
-     * Does not block. A veto fails the future with an {@code ApiException}.
+     * Checks a new topic. Does not block. A veto fails the future with an {@code ApiException}.
      *
      * @param valid the topic with the broker's defaults, as it would be created
      */

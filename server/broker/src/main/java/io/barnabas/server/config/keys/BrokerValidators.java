@@ -15,12 +15,16 @@ final class BrokerValidators {
         return new MetadataVersionRule();
     }
 
-    /** 1 to 9, or -1 for the library's default. */
+    /**
+     * Accepts 1 to 9, or -1 for the library's default.
+     */
     static Validator gzipLevel() {
         return new GzipLevelRule();
     }
 
-    /** 1 or more, or -1 for "as the shared pool". */
+    /**
+     * Accepts 1 or more, or -1 for "as the shared pool".
+     */
     static Validator remotePoolSize() {
         return new RemotePoolSizeRule();
     }
@@ -33,7 +37,9 @@ final class BrokerValidators {
         return new BootstrapServersRule();
     }
 
-    /** "*", or partition:broker pairs. */
+    /**
+     * Accepts "*", or partition:broker pairs.
+     */
     static Validator throttledReplicas() {
         return new ThrottledReplicasRule();
     }

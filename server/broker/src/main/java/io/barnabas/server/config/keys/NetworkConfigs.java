@@ -10,7 +10,9 @@ import static io.barnabas.common.config.Importance.MEDIUM;
 import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
-/** Listeners, sockets and connections. */
+/**
+ * The settings of listeners, sockets and connections.
+ */
 public final class NetworkConfigs {
     public static final ConfigKey<String> ADVERTISED_LISTENERS = string(
                     "advertised.listeners",

@@ -15,7 +15,9 @@ import static io.barnabas.common.config.Importance.MEDIUM;
 import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
-/** Authentication by SASL. */
+/**
+ * The settings of SASL authentication.
+ */
 public final class SaslConfigs {
     public static final ConfigKey<List<String>> SASL_ENABLED_MECHANISMS = list(
                     "sasl.enabled.mechanisms", List.of("GSSAPI"), MEDIUM, "SASL mechanisms offered.")

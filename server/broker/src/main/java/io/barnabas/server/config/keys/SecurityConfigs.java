@@ -13,7 +13,9 @@ import io.barnabas.common.config.Password;
 import io.barnabas.common.config.Validators;
 import java.util.List;
 
-/** Authorization, principals, delegation tokens and the encoding of stored secrets. */
+/**
+ * The settings of authorization, principals, delegation tokens and the encoding of stored secrets.
+ */
 public final class SecurityConfigs {
     public static final ConfigKey<String> AUTHORIZER_CLASS_NAME = string(
                     "authorizer.class.name", "", LOW, "Class that decides who may do what; empty allows everything.")

@@ -217,7 +217,11 @@ public final class TopicConfigDef {
         return Set.copyOf(SERVER_KEYS.values());
     }
 
-    /** @return empty where the broker has no such default (throttled replicas, tiered storage) */
+    /**
+     * Returns the broker's key that a topic's key overrides.
+     *
+     * @return empty where the broker has no such default (throttled replicas, tiered storage)
+     */
     public static Optional<String> serverKey(String topicKey) {
         return Optional.ofNullable(SERVER_KEYS.get(topicKey));
     }

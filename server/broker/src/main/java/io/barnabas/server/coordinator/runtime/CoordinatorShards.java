@@ -30,7 +30,11 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
     /** Creates an empty shard of a partition for a term. */
     @FunctionalInterface
     public interface Factory<S extends CoordinatorShard> {
-        /** @param epoch the first leader epoch of the term: the coordinator's epoch */
+        /**
+         * Creates the shard.
+         *
+         * @param epoch the first leader epoch of the term: the coordinator's epoch
+         */
         S newShard(TopicPartition partition, int epoch, CoordinatorTimer timer);
     }
 
@@ -171,7 +175,7 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
     }
 
     /**
-     * A topic that was deleted and created again has new partitions with the same numbers, and its epochs start again.
+     * Returns the partition's state machine, and creates it for a new partition. A topic that was deleted and created again has new partitions with the same numbers, and its epochs start again.
      */
     private Hosted<S> machineOf(OwnedPartition partition) {
         int index = partition.partition().topicPartition().partition();
@@ -241,7 +245,9 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
         }
     }
 
-    /** Runs on the loader's thread. No other thread uses the shard until the partition's owner takes it over. */
+    /**
+     * Replays the partition into the shard, on the loader's thread. No other thread uses the shard until the partition's owner takes it over.
+     */
     private void load(Load<S> load) {
         long schedulerMs = msSince(load.orderedNs());
         try {
@@ -260,7 +266,7 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
     }
 
     /**
-     * Runs as an event of the partition's owner. Reads the records that were appended after the loader finished. They
+     * Completes a load, as an event of the partition's owner. Reads the records that were appended after the loader finished. They
      * can only be transaction markers, and usually there are none.
      */
     private void finish(Load<S> load, CoordinatorLoader loader, long schedulerMs) {
@@ -286,7 +292,9 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
         }
     }
 
-    /** The disk may be full or slow only for a moment, so the load is retried as long as this broker leads. */
+    /**
+     * Schedules another attempt after a backoff. The disk may be full or slow only for a moment, so the load is retried as long as this broker leads.
+     */
     private void onLoadFailed(Load<S> load, Exception why) {
         long backoffMs = BACKOFF.afterFailures(load.attempt());
         settings.reporter().onFailed(load.topicPartition(), backoffMs, why);

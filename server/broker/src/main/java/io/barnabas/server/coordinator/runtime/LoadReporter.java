@@ -17,18 +17,28 @@ public interface LoadReporter<S extends CoordinatorShard> {
      */
     record Loaded(TopicPartition partition, int epoch, long totalMs, long schedulerMs, long records, long bytes) {}
 
-    /** The partition will be loaded. */
+    /**
+     * Reports that the load of a partition is scheduled.
+     */
     void onScheduled(TopicPartition partition, int epoch);
 
-    /** The partition was read to its end; the shard is this thread's. */
+    /**
+     * Reports that the partition was read to its end. The calling thread owns the shard.
+     */
     void onLoaded(S shard, Loaded how);
 
-    /** The partition cannot be read, and is not served. The next attempt follows after that many milliseconds. */
+    /**
+     * Reports that the partition cannot be read, and is not served. The next attempt follows after {@code retryMs}.
+     */
     void onFailed(TopicPartition partition, long retryMs, Exception why);
 
-    /** A record of a type that this version does not know is skipped, and so are all others of that type. */
+    /**
+     * Reports a record of a type that this version does not know. All records of that type are skipped.
+     */
     void onUnknownType(TopicPartition partition, short keyVersion, long offset);
 
-    /** An event of the shard threw an exception that no caller receives. */
+    /**
+     * Reports an exception of a shard's event that no caller receives.
+     */
     void onBug(TopicPartition partition, RuntimeException bug);
 }

@@ -10,7 +10,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 
-/** A coordinator's records as bytes: two bytes of version, then the message, for key and value alike. */
+/**
+ * Serializes and deserializes a coordinator's records. Key and value are each two bytes of version, then the message.
+ */
 public final class RecordSerde {
     /** The message to read a key or a value into. */
     @FunctionalInterface
@@ -43,7 +45,9 @@ public final class RecordSerde {
         return record.isTombstone() ? null : write(record.valueVersion(), record.value(), record.valueVersion());
     }
 
-    /** In the specifications of Kafka 4, the number in front of a key is only its type, and the fields have version 0. */
+    /**
+     * Returns the version of a key's fields. In the specifications of Kafka 4, the number in front of a key is only its type, and the fields have version 0.
+     */
     private static short fieldsVersion(ApiMessage key, short type) {
         return key.apiKey() == type ? 0 : type;
     }
@@ -55,7 +59,11 @@ public final class RecordSerde {
         return out.nioBuffer();
     }
 
-    /** The version of a key, which is its type. */
+    /**
+     * The version of a key, which is its type.
+     *
+     * @throws SchemaException if the key is null or shorter than two bytes
+     */
     public static short keyVersion(ByteBuffer key) {
         if (key == null || key.remaining() < Short.BYTES) {
             throw new SchemaException("A record without a key, or with one too short to have a version");

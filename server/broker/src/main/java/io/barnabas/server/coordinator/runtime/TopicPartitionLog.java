@@ -43,7 +43,9 @@ final class TopicPartitionLog implements CoordinatorLog {
         return append(new RecordBatchBuilder(compression), records, timestampMs, null);
     }
 
-    /** Such batches have no sequence numbers: a coordinator writes each just once. */
+    /**
+     * Appends a transactional batch. It has no sequence numbers, because a coordinator writes each batch just once.
+     */
     @Override
     public long appendTransactional(TransactionalProducer producer, List<CoordinatorRecord> records, long timestampMs) {
         RecordBatchBuilder batch = new RecordBatchBuilder(compression)

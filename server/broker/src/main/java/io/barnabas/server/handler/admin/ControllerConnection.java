@@ -1,7 +1,7 @@
 package io.barnabas.server.handler.admin;
 
 /**
- * The newest connection on which the controller has spoken. A controller that gets no answer in time sends its request
+ * Tracks the newest connection on which the controller has sent a request. A controller that gets no answer in time sends its request
  * again on a new connection. TCP may deliver the first copy after later requests, and it would undo them: UpdateMetadata has
  * no order within a controller epoch.
  */
@@ -10,7 +10,7 @@ final class ControllerConnection {
     private long connectionNumber;
 
     /**
-     * Passes a request on, unless its controller has spoken on a newer connection. Older controllers are refused later, with
+     * Passes a request on, unless its controller has already used a newer connection. Older controllers are refused later, with
      * an error.
      *
      * @param enqueue must not block

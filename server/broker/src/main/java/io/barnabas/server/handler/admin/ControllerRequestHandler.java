@@ -117,7 +117,9 @@ public final class ControllerRequestHandler<Q extends ApiMessage> implements Req
                                 .setErrorMessage(message)));
     }
 
-    /** A broker that is not the controller answers this API with STALE_CONTROLLER_EPOCH instead of NOT_CONTROLLER. */
+    /**
+     * Passes ControlledShutdown to the controller. For this API, NOT_CONTROLLER becomes STALE_CONTROLLER_EPOCH.
+     */
     private static CompletableFuture<ControlledShutdownResponseData> controlledShutdown(
             Controller controller, ControlledShutdownRequestData request) {
         return controller

@@ -29,7 +29,9 @@ record LimitedCreation<W, T>(
         ToIntBiFunction<W, T> partitionsOf,
         BiFunction<List<W>, Boolean, Map<String, CompletableFuture<T>>> creation) {
 
-    /** The outcomes by name, each of them completed. Never fails. */
+    /**
+     * Creates what the quota admits, and returns the completed outcome of each name. Never fails.
+     */
     CompletableFuture<Map<String, CompletableFuture<T>>> create(
             List<W> wanted, boolean validateOnly, RequestQuota quota, boolean strict) {
         if (validateOnly || !quota.limitsMutations()) {

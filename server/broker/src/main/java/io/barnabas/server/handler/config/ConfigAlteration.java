@@ -140,7 +140,11 @@ public final class ConfigAlteration {
         return name.isEmpty() ? null : ConfigEntity.topic(name);
     }
 
-    /** @throws ApiException INVALID_REQUEST for an empty id */
+    /**
+     * Returns the entity that stores a group's overrides.
+     *
+     * @throws ApiException INVALID_REQUEST for an empty id
+     */
     static ConfigEntity group(String groupId) {
         if (groupId.isEmpty()) {
             throw new ApiException(
@@ -168,7 +172,9 @@ public final class ConfigAlteration {
         }
     }
 
-    /** The broker that answers. */
+    /**
+     * The id of this broker.
+     */
     int brokerId() {
         return brokerId;
     }
@@ -178,7 +184,9 @@ public final class ConfigAlteration {
         return validateOnly ? configStore.read(entity).thenApply(change) : configStore.alter(entity, change);
     }
 
-    /** Decides before it writes, because the store's thread must not wait for files, ciphers and plugins. */
+    /**
+     * Reads the overrides, checks the change and writes the result. It decides before it writes, because the store's thread must not wait for files, ciphers and plugins.
+     */
     private CompletableFuture<Void> decideAndWrite(
             ConfigEntity entity, Wanted wanted, boolean validateOnly, int attempts) {
         boolean isBroker = isBroker(wanted);
@@ -232,7 +240,9 @@ public final class ConfigAlteration {
                         + ConfigResourceType.nameOf(resourceType));
     }
 
-    /** The change reports an error for an empty name, because there is no default topic. */
+    /**
+     * Refuses a topic that does not exist. The change itself refuses an empty name, because there is no default topic.
+     */
     private void throwIfUnknownTopic(String topic) {
         if (!topic.isEmpty() && metadataCache.image().topic(topic) == null) {
             throw new ApiException(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The topic '" + topic + "' does not exist.");

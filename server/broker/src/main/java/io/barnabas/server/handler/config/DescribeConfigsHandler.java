@@ -33,7 +33,9 @@ import java.util.function.Supplier;
 
 /** DescribeConfigs 0 to 4: settings of topics, groups and this broker, with the source of each value, and log levels. */
 public final class DescribeConfigsHandler implements RequestHandler<DescribeConfigsRequestData> {
-    /** The settings of a topic or a group. Every group has them, whether it exists or not. */
+    /**
+     * The estimated heap for the settings of one topic or group in a response, in bytes. Every group has them, whether it exists or not.
+     */
     private static final long HEAP_PER_RESOURCE = 4 * 1024;
 
     private final ConfigStore configStore;

@@ -13,7 +13,11 @@ final class QuotaFilter {
     private static final byte MATCH_DEFAULT = 1;
     private static final byte MATCH_ANY = 2;
 
-    /** @param name null for the default */
+    /**
+     * The condition for one entity type: any name, or exactly one.
+     *
+     * @param name null for the default
+     */
     private record Condition(boolean any, String name) {}
 
     private final boolean strict;

@@ -28,7 +28,9 @@ public final class CoordinatorTopic {
     /** How long a request waits for a topic that is being created. After that the client has to retry. Milliseconds. */
     private static final long LEADER_WAIT_MS = 2_000;
 
-    /** Clients ask ten times a second: the same reason is logged once in this time. */
+    /**
+     * The minimum interval between two error lines. Clients retry ten times a second.
+     */
     private static final long LOG_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
     /**
@@ -93,7 +95,9 @@ public final class CoordinatorTopic {
         this.nextLogNs = new AtomicLong(time.nanoseconds());
     }
 
-    /** Done when the topic has leaders, or when there is no point in waiting longer. Never fails. */
+    /**
+     * Creates the topic if enough brokers are alive. The future completes when the topic has a leader, or when there is no point in waiting longer. It never fails.
+     */
     public CompletableFuture<Void> create() {
         if (!metadataCache.image().brokers().isEmpty()) {
             return createNow();

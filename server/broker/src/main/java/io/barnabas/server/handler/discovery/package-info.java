@@ -1,2 +1,4 @@
-/** The handlers that tell clients the brokers, leaders and coordinators of the cluster. */
+/**
+ * The handlers with which clients discover the brokers, leaders and coordinators of the cluster.
+ */
 package io.barnabas.server.handler.discovery;

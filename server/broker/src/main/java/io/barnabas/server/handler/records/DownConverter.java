@@ -25,7 +25,9 @@ import java.util.Iterator;
  * transaction markers do not exist there and are left out. For one read.
  */
 final class DownConverter {
-    /** Larger batches are measured first. Smaller ones cannot exceed {@link #MAX_UNPACKED}: gzip packs 1032 to 1 at best. */
+    /**
+     * The largest batch that is converted without measuring it, in bytes. Larger batches are measured first. Smaller ones cannot exceed {@link #MAX_UNPACKED}: gzip packs 1032 to 1 at best.
+     */
     private static final int UNMEASURED_BATCH = 64 * 1024;
 
     private static final int MAX_UNPACKED = 64 * 1024 * 1024;
@@ -119,7 +121,9 @@ final class DownConverter {
         out.writeBytes(copy);
     }
 
-    /** The conversion holds a whole record in memory, so it must refuse a batch that decompresses to gigabytes. */
+    /**
+     * Refuses a batch whose decompressed size exceeds the limit. The conversion holds a whole record in memory, so it must refuse a batch that decompresses to gigabytes.
+     */
     private void throwIfTooLarge(RecordBatch batch) {
         if (!batch.isCompressed()
                 || batch.magic() < RecordBatch.MAGIC_VALUE_V2

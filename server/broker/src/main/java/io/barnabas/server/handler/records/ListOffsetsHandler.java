@@ -32,7 +32,9 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** ListOffsets 0 to 9: the offset of a time, of the start, of the end. */
+/**
+ * Handles ListOffsets 0 to 9: finds the offset of a timestamp, or the start or end of a log.
+ */
 public final class ListOffsetsHandler implements RequestHandler<ListOffsetsRequestData> {
     private static final long INVALID_OFFSET = -1;
     private static final long NO_TIMESTAMP = -1;
@@ -214,7 +216,9 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
                 : FetchIsolation.HIGH_WATERMARK;
     }
 
-    /** Version 0 does not use the time stamps of records. It returns the start offsets of segments, latest first. */
+    /**
+     * Returns the start offsets of segments, latest first, for version 0. That version does not use the timestamps of records.
+     */
     private List<Long> boundaries(ListOffsetsRequestData request, String topic, ListOffsetsPartition asked) {
         List<Long> all = replicaManager
                 .partition(topic, asked.partitionIndex())

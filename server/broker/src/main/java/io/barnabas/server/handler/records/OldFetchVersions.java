@@ -22,7 +22,9 @@ import org.slf4j.LoggerFactory;
  * KIP-110).
  */
 final class OldFetchVersions {
-    /** From this version on, records are sent without conversion. */
+    /**
+     * The first version that gets records without conversion.
+     */
     private static final short FIRST_VERSION_OF_BATCHES = 4;
 
     private static final short FIRST_VERSION_WITH_TIMESTAMPS = 2;

@@ -24,7 +24,11 @@ final class AclRequests {
         return context.authorizer().acls().orElseThrow(() -> new ApiException(Errors.SECURITY_DISABLED, disabled));
     }
 
-    /** @throws ApiException INVALID_REQUEST if the filter has numbers of a later release */
+    /**
+     * Returns the filter after checking that all its elements are known.
+     *
+     * @throws ApiException INVALID_REQUEST if the filter has numbers of a later release
+     */
     static AclBindingFilter known(AclBindingFilter filter) {
         if (filter.isUnknown()) {
             throw new ApiException(Errors.INVALID_REQUEST, "The filter contains unknown elements: " + filter);

@@ -26,7 +26,9 @@ import io.barnabas.server.handler.RequestHandler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** DeleteAcls 0 to 3. Answers when this broker does not apply the ACLs any more. */
+/**
+ * Handles DeleteAcls 0 to 3. It responds when this broker does not apply the ACLs any more.
+ */
 public final class DeleteAclsHandler implements RequestHandler<DeleteAclsRequestData> {
     @Override
     public ApiKeys apiKey() {
