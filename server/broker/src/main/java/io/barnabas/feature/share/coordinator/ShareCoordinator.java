@@ -42,7 +42,7 @@ public final class ShareCoordinator {
     private final CoordinatorShards<ShareShard> shards;
 
     /**
-     * Follows the replica manager's partitions at once.
+     * Creates the coordinator, which follows the replica manager's partitions at once.
      *
      * @param metrics gets the values of {@code share-coordinator-metrics}
      */
@@ -77,13 +77,17 @@ public final class ShareCoordinator {
                 config.get(ShareCoordinatorConfigs.STATE_TOPIC_PRUNE_INTERVAL_MS));
     }
 
-    /** A broker that starts can lead partitions before it knows the topics. */
+    /**
+     * Whether the metadata has the cluster's topics, and this id is not among them. A broker that starts can lead partitions before it knows the topics.
+     */
     private boolean isUnknown(Uuid topicId) {
         MetadataImage image = metadataCache.image();
         return image.topic(InternalTopics.SHARE_GROUP_STATE) != null && image.topicName(topicId) == null;
     }
 
-    /** After a failure, the next cleanup tries again. */
+    /**
+     * Deletes the records below an offset. After a failure, the next cleanup tries again.
+     */
     private void prune(TopicPartition partition, long offset) {
         replicaManager.deleteRecords(
                 partition, offset, FOLLOWERS_TIMEOUT_MS, threads.timers(), (lowWatermark, error) -> {

@@ -28,7 +28,9 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds out how far share groups have come. Any thread may call it. */
+/**
+ * Reads the start offsets and lags of share groups. Any thread may call it.
+ */
 public final class ShareProgress {
     private static final Logger LOG = LoggerFactory.getLogger(ShareProgress.class);
     private static final short LIST_OFFSETS_VERSION = 5;
@@ -42,6 +44,8 @@ public final class ShareProgress {
     private final MetadataCache metadata;
 
     /**
+     * A group's position in one partition.
+     *
      * @param startOffset -1 until the group has fetched from the partition
      * @param lag the number of offsets that are not done; -1 if it is unknown
      * @param error why the state could not be read
@@ -54,7 +58,11 @@ public final class ShareProgress {
         }
     }
 
-    /** @param leaders its client id must let ClusterAction suffice for ListOffsets */
+    /**
+     * Creates the reader.
+     *
+     * @param leaders its client id must let ClusterAction suffice for ListOffsets
+     */
     public ShareProgress(
             int brokerId,
             GroupCoordinator coordinator,

@@ -39,7 +39,9 @@ import org.slf4j.LoggerFactory;
 public final class ShareStateClient implements ShareStateStore {
     static final long RETRY_MS = 10_000;
 
-    /** The memory of all open calls, estimated. Further calls fail with a retriable error. */
+    /**
+     * The limit for the estimated memory of all open calls. Further calls fail with a retriable error.
+     */
     static final long MAX_OPEN_BYTES = 32 * 1024 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(ShareStateClient.class);
@@ -47,7 +49,9 @@ public final class ShareStateClient implements ShareStateStore {
     private static final int BATCH_BYTES = 40;
     private static final Backoff BACKOFF = new Backoff(10, 250);
 
-    /** A link waits this much longer than the coordinator, whose answer keeps the connection open. */
+    /**
+     * The time that a link waits longer than the coordinator, whose response keeps the connection open.
+     */
     private static final int NETWORK_MS = 2_000;
 
     private static final long LOG_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
@@ -73,6 +77,8 @@ public final class ShareStateClient implements ShareStateStore {
     private volatile boolean closed;
 
     /**
+     * Creates the client.
+     *
      * @param endPoints the address of a broker's inter-broker listener, null if the broker is not known to be alive
      * @param writeTimeoutMs share.coordinator.write.timeout.ms
      */
@@ -99,7 +105,11 @@ public final class ShareStateClient implements ShareStateStore {
         });
     }
 
-    /** @param creation tries to create {@code __share_group_state}, and completes when another try makes sense */
+    /**
+     * Sets how the state topic is created when a call needs it.
+     *
+     * @param creation tries to create {@code __share_group_state}, and completes when another try makes sense
+     */
     public void start(Supplier<CompletableFuture<Void>> creation) {
         topicCreation = creation;
     }
@@ -184,7 +194,11 @@ public final class ShareStateClient implements ShareStateStore {
         private int failures;
         private int coordinator = -1;
 
-        /** @param newStartOffset for the replacement that follows a reservation */
+        /**
+         * Creates a call that has not begun.
+         *
+         * @param newStartOffset for the replacement that follows a reservation
+         */
         Call(ShareOperation operation, long newStartOffset, Function<ShareState, T> result) {
             this.operation = operation;
             this.newStartOffset = newStartOffset;

@@ -33,13 +33,19 @@ final class DeadLetterBatch {
     private static final String PREFIX = "__dlq.errors.";
     private static final String GROUP = PREFIX + "group";
 
-    /** Not a header of Apache Kafka. It says why the record's key, value and headers are missing. */
+    /**
+     * The header that says why the record's key, value and headers are missing. Apache Kafka does not have it.
+     */
     private static final String OMITTED = PREFIX + "omitted";
 
-    /** A batch takes no further letters above this size. */
+    /**
+     * The size above which a batch takes no further letters.
+     */
     private static final int FULL_BYTES = 512 * 1024;
 
-    /** Other tasks wait for the thread, so a batch ends when this much of the log has been read. */
+    /**
+     * The bytes read from the log after which a batch ends, because other tasks wait for the thread.
+     */
     private static final int MAX_READ_BYTES = 8 * 1024 * 1024;
 
     private final String groupId;
@@ -52,7 +58,11 @@ final class DeadLetterBatch {
     private int done;
     private boolean full;
 
-    /** @param records in ascending order */
+    /**
+     * Prepares a batch without reading the log.
+     *
+     * @param records in ascending order
+     */
     DeadLetterBatch(
             String groupId,
             Partition source,
@@ -73,7 +83,9 @@ final class DeadLetterBatch {
         return done;
     }
 
-    /** Returns null if none of the records needs a dead letter. */
+    /**
+     * Builds the batch. Returns null if none of the records needs a dead letter.
+     */
     MemoryRecords build() throws IOException {
         PartitionLog log = source.log();
         omitBelow(log.logStartOffset(), "deleted");
@@ -149,14 +161,18 @@ final class DeadLetterBatch {
         }
     }
 
-    /** A compacted topic refuses records without a key. */
+    /**
+     * The key of a dead letter, which is its origin if it needs one and has none. A compacted topic refuses records without a key.
+     */
     private ByteBuffer keyOf(ByteBuffer key) {
         return key == null && target.isCompacted()
                 ? StandardCharsets.UTF_8.encode(source.topicPartition() + "@" + nextOffset())
                 : key;
     }
 
-    /** Ours come last, because clients take the last header of a name, and the record may be a dead letter itself. */
+    /**
+     * Appends the dead-letter headers to these. Ours come last, because clients take the last header of a name, and the record may be a dead letter itself.
+     */
     private Header[] withOurs(Header... first) {
         GivenUp record = records.get(done);
         List<Header> headers = new ArrayList<>(Arrays.asList(first));

@@ -25,7 +25,9 @@ public final class DeadLetterTopics implements ConfigCheck {
     /** The level of {@code share.version} that has dead letters. */
     private static final int FEATURE_LEVEL = 2;
 
-    /** Bounds the memory of a write, whatever the topic accepts. */
+    /**
+     * The largest batch, whatever the topic accepts. It bounds the memory of a write.
+     */
     private static final int MAX_BATCH_BYTES = 8 * 1024 * 1024;
 
     private final Supplier<KafkaConfig> config;
@@ -46,14 +48,20 @@ public final class DeadLetterTopics implements ConfigCheck {
         this.store = store;
     }
 
-    /** Other settings of a group can change while its dead-letter topic is unusable. */
+    /**
+     * Whether a request changes the dead-letter settings of a group. Other settings of a group can change while its dead-letter topic is unusable.
+     */
     @Override
     public boolean appliesTo(ConfigEntity entity, Set<String> keys) {
         return entity.type().equals(ConfigEntity.GROUPS)
                 && (keys.contains(DeadLetterConfigs.TOPIC_NAME) || keys.contains(DeadLetterConfigs.COPY_RECORD));
     }
 
-    /** @return fails with INVALID_CONFIG if the group's new dead-letter topic is unusable */
+    /**
+     * Checks the dead-letter topic in a group's new settings.
+     *
+     * @return fails with INVALID_CONFIG if the group's new dead-letter topic is unusable
+     */
     @Override
     public CompletableFuture<Void> check(
             ConfigEntity group, Map<String, String> before, Map<String, String> overrides) {
@@ -67,7 +75,11 @@ public final class DeadLetterTopics implements ConfigCheck {
                 .thenAccept(target -> {});
     }
 
-    /** @return fails with INVALID_CONFIG if the topic is unusable */
+    /**
+     * Reads the settings of a dead-letter topic, and checks that it is usable.
+     *
+     * @return fails with INVALID_CONFIG if the topic is unusable
+     */
     CompletableFuture<Target> resolve(String topic, boolean copiesRecords, FeatureLevels levels) {
         String prefix = config.get().get(DeadLetterConfigs.TOPIC_NAME_PREFIX);
         if (levels.of(ClusterFeature.SHARE_GROUPS) < FEATURE_LEVEL) {

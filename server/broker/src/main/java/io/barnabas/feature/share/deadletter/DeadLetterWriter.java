@@ -49,6 +49,8 @@ public final class DeadLetterWriter implements AutoCloseable {
     private final Map<Integer, CompletableFuture<?>> lanes = new HashMap<>();
 
     /**
+     * Creates the writer.
+     *
      * @param endPoints the address of a broker's inter-broker listener, null if the broker is not known to be alive
      * @param background reads and decompresses records
      */
@@ -71,7 +73,7 @@ public final class DeadLetterWriter implements AutoCloseable {
     }
 
     /**
-     * Makes one attempt to write the dead letters of the first records of a list. It does not block.
+     * Makes one attempt to write the dead letters of the first records of a list. It does not block. The future fails with INVALID_CONFIG if the topic is unusable, and with the cause if the read or the write fails.
      *
      * @param records in ascending order
      * @return the number of records that may be archived. That is all of them if the group has no dead-letter topic any more
@@ -112,7 +114,9 @@ public final class DeadLetterWriter implements AutoCloseable {
                 : produce(letters, topic, sourceIndex).thenApply(nothing -> done);
     }
 
-    /** The letters of one source partition go to one partition, as long as that has a leader. */
+    /**
+     * Sends the letters to a leader of the topic. The letters of one source partition go to one partition, as long as that has a leader.
+     */
     private CompletableFuture<Void> produce(MemoryRecords letters, String topic, int sourceIndex) {
         TopicImage image = metadata.image().topic(topic);
         List<PartitionImage> partitions = image == null ? List.of() : image.partitions();

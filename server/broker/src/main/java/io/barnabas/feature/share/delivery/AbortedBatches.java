@@ -12,7 +12,11 @@ import java.util.Queue;
 final class AbortedBatches {
     private final Map<Long, Queue<AbortedTxn>> byProducer = new HashMap<>();
 
-    /** @param transactions oldest first; null for none */
+    /**
+     * Indexes the aborted transactions by producer.
+     *
+     * @param transactions oldest first; null for none
+     */
     AbortedBatches(List<AbortedTxn> transactions) {
         if (transactions != null) {
             transactions.forEach(each -> byProducer
@@ -21,7 +25,9 @@ final class AbortedBatches {
         }
     }
 
-    /** Must be called in the order of the log. */
+    /**
+     * Whether a batch belongs to an aborted transaction. It must be called in the order of the log.
+     */
     boolean contains(RecordBatch batch) {
         Queue<AbortedTxn> aborted = batch.isTransactional() ? byProducer.get(batch.producerId()) : null;
         if (aborted == null) {

@@ -26,7 +26,9 @@ public record DeliveryServices(
         DeadLetterWriter deadLetters,
         DeliveryMetrics metrics) {
 
-    /** Monotonic time. */
+    /**
+     * The monotonic time, in milliseconds.
+     */
     public long nowMs() {
         return Math.floorDiv(time.nanoseconds(), 1_000_000);
     }

@@ -23,7 +23,7 @@ import java.io.IOException;
 /** The log of a partition as one share group sees it, during one leadership. Thread-safe. */
 final class ShareLog {
     /**
-     * A response has one contiguous part of the log for each partition. It includes batches without acquired records only to reach
+     * The most bytes of batches without acquired records. A response has one contiguous part of the log for each partition. It includes batches without acquired records only to reach
      * further ones, and only up to this size.
      */
     private static final int MAX_UNUSED_BYTES = 16 * 1024;
@@ -53,7 +53,11 @@ final class ShareLog {
         }
     }
 
-    /** @throws ApiException NOT_LEADER_OR_FOLLOWER */
+    /**
+     * Creates the view for the current leadership.
+     *
+     * @throws ApiException NOT_LEADER_OR_FOLLOWER
+     */
     ShareLog(PartitionWatch watch, String groupId, StoredGroupConfigs configs) {
         this.watch = watch;
         this.partition = watch.partition();
@@ -78,7 +82,11 @@ final class ShareLog {
         return partition.hasLedSince(sinceEpoch);
     }
 
-    /** @throws ApiException NOT_LEADER_OR_FOLLOWER unless {@link #isLed} */
+    /**
+     * The current leader epoch.
+     *
+     * @throws ApiException NOT_LEADER_OR_FOLLOWER unless {@link #isLed}
+     */
     int leaderEpoch() {
         int epoch = partition.state().leaderEpoch();
         if (!isLed()) {
@@ -175,7 +183,9 @@ final class ShareLog {
         return batch.magic() >= RecordBatch.MAGIC_VALUE_V2 && (batch.isControlBatch() || batch.count() == 0);
     }
 
-    /** The header of a compressed batch in an old format has only the last offset. The member then reports a gap before it. */
+    /**
+     * A lower bound for the offsets of a batch. The header of a compressed batch in an old format has only the last offset. The member then reports a gap before it.
+     */
     private static long firstOffset(RecordBatch batch) {
         return batch.magic() < RecordBatch.MAGIC_VALUE_V2 && batch.isCompressed() ? 0 : batch.headerOffset();
     }

@@ -12,7 +12,9 @@ import java.util.Set;
  * of an old session cannot release the records of the next one. Thread-safe.
  */
 public final class ShareSession {
-    /** In the order in which they get their turn. A value is null until the partition has been opened for this session. */
+    /**
+     * The partitions, in the order in which they get their turn. A value is null until the partition has been opened for this session.
+     */
     private final Map<PartitionId, SharePartition> partitions = new LinkedHashMap<>();
 
     /** The share partitions in which the session may have locks, also forgotten ones. */
@@ -23,7 +25,9 @@ public final class ShareSession {
 
     private boolean closed;
 
-    /** The next request must have this epoch. {@link ShareSessions} guards it. */
+    /**
+     * The epoch that the next request must have. {@link ShareSessions} guards it.
+     */
     int epoch;
 
     /** The connection that has opened the session. {@link ShareSessions} guards it. */
@@ -60,7 +64,9 @@ public final class ShareSession {
         used.add(partition);
     }
 
-    /** The partition has had its turn. */
+    /**
+     * Moves a partition that has had its turn to the end of the order.
+     */
     public synchronized void moveToEnd(PartitionId id) {
         if (partitions.containsKey(id)) {
             partitions.put(id, partitions.remove(id));
@@ -79,7 +85,9 @@ public final class ShareSession {
         return !closed && asking.equals(fetch);
     }
 
-    /** Returns whether the fetch may send its records. If so, closing the session releases them. */
+    /**
+     * Ends a fetch, and returns whether it may send its records. If so, closing the session releases them.
+     */
     public synchronized boolean endFetch(WaitingFetches.Fetch ending) {
         boolean isCurrent = mayAcquire(ending);
         fetch = isCurrent ? null : fetch;

@@ -22,13 +22,15 @@ public final class ShareSessions {
     /** The epoch of a request that closes its session. */
     public static final int CLOSE = -1;
 
-    /** In all sessions together. Each takes about 100 bytes. */
+    /**
+     * The most partitions in all sessions together. Each takes about 100 bytes.
+     */
     static final int MAX_PARTITIONS = 500_000;
 
     private static final int MAX_PARTITIONS_PER_CONNECTION = MAX_PARTITIONS / 10;
 
     /**
-     * A client needs one, but leaves it behind when it takes a new member id. A refusal would then lock it out, so the oldest session
+     * The most sessions of one connection. A client needs one, but leaves it behind when it takes a new member id. A refusal would then lock it out, so the oldest session
      * ends instead.
      */
     private static final int MAX_SESSIONS_PER_CONNECTION = 4;
@@ -132,7 +134,11 @@ public final class ShareSessions {
         return session;
     }
 
-    /** @param size the number of partitions that the session would have */
+    /**
+     * Checks the limits for the partitions of a connection and of the broker.
+     *
+     * @param size the number of partitions that the session would have
+     */
     private void throwIfNoRoom(ShareSession session, long connection, long size) {
         long ofOthers = sessions.values().stream()
                 .filter(other -> other.connectionNumber == connection && !other.equals(session))

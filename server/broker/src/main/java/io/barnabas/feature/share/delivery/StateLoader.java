@@ -35,7 +35,7 @@ final class StateLoader {
     }
 
     /**
-     * After an unclean election, new records get offsets that the group has passed. It goes back to where the logs differ. An
+     * Reads the state, and resets it if its start offset was lost from the log. After an unclean election, new records get offsets that the group has passed. It goes back to where the logs differ. An
      * operator can set a start offset beyond the end too, which stays unless the leader has changed.
      */
     private CompletableFuture<ShareState> read(ShareState summary) {
@@ -61,7 +61,9 @@ final class StateLoader {
         return store.reset(key, offset).thenCompose(nothing -> store.read(key, leaderEpoch));
     }
 
-    /** If the start offset were not stored first, the next leader would choose a later one and skip records. */
+    /**
+     * Chooses and stores a start offset if the state has none. If the start offset were not stored first, the next leader would choose a later one and skip records.
+     */
     private CompletableFuture<ShareState> start(ShareState state) {
         if (state.startOffset() != ShareState.NOT_STARTED) {
             return CompletableFuture.completedFuture(state);

@@ -15,7 +15,9 @@ import java.util.List;
 record AcknowledgementBatch(long firstOffset, long lastOffset, List<Byte> types) {
     private static final AcknowledgeType[] TYPES = AcknowledgeType.values();
 
-    /** More than can be in flight in a partition. A byte of the request can become an object. */
+    /**
+     * The most ranges for one partition, which is more than can be in flight. A byte of the request can become an object.
+     */
     private static final int MAX_RANGES = 50_000;
 
     /**

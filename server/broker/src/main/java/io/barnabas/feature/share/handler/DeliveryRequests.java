@@ -36,7 +36,11 @@ public record DeliveryRequests(
         DeliveryServices services) {
     private static final int MAX_MEMBER_ID_LENGTH = 36;
 
-    /** @throws ApiException the error of the whole request */
+    /**
+     * Checks the feature, the ids and the permission on the group, and returns the member.
+     *
+     * @throws ApiException the error of the whole request
+     */
     Member admit(RequestContext context, String groupId, String memberId) {
         features.throwIfOff(ClusterFeature.SHARE_GROUPS, context.clientId());
         if (groupId == null) {

@@ -29,7 +29,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * DescribeShareGroupOffsets 0 to 1 (KIP-932; the lag is from KIP-1226). It works also while the feature is off, so that an
+ * Handles DescribeShareGroupOffsets 0 to 1 (KIP-932; the lag is from KIP-1226). It works also while the feature is off, so that an
  * operator can still save the progress.
  */
 record DescribeShareGroupOffsetsHandler(ShareProgress progress, MetadataCache metadata)

@@ -31,13 +31,17 @@ final class PartitionResult {
     final PartitionId id;
     final List<AcknowledgementBatch> acknowledgements = new ArrayList<>(0);
 
-    /** Null if the topic's id is unknown. */
+    /**
+     * The topic's name; null if its id is unknown.
+     */
     String topic;
 
     Outcome fetchError = Outcome.OK;
     Outcome acknowledgeError = Outcome.OK;
 
-    /** Null unless the request fetches from it. */
+    /**
+     * The share partition; null unless the request fetches from it.
+     */
     SharePartition partition;
 
     Delivery delivery = Delivery.NOTHING;

@@ -24,7 +24,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** ShareAcknowledge 1 to 2 (KIP-932). It is answered when the acknowledgements are stored. */
+/**
+ * Handles ShareAcknowledge 1 to 2 (KIP-932). It responds when the acknowledgements are stored.
+ */
 public final class ShareAcknowledgeHandler implements RequestHandler<ShareAcknowledgeRequestData> {
     private final DeliveryRequests requests;
 

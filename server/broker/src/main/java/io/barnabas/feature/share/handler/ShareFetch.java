@@ -38,12 +38,18 @@ final class ShareFetch implements WaitingFetches.Fetch {
     private final AtomicBoolean woken = new AtomicBoolean();
     private Runnable respond;
 
-    /** Null until the wait begins. */
+    /**
+     * The timer that ends the wait; null until the wait begins.
+     */
     private Future<?> timeout;
 
     private boolean ended;
 
-    /** @param results in the order of their turns */
+    /**
+     * Prepares a fetch, whose maximum wait counts from now.
+     *
+     * @param results in the order of their turns
+     */
     ShareFetch(
             RequestContext context,
             ShareFetchRequestData request,
@@ -64,6 +70,8 @@ final class ShareFetch implements WaitingFetches.Fetch {
     }
 
     /**
+     * Makes this the session's current fetch, and starts it.
+     *
      * @param steps must be complete before records are acquired
      * @param responder sends the results
      */

@@ -41,8 +41,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the classic protocol from a consumer group. Each member has a rebalance of its own: a heartbeat tells it to join,
- * JoinGroup reconciles it and gives it its epoch as the generation, and SyncGroup gives it its partitions. Nobody is the leader.
+ * Serves the classic protocol from a consumer group. Each member has a rebalance of its own: a heartbeat response makes it join, JoinGroup reconciles it and gives it its epoch as the generation, and SyncGroup gives it its partitions. No member is the leader.
  */
 public final class ClassicMembers {
     private static final String CONSUMER = "consumer";
@@ -112,7 +111,9 @@ public final class ClassicMembers {
                 error -> reply.accept(failedJoin(from, request.memberId(), AppendErrors.ofHeartbeat(error))));
     }
 
-    /** Without the topics, what a member owns cannot be read, and its assignment cannot be written. */
+    /**
+     * Returns the metadata, or throws COORDINATOR_NOT_AVAILABLE if it lacks the topics. Without them, what a member owns cannot be read, and its assignment cannot be written.
+     */
     private MetadataImage image() {
         MetadataImage image = ports.metadata().get();
         if (!TargetAssignments.isComplete(image)) {
@@ -159,7 +160,11 @@ public final class ClassicMembers {
                 .setProtocolName(from.apiVersion() < FIRST_JOIN_WITHOUT_PROTOCOL_NAME ? "" : null);
     }
 
-    /** @throws ApiException unless the sender is a classic member with this generation */
+    /**
+     * Finds the member that has sent a request.
+     *
+     * @throws ApiException unless the sender is a classic member with this generation
+     */
     private static Member sender(ModernGroup group, String memberId, @Nullable String instanceId, int generation) {
         Member member = Heartbeats.sender(group, memberId, instanceId);
         if (!member.isClassic()) {
@@ -250,7 +255,9 @@ public final class ClassicMembers {
                                 .allMatch(owner -> owner == null || owner == member));
     }
 
-    /** Admin clients remove the members of both protocols with this request. */
+    /**
+     * Handles LeaveGroup. Admin clients remove the members of both protocols with this request.
+     */
     public void leave(
             GroupDecision decision,
             ModernGroup group,

@@ -36,7 +36,11 @@ public final class ConsumerProtocol {
     private final Heartbeats heartbeats;
     private final ClassicMembers classicMembers;
 
-    /** @param memberIds random ids */
+    /**
+     * Creates the protocol for one shard.
+     *
+     * @param memberIds random ids
+     */
     public ConsumerProtocol(
             GroupConfig config, ModernParts parts, ClassicGroups classicGroups, Supplier<Uuid> memberIds) {
         this.ports = parts.ports();
@@ -48,7 +52,9 @@ public final class ConsumerProtocol {
         this.classicMembers = new ClassicMembers(config, ports, parts.members(), updates, targets, memberIds);
     }
 
-    /** Call for each group that was loaded. */
+    /**
+     * Starts the rebalance timeouts of the members that must give up partitions. Call it for each group that was loaded.
+     */
     public void onLoaded(ModernGroup group) {
         for (Member member : group.members()) {
             if (!member.isClassic() && member.progress().state() == Progress.State.UNREVOKED_PARTITIONS) {
@@ -57,7 +63,9 @@ public final class ConsumerProtocol {
         }
     }
 
-    /** Call for each group that was loaded, and after each of its later records. */
+    /**
+     * Schedules the downgrade of a group that has only classic members, if the policy allows it. Call it for each group that was loaded, and after each of its later records.
+     */
     public void onChanged(ModernGroup group) {
         migration.maybeDowngrade(group);
     }
@@ -71,7 +79,7 @@ public final class ConsumerProtocol {
     }
 
     /**
-     * Takes the answer to {@link HeartbeatOutcome#regexToResolve}.
+     * Takes the topics that were found for {@link HeartbeatOutcome#regexToResolve}.
      *
      * @param topicsVersion of the image in which the topics were found
      */
@@ -84,7 +92,9 @@ public final class ConsumerProtocol {
         return classicMembers;
     }
 
-    /** One group of a ConsumerGroupDescribe, without its authorized operations. */
+    /**
+     * Describes one group for ConsumerGroupDescribe, without its authorized operations.
+     */
     public DescribedGroup describe(String groupId) {
         DescribedGroup described = new DescribedGroup().setGroupId(groupId);
         ModernGroup group;

@@ -5,7 +5,7 @@ import io.barnabas.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of a ConsumerGroupHeartbeat in the shard.
+ * The result of a ConsumerGroupHeartbeat in the shard.
  *
  * @param regexToResolve the member's regular expression, if the caller should find its topics with the member's permissions
  */

@@ -17,14 +17,20 @@ import org.jspecify.annotations.Nullable;
 final class HeartbeatRules {
     static final int JOIN_EPOCH = 0;
     static final int LEAVE_EPOCH = -1;
-    /** A static member that stops for a while keeps its partitions until its session ends. */
+    /**
+     * The member epoch of a static member that stops for a while. It keeps its partitions until its session ends.
+     */
     static final int PAUSE_EPOCH = -2;
 
     private static final int UNCHANGED = -1;
 
     private HeartbeatRules() {}
 
-    /** @throws ApiException INVALID_REQUEST or UNSUPPORTED_ASSIGNOR */
+    /**
+     * Checks that a heartbeat is well-formed.
+     *
+     * @throws ApiException INVALID_REQUEST or UNSUPPORTED_ASSIGNOR
+     */
     static void throwIfInvalid(ConsumerGroupHeartbeatRequestData request, short version, List<Assignor> assignors) {
         int epoch = request.memberEpoch();
         refuseIf(request.groupId().isBlank(), "The group id is empty.");
@@ -63,7 +69,9 @@ final class HeartbeatRules {
         return request.subscribedTopicNames() != null || request.subscribedTopicRegex() != null;
     }
 
-    /** Clients send all fields when they join and after an error. They then need the assignment, too. */
+    /**
+     * Whether a heartbeat has all fields. Clients send them when they join and after an error. They then need the assignment, too.
+     */
     static boolean isFull(ConsumerGroupHeartbeatRequestData request) {
         return request.rebalanceTimeoutMs() != UNCHANGED
                 && hasSubscription(request)
@@ -85,7 +93,7 @@ final class HeartbeatRules {
     }
 
     /**
-     * The previous epoch passes if the member owns nothing foreign, because the last response may have been lost.
+     * Checks the member epoch of a heartbeat. The previous epoch passes if the member owns nothing foreign, because the last response may have been lost.
      *
      * @throws ApiException FENCED_MEMBER_EPOCH
      */

@@ -29,7 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles ConsumerGroupHeartbeat, with which a member joins, stays, acknowledges its assignment and leaves. */
 final class Heartbeats {
-    /** How soon a member asks again whether others have given up its partitions. They take up to a heartbeat interval. */
+    /**
+     * The heartbeat interval of a member that waits for others to give up its partitions. They take up to a normal interval.
+     */
     private static final long UNRELEASED_WAIT_MS = 500;
 
     private final ModernPorts ports;
@@ -100,7 +102,11 @@ final class Heartbeats {
                 null);
     }
 
-    /** @throws ApiException UNKNOWN_MEMBER_ID, or FENCED_INSTANCE_ID if another member has the instance id now */
+    /**
+     * Finds the member that has sent a request.
+     *
+     * @throws ApiException UNKNOWN_MEMBER_ID, or FENCED_INSTANCE_ID if another member has the instance id now
+     */
     static Member sender(ModernGroup group, String memberId, @Nullable String instanceId) {
         if (instanceId == null) {
             return Members.find(group, memberId);
@@ -179,12 +185,16 @@ final class Heartbeats {
         return new HeartbeatOutcome(response, regex);
     }
 
-    /** In a join, a field that is null is not set. Otherwise a restarted client would get the expression of its predecessor. */
+    /**
+     * The subscription that supplies the fields which a heartbeat omits. In a join, a field that is null is not set. Otherwise a restarted client would get the expression of its predecessor.
+     */
     private static Subscription inherited(@Nullable Member before, int epoch) {
         return before == null || epoch == HeartbeatRules.JOIN_EPOCH ? Subscription.NONE : before.subscription();
     }
 
-    /** A member that waits for partitions is asked back as soon as they can be there. */
+    /**
+     * The heartbeat interval for a response. A member that waits for partitions comes back as soon as they can be there.
+     */
     private int intervalMs(ModernGroup group, Update update, boolean resolvesRegex, long nowMs) {
         Progress progress = update.progress();
         if (progress.state() == State.UNRELEASED_PARTITIONS) {

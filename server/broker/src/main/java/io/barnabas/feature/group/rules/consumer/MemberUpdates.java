@@ -30,7 +30,11 @@ final class MemberUpdates {
     private final TargetAssignments targets;
     private final Members members;
 
-    /** @param raisesEpoch whether the records raise the group epoch */
+    /**
+     * The records and the member's progress that follow from a request.
+     *
+     * @param raisesEpoch whether the records raise the group epoch
+     */
     record Update(List<CoordinatorRecord> records, Progress progress, boolean raisesEpoch) {}
 
     MemberUpdates(ModernPorts ports, TargetAssignments targets, Members members) {
@@ -40,7 +44,7 @@ final class MemberUpdates {
     }
 
     /**
-     * Also restarts the member's session.
+     * Applies a member's subscription, reconciles the member, and restarts its session.
      *
      * @param before the member so far, or the static member that it replaces; null for a new one
      * @param owned what it says that it consumes; null if it does not say
@@ -96,7 +100,9 @@ final class MemberUpdates {
         return new Update(records, next, raises);
     }
 
-    /** An expression that is not resolved yet raises the epoch when it is. */
+    /**
+     * Whether a change of a subscription needs a new target assignment. An expression that is not resolved yet raises the epoch when it is.
+     */
     private static boolean needsOtherTarget(ModernGroup group, Subscription old, Subscription next) {
         boolean isKnown = next.regex().isEmpty() || group.topicsOf(next.regex()) != null;
         return !old.topics().equals(next.topics())
@@ -104,7 +110,9 @@ final class MemberUpdates {
                 || !Objects.equals(old.assignor(), next.assignor());
     }
 
-    /** A target that is out of date must not give the member topics that it has left. */
+    /**
+     * The partitions that a member should have. A target that is out of date must not give the member topics that it has left.
+     */
     private Set<PartitionId> target(
             ModernGroup group, @Nullable Member member, Subscription subscription, boolean resubscribed) {
         if (member == null) {

@@ -57,7 +57,11 @@ final class Migration {
         this.log = log;
     }
 
-    /** @throws ApiException GROUP_ID_NOT_FOUND unless there is such a consumer group */
+    /**
+     * Finds a consumer group.
+     *
+     * @throws ApiException GROUP_ID_NOT_FOUND unless there is such a consumer group
+     */
     ModernGroup find(String groupId) {
         Group found = classicGroups.isLive(groupId) ? null : groups.find(groupId);
         if (found instanceof ModernGroup group && group.groupType() == GroupType.CONSUMER) {
@@ -148,14 +152,18 @@ final class Migration {
         }
     }
 
-    /** Call after each change of a group. */
+    /**
+     * Schedules the conversion to a classic group if only classic members are left and the policy allows it. Call it after each change of a group.
+     */
     void maybeDowngrade(ModernGroup group) {
         if (group.hasOnlyClassicMembers() && ports.limits().downgrade()) {
             timers.schedule("downgrade", group.id(), "", 0, decision -> downgrade(decision, group));
         }
     }
 
-    /** The classic record names no leader, so that its coordinator starts a rebalance. */
+    /**
+     * Converts a consumer group to a classic one. The classic record names no leader, so that its coordinator starts a rebalance.
+     */
     private void downgrade(GroupDecision decision, ModernGroup group) {
         if (groups.find(group.id()) != group || !group.hasOnlyClassicMembers()) {
             return;

@@ -15,8 +15,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the topics of regular expressions up to date. The shard does not match them itself: that can take long, and it needs the
- * permissions of a member. So it asks for it in the outcome of a heartbeat.
+ * Keeps the topics of regular expressions up to date. The shard does not match them itself: that can take long, and it needs the permissions of a member. So it requests the matching in the outcome of a heartbeat.
  */
 final class RegexSubscriptions {
     private static final long MIN_INTERVAL_MS = 1_000;
@@ -56,7 +55,11 @@ final class RegexSubscriptions {
         return regex;
     }
 
-    /** @param topicsVersion of the image in which the topics were found */
+    /**
+     * Writes the topics that an expression has matched, if they have changed.
+     *
+     * @param topicsVersion of the image in which the topics were found
+     */
     void onResolved(GroupDecision decision, String groupId, String regex, Set<String> topics, long topicsVersion) {
         ModernGroup group = groups.find(groupId);
         if (group == null || !group.hasSubscribers(regex)) {

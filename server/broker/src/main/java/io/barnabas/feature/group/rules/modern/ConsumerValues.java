@@ -131,7 +131,9 @@ final class ConsumerValues implements Values {
                 read(value.partitionsPendingRevocation(), value.memberEpoch()));
     }
 
-    /** The epochs of single partitions are an optional field. */
+    /**
+     * Reads partitions with the epochs of their assignment. That field is optional, and defaults to the member epoch.
+     */
     private static SortedMap<PartitionId, Integer> read(List<TopicPartitions> topics, int memberEpoch) {
         SortedMap<PartitionId, Integer> epochs = new TreeMap<>();
         for (TopicPartitions topic : topics) {

@@ -15,10 +15,14 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The sessions of members, their removal, and the answer to their requests. */
+/**
+ * Manages the sessions of members, their removal, and the errors and heartbeat intervals of their responses.
+ */
 public final class Members {
     private static final long RETRY_MS = 1_000;
-    /** A member that waits for partitions is asked back sooner than after the heartbeat interval, but not before this. */
+    /**
+     * The shortest wait of a member that expects partitions, and so sends its next heartbeat early.
+     */
     private static final long MIN_WAIT_MS = 100;
 
     private final ModernGroups groups;
@@ -36,7 +40,11 @@ public final class Members {
         this.log = log;
     }
 
-    /** @throws ApiException UNKNOWN_MEMBER_ID */
+    /**
+     * Finds a member of a group.
+     *
+     * @throws ApiException UNKNOWN_MEMBER_ID
+     */
     public static Member find(ModernGroup group, String memberId) {
         Member member = group.member(memberId);
         if (member == null) {
@@ -46,7 +54,11 @@ public final class Members {
         return member;
     }
 
-    /** @throws ApiException GROUP_MAX_SIZE_REACHED */
+    /**
+     * Checks that a group can take another member.
+     *
+     * @throws ApiException GROUP_MAX_SIZE_REACHED
+     */
     public static void throwIfFull(ModernGroup group, int maxSize) {
         if (group.members().size() >= maxSize) {
             throw new ApiException(
@@ -130,7 +142,11 @@ public final class Members {
         timers.cancel(timeout, group.id(), memberId);
     }
 
-    /** @param gone none twice */
+    /**
+     * Logs the removal of members, and returns the records that remove them and raise the group epoch.
+     *
+     * @param gone none twice
+     */
     public List<CoordinatorRecord> removal(ModernGroup group, Collection<Member> gone, String reason, long nowMs) {
         List<CoordinatorRecord> records = new ArrayList<>();
         for (Member member : gone) {
@@ -161,7 +177,9 @@ public final class Members {
         return timing(group).heartbeatIntervalMs();
     }
 
-    /** The same for a member that expects partitions, once the next target has been computed and this much time has passed. */
+    /**
+     * The heartbeat interval for a member that expects partitions. It lasts until the next target can be there and {@code waitMs} has passed, but at most the normal interval.
+     */
     public int heartbeatIntervalMs(ModernGroup group, long waitMs, long nowMs) {
         return (int)
                 Math.min(heartbeatIntervalMs(group), Math.max(waitMs, targets.delayMs(group, nowMs) + MIN_WAIT_MS));

@@ -80,7 +80,9 @@ public final class ModernGroups {
         return group;
     }
 
-    /** A record of another type of group has been replayed. */
+    /**
+     * Ends a group, because a record of another type of group has been replayed. Its records become leftovers.
+     */
     public void end(String groupId) {
         ModernGroup ended = groups.remove(groupId);
         if (ended != null) {

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What Kafka 4's groups need from their broker.
+ * The services and settings that Kafka 4's groups need from their broker.
  *
  * @param metadata the topics that exist now
  * @param timing the present settings of a group, by its type and id
@@ -24,13 +24,15 @@ public record ModernPorts(
         ShareStateAdmin shareStates,
         CoordinatorMemory memory) {
     /**
-     * All in milliseconds.
+     * The time settings of a group, in milliseconds.
      *
      * @param assignmentIntervalMs the shortest time between two target assignments
      */
     public record Timing(int sessionTimeoutMs, int heartbeatIntervalMs, int assignmentIntervalMs) {}
 
     /**
+     * The settings that are the same for all groups.
+     *
      * @param assignors of consumer groups, at least one, the default first
      * @param upgrade whether a classic group with members may become a consumer group
      * @param downgrade whether the reverse may happen
@@ -47,6 +49,8 @@ public record ModernPorts(
     /** Runs what may take long outside the shard's events. */
     public interface Background {
         /**
+         * Runs work in the background.
+         *
          * @param work runs on another thread, so it may use only what does not change. It returns an event, which runs in the
          *     shard afterwards unless that has been unloaded
          */

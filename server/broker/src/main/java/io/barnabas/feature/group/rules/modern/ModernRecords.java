@@ -65,7 +65,11 @@ public final class ModernRecords {
                         .setTimestamp(nowMs));
     }
 
-    /** @param image must know all topics */
+    /**
+     * The record of the partitions for which a share group has state.
+     *
+     * @param image must know all topics
+     */
     public static CoordinatorRecord stateTopics(ModernGroup group, StateTopics topics, MetadataImage image) {
         return RecordKey.of(group, Part.STATE_TOPICS, "").with(ShareValues.stateTopics(topics, image));
     }
@@ -79,7 +83,9 @@ public final class ModernRecords {
         return keys(group).stream().map(RecordKey::tombstone).toList();
     }
 
-    /** In the order of their deletion, which may be interrupted: the key that stands for the member is the last. */
+    /**
+     * The keys of a member's records in the order of their deletion, which may be interrupted. The key that stands for the member is the last.
+     */
     private static List<RecordKey> keys(ModernGroup group, Member member) {
         return Stream.of(Part.PROGRESS, Part.TARGET, Part.SUBSCRIPTION)
                 .map(part -> RecordKey.of(group, part, member.id()))

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * How far a member has come towards its target. The maps do not change. Their values are the member epochs in which the
+ * A member's current assignment on its way to its target. The maps do not change. Their values are the member epochs in which the
  * partitions were assigned.
  *
  * @param previousEpoch is still accepted, because the response with the present one may have been lost
@@ -22,11 +22,15 @@ public record Progress(
         State state,
         SortedMap<PartitionId, Integer> assigned,
         SortedMap<PartitionId, Integer> revoking) {
-    /** Of a member that is about to join. */
+    /**
+     * The progress of a member that is about to join.
+     */
     public static final Progress NONE =
             new Progress(0, 0, State.STABLE, Collections.emptySortedMap(), Collections.emptySortedMap());
 
-    /** The ordinals are the numbers in Kafka's records. */
+    /**
+     * The state of a member's reconciliation. The ordinals are the numbers in Kafka's records.
+     */
     public enum State {
         /** It has the whole target of its epoch. */
         STABLE,

@@ -22,16 +22,22 @@ import org.jspecify.annotations.Nullable;
  * @param name the member id or the regular expression; empty if the record is about the whole group
  */
 record RecordKey(GroupType type, Part part, String groupId, String name) {
-    /** What a record is about. */
+    /**
+     * The part of a group that a record describes.
+     */
     enum Part {
         GROUP,
         TARGET_EPOCH,
         SUBSCRIPTION,
         TARGET,
         PROGRESS,
-        /** Only in consumer groups. */
+        /**
+         * The topics of a regular expression; only in consumer groups.
+         */
         REGEX,
-        /** Only in share groups. */
+        /**
+         * The partitions that have state; only in share groups.
+         */
         STATE_TOPICS
     }
 
@@ -39,7 +45,9 @@ record RecordKey(GroupType type, Part part, String groupId, String name) {
         return new RecordKey(group.groupType(), part, group.id(), name);
     }
 
-    /** Returns null for the keys of offsets and classic groups. */
+    /**
+     * Converts a key message. Returns null for the keys of offsets and classic groups.
+     */
     static @Nullable RecordKey of(ApiMessage message) {
         if (message instanceof ConsumerGroupCurrentMemberAssignmentKey key) {
             return new RecordKey(GroupType.CONSUMER, Part.PROGRESS, key.groupId(), key.memberId());
@@ -74,7 +82,11 @@ record RecordKey(GroupType type, Part part, String groupId, String name) {
         return null;
     }
 
-    /** @param value null for a tombstone. All values have version 0 */
+    /**
+     * Creates a record with this key.
+     *
+     * @param value null for a tombstone. All values have version 0
+     */
     CoordinatorRecord with(@Nullable ApiMessage value) {
         ApiMessage key = message();
         return new CoordinatorRecord(key, key.apiKey(), value, (short) 0);

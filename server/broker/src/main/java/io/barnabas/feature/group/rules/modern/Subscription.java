@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member has said about itself.
+ * A member's subscription, with the other metadata that it has sent.
  *
  * @param instanceId null for a dynamic member
  * @param topics sorted, none twice
@@ -26,11 +26,17 @@ public record Subscription(
         int rebalanceTimeoutMs,
         @Nullable String assignor,
         @Nullable Classic classic) {
-    /** Of a member that has said nothing yet. */
+    /**
+     * The subscription of a member that has sent nothing yet.
+     */
     public static final Subscription NONE =
             new Subscription(null, new Client("", "", null), List.of(), "", -1, null, null);
 
-    /** @param host as Kafka shows it, {@code /127.0.0.1} */
+    /**
+     * The client of a member.
+     *
+     * @param host as Kafka shows it, {@code /127.0.0.1}
+     */
     public record Client(String id, String host, @Nullable String rack) {
         /** The client after a heartbeat, in which the rack is null if it has not changed. */
         public Client update(GroupRequest from, @Nullable String newRack) {
@@ -39,7 +45,7 @@ public record Subscription(
     }
 
     /**
-     * What is needed to serve a classic member, and to make its group a classic one again.
+     * The metadata that is needed to serve a classic member, and to make its group a classic one again.
      *
      * @param protocols at least one, the preferred one first
      */
@@ -47,7 +53,9 @@ public record Subscription(
 
     /** A client-side assignor, with the subscription in the consumer protocol's format. */
     public record Protocol(String name, ByteBuffer metadata) {
-        /** The buffer is only there to be compared by its content. */
+        /**
+         * Creates a protocol. It wraps the bytes in a buffer only so that they are compared by their content.
+         */
         public static Protocol of(String name, byte[] metadata) {
             return new Protocol(name, ByteBuffer.wrap(metadata));
         }
@@ -77,7 +85,9 @@ public record Subscription(
                                 .sum());
     }
 
-    /** Of a member of a share group. */
+    /**
+     * Creates the subscription of a member of a share group.
+     */
     public static Subscription ofShare(Client client, List<String> topics) {
         return new Subscription(null, client, topics, "", -1, null, null);
     }

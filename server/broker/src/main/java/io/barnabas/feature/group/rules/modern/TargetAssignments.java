@@ -38,21 +38,27 @@ public final class TargetAssignments {
 
     private Preparation preparation = (decision, group, done) -> false;
 
-    /** What must happen before a group's partitions can be assigned. */
+    /**
+     * A step that must happen before a group's partitions can be assigned.
+     */
     @FunctionalInterface
     public interface Preparation {
         /**
-         * Returns false if there is nothing to do.
+         * Begins the step, or returns false if there is nothing to do.
          *
          * @param done runs in a later event, after success and after failure
          */
         boolean begin(GroupDecision decision, ModernGroup group, Runnable done);
     }
 
-    /** What a computation knows of a member. */
+    /**
+     * A computation's input for one member.
+     */
     private record Input(String memberId, Subscription subscription, NavigableSet<PartitionId> target) {}
 
-    /** What a computation knows of a group. Nothing in it changes. */
+    /**
+     * A computation's input for one group. Nothing in it changes.
+     */
     private record Job(
             int epoch,
             Assignor assignor,
@@ -62,6 +68,8 @@ public final class TargetAssignments {
             @Nullable StateTopics stateTopics) {}
 
     /**
+     * A computed target assignment.
+     *
      * @param changed the records of the members whose target changes, by member id
      * @param largest the one of them with the most partitions; empty if there is none
      */
@@ -78,7 +86,9 @@ public final class TargetAssignments {
         preparation = newPreparation;
     }
 
-    /** The assignor that most members ask for, or the default one. */
+    /**
+     * The assignor that most members request, or the default one.
+     */
     public Assignor assignor(ModernGroup group) {
         if (!group.isConsumerGroup()) {
             return Assignor.SIMPLE;
@@ -111,7 +121,9 @@ public final class TargetAssignments {
         return false;
     }
 
-    /** A broker that starts can lead partitions before it knows the topics. It must not take them for deleted. */
+    /**
+     * Whether the metadata has the cluster's topics. A broker that starts can lead partitions before it knows the topics. It must not take them for deleted.
+     */
     public static boolean isComplete(MetadataImage image) {
         return image.topic(InternalTopics.GROUP_METADATA) != null;
     }
@@ -132,7 +144,9 @@ public final class TargetAssignments {
         return Math.max(0, Math.min(intervalMs, group.targetTimestampMs + intervalMs - nowMs));
     }
 
-    /** Call after each change of a group. */
+    /**
+     * Schedules a computation if the group's target is out of date and none is pending. Call it after each change of a group.
+     */
     public void update(ModernGroup group, long nowMs) {
         if (group.isAssigning() && pending.add(group.id())) {
             schedule(group.id(), delayMs(group, nowMs));
@@ -176,7 +190,9 @@ public final class TargetAssignments {
         }
     }
 
-    /** Runs in the background. Of the group, it uses only the id and the type. */
+    /**
+     * Computes the target assignment, in the background. Of the group, it uses only the id and the type.
+     */
     private static Result compute(ModernGroup group, Job job) {
         // Most members of a group have the same subscription.
         Map<List<Object>, SortedMap<Uuid, Integer>> resolved = new HashMap<>();
@@ -212,6 +228,8 @@ public final class TargetAssignments {
     }
 
     /**
+     * The partition counts of the topics that exist, by topic id.
+     *
      * @param stateTopics if not null, only initialized partitions count. If any is missing, the hash then differs from that of the
      *     topics, so that the next heartbeat starts another attempt
      */
@@ -229,7 +247,7 @@ public final class TargetAssignments {
     }
 
     /**
-     * The records may need several batches. If only some are written, two members can have a partition in their targets, but never
+     * Writes a computed target. The records may need several batches. If only some are written, two members can have a partition in their targets, but never
      * in their assignments. The epoch comes last, so that the target is then computed again.
      */
     private void write(GroupDecision decision, ModernGroup group, Result result) {

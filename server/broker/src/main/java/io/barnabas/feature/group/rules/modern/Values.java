@@ -16,6 +16,10 @@ interface Values {
 
     ApiMessage progress(Progress progress);
 
-    /** @param name see {@link RecordKey#name} */
+    /**
+     * Applies the value of a record to its group.
+     *
+     * @param name see {@link RecordKey#name}
+     */
     void replay(ModernGroup group, String name, ApiMessage value);
 }

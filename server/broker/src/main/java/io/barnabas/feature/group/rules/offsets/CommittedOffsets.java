@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class CommittedOffsets {
     private static final long GROUP_BYTES = 200;
 
-    /** Open transactions may hold this much while the heap is full, which is about 5,000 offsets. */
+    /**
+     * The heap that open transactions may hold while it is full, which is about 5,000 offsets.
+     */
     private static final long RESERVED_PENDING_BYTES = 2 << 20;
 
     private final Map<String, Map<TopicPartition, OffsetAndMetadata>> byGroup = new HashMap<>();
@@ -27,7 +29,11 @@ public final class CommittedOffsets {
     private final UncommittedChanges uncommitted = new UncommittedChanges();
     private final LongConsumer memory;
 
-    /** @param memory takes the changes of the estimated heap, in bytes */
+    /**
+     * Creates an empty set of offsets.
+     *
+     * @param memory takes the changes of the estimated heap, in bytes
+     */
     public CommittedOffsets(LongConsumer memory) {
         this.memory = memory;
         this.pending = new PendingOffsets(memory);
@@ -38,7 +44,9 @@ public final class CommittedOffsets {
         uncommitted.add(offset.recordOffset(), groupId, partition, put(groupId, partition, offset), false);
     }
 
-    /** Returns the offset that it replaces. */
+    /**
+     * Stores an offset, and returns the one that it replaces.
+     */
     private @Nullable OffsetAndMetadata put(String groupId, TopicPartition partition, OffsetAndMetadata offset) {
         Map<TopicPartition, OffsetAndMetadata> offsets = byGroup.computeIfAbsent(groupId, id -> new HashMap<>());
         long ofGroup = offsets.isEmpty() ? bytesOfGroup(groupId) : 0;
@@ -88,7 +96,9 @@ public final class CommittedOffsets {
         pending.remove(producerId, groupId, partition);
     }
 
-    /** The producer's transaction ends. Only for replay. */
+    /**
+     * Applies the end of a producer's transaction. Only for replay.
+     */
     public void replayMarker(long producerId, long markerOffset, boolean committed) {
         pending.take(producerId, (groupId, partition, offset) -> {
             if (committed) {
@@ -104,7 +114,9 @@ public final class CommittedOffsets {
         uncommitted.onHighWatermark(highWatermark);
     }
 
-    /** Whether {@link #committedOf} can answer now. If not, it can after the high watermark has moved. */
+    /**
+     * Whether the result of {@link #committedOf} is valid now. If not, it is after the high watermark has moved.
+     */
     public boolean areCommittedKnown() {
         return uncommitted.areComplete();
     }

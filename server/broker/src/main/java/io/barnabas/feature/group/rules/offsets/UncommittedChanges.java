@@ -17,10 +17,14 @@ import org.jspecify.annotations.Nullable;
  * the high watermark can still be lost.
  */
 final class UncommittedChanges {
-    /** With more changes than these, readers wait for the high watermark. */
+    /**
+     * The most changes that are tracked. With more, readers wait for the high watermark.
+     */
     static final int MAX_CHANGES = 100_000;
 
     /**
+     * A change of one offset above the high watermark.
+     *
      * @param recordOffset of the record that made the change
      * @param before null when there was no offset
      * @param byTransaction whether the end of a transaction made it
@@ -32,13 +36,19 @@ final class UncommittedChanges {
             @Nullable OffsetAndMetadata before,
             boolean byTransaction) {}
 
-    /** Oldest first, as in {@link #byGroup}. */
+    /**
+     * The changes, oldest first as in {@link #byGroup}.
+     */
     private final Deque<Change> all = new ArrayDeque<>();
 
     private final Map<String, Deque<Change>> byGroup = new HashMap<>();
-    /** Records that are replayed before the first high watermark is known count as committed. */
+    /**
+     * The last known high watermark. Records that are replayed before the first high watermark is known count as committed.
+     */
     private long highWatermark = Long.MAX_VALUE;
-    /** Changes below this offset are committed or no longer tracked. */
+    /**
+     * The offset below which changes are committed or no longer tracked.
+     */
     private long forgottenEnd;
 
     void add(

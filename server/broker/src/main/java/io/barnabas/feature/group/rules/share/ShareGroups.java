@@ -22,7 +22,11 @@ final class ShareGroups {
         this.groups = groups;
     }
 
-    /** @throws ApiException GROUP_ID_NOT_FOUND unless there is such a share group */
+    /**
+     * Finds a share group.
+     *
+     * @throws ApiException GROUP_ID_NOT_FOUND unless there is such a share group
+     */
     ModernGroup find(String groupId) {
         Group found = anyGroup.apply(groupId);
         if (found instanceof ModernGroup group && group.groupType() == GroupType.SHARE) {
@@ -31,7 +35,11 @@ final class ShareGroups {
         throw Members.notFound(groupId, found, GroupType.SHARE);
     }
 
-    /** @param records gets the records of the creation */
+    /**
+     * Finds a share group, or creates it if no group has the id.
+     *
+     * @param records gets the records of the creation
+     */
     ModernGroup findOrCreate(String groupId, List<CoordinatorRecord> records) {
         if (anyGroup.apply(groupId) != null) {
             return find(groupId);

@@ -52,6 +52,8 @@ public final class ShareOffsets {
     public record Failures(Map<Uuid, Errors> topics, Map<PartitionId, Errors> partitions) {}
 
     /**
+     * A change of a group's state at the share coordinators.
+     *
      * @param announced what is written before the calls. Its topics to be deleted come first
      * @param partitions each is then given to {@code create}
      * @param then runs in the event that writes the result
@@ -75,7 +77,9 @@ public final class ShareOffsets {
         return group == null ? Set.of() : group.stateTopics().partitions();
     }
 
-    /** See {@link TargetAssignments.Preparation}. */
+    /**
+     * Creates the missing state of the subscribed partitions, as a {@link TargetAssignments.Preparation}.
+     */
     boolean initialize(GroupDecision decision, ModernGroup group, Runnable done) {
         if (group.isConsumerGroup() || busy.contains(group.id())) {
             return false;
@@ -101,7 +105,7 @@ public final class ShareOffsets {
     }
 
     /**
-     * AlterShareGroupOffsets. Exactly one of the callbacks is called.
+     * Sets start offsets for AlterShareGroupOffsets. Exactly one of the callbacks is called.
      *
      * @param creates whether to create the group if there is none
      */
@@ -133,7 +137,9 @@ public final class ShareOffsets {
                                 failed)));
     }
 
-    /** DeleteShareGroupOffsets. A topic without state fails with UNKNOWN_TOPIC_OR_PARTITION. */
+    /**
+     * Deletes the state of topics for DeleteShareGroupOffsets. A topic without state fails with UNKNOWN_TOPIC_OR_PARTITION.
+     */
     public void delete(
             GroupDecision decision,
             String groupId,
@@ -152,7 +158,9 @@ public final class ShareOffsets {
         });
     }
 
-    /** DeleteGroups. The group goes last, so that a new one of the same id cannot find old state. */
+    /**
+     * Deletes a share group and its state for DeleteGroups. The group goes last, so that a new one of the same id cannot find old state.
+     */
     public void deleteGroup(GroupDecision decision, String groupId, Consumer<Errors> reply) {
         Consumer<ApiException> failed = failure -> reply.accept(failure.error());
         ifIdle(
@@ -239,7 +247,9 @@ public final class ShareOffsets {
                 });
     }
 
-    /** Never fails. Its steps run on any thread, so they use nothing of the shard. */
+    /**
+     * Calls the share coordinators. The future never fails. Its steps run on any thread, so they use nothing of the shard.
+     */
     private CompletableFuture<Failures> call(String groupId, Operation operation, MetadataImage image) {
         Set<PartitionId> doomed = new TreeSet<>();
         operation.announced.deleting().forEach(topicId -> doomed.addAll(partitionsOf(topicId, image)));

@@ -31,7 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class ShareProtocol {
     private static final int JOIN_EPOCH = 0;
     private static final int LEAVE_EPOCH = -1;
-    /** The length of a UUID. Leaders keep the id in sessions and locks. */
+    /**
+     * The longest member id, which is the length of a UUID. Leaders keep the id in sessions and locks.
+     */
     private static final int MAX_MEMBER_ID_LENGTH = 36;
 
     private final ShareGroups groups;
@@ -39,7 +41,11 @@ public final class ShareProtocol {
     private final Members members;
     private final ShareOffsets offsets;
 
-    /** @param anyGroup finds a group of any type by its id */
+    /**
+     * Creates the protocol for one shard.
+     *
+     * @param anyGroup finds a group of any type by its id
+     */
     public ShareProtocol(ModernParts parts, Function<String, @Nullable Group> anyGroup) {
         this.groups = new ShareGroups(anyGroup, parts.groups());
         this.parts = parts;
@@ -52,7 +58,9 @@ public final class ShareProtocol {
         return offsets;
     }
 
-    /** ShareGroupHeartbeat, with which a member joins, stays and leaves. */
+    /**
+     * Handles ShareGroupHeartbeat, with which a member joins, stays and leaves.
+     */
     public void heartbeat(
             GroupDecision decision,
             GroupRequest from,
@@ -106,7 +114,9 @@ public final class ShareProtocol {
         }
     }
 
-    /** Returns null for a new member. The previous epoch passes, because the last response may have been lost. */
+    /**
+     * Finds the sender of a heartbeat and checks its epoch; null for a new member. The previous epoch passes, because the last response may have been lost.
+     */
     private @Nullable Member sender(ModernGroup group, String memberId, int epoch) {
         if (epoch == JOIN_EPOCH) {
             if (group.member(memberId) == null) {
@@ -176,7 +186,9 @@ public final class ShareProtocol {
         }
     }
 
-    /** One group of a ShareGroupDescribe, without its authorized operations. */
+    /**
+     * Describes one group for ShareGroupDescribe, without its authorized operations.
+     */
     public DescribedGroup describe(String groupId) {
         DescribedGroup described = new DescribedGroup().setGroupId(groupId);
         ModernGroup group;
