@@ -73,6 +73,8 @@ public final class BrokerClient implements AutoCloseable {
             int brokerId, ApiMessage request, int maxVersion, Function<T, R> reader) {
         Peer peer = peer(brokerId);
         if (peer == null) {
+            // The broker may come back at the same address with other versions.
+            closeOutdated();
             return notRunning(brokerId);
         }
         return peer.versions()

@@ -32,6 +32,7 @@ class BrokerClientTest {
 
     private short knownVersion = 3;
     private int port = 9092;
+    private boolean registered = true;
     private int lastVersion;
     private int lastTimeoutMs;
 
@@ -43,7 +44,9 @@ class BrokerClientTest {
     private BrokerClient client(int timeoutMs) {
         return new BrokerClient(
                 this::open,
-                id -> id == NO_BROKER ? null : new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "host", port),
+                id -> id == NO_BROKER || !registered
+                        ? null
+                        : new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "host", port),
                 "test",
                 timeoutMs);
     }
@@ -130,6 +133,19 @@ class BrokerClientTest {
         assertNotNull(ask(BROKER));
         assertTrue(links.get(0).closed);
         assertEquals(2, lastVersion);
+    }
+
+    @Test
+    void shouldReadTheVersionsAgainAfterABrokerWasAway() {
+        ask(BROKER);
+        registered = false;
+        assertNull(ask(BROKER));
+        knownVersion = 4;
+        registered = true;
+
+        assertNotNull(ask(BROKER));
+        assertEquals(4, lastVersion);
+        assertTrue(links.get(0).closed);
     }
 
     @Test
