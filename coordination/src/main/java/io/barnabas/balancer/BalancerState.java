@@ -12,7 +12,7 @@ import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /**
- * All that a successor needs to continue or to clean up. Moves and throttles are stored before they are started or set.
+ * The balancer's persistent state, from which the next balancer continues or cleans up. Moves and throttles are stored before they are started or set.
  *
  * @param moves those that may be running
  * @param throttleRates the values of the rates that the balancer may have set, by broker
@@ -61,7 +61,11 @@ public record BalancerState(
         }
     }
 
-    /** @param leader whether it is in the list for leaders, or else in that for followers */
+    /**
+     * An entry in a topic's list of throttled replicas.
+     *
+     * @param leader whether it is in the list for leaders, or else in that for followers
+     */
     public record ThrottledReplica(TopicPartition partition, int broker, boolean leader)
             implements Comparable<ThrottledReplica> {
         private static final Comparator<ThrottledReplica> ORDER = Comparator.comparing(ThrottledReplica::partition)
@@ -74,7 +78,9 @@ public record BalancerState(
         }
     }
 
-    /** A constant as operators, the protocol and the znode write it. */
+    /**
+     * Returns the lower-case name of a constant, as operators, the protocol and the znode write it.
+     */
     public static String nameOf(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
     }

@@ -1,6 +1,8 @@
 package io.barnabas.balancer;
 
-/** Why a partition moves. A goal never undoes one that comes before it here. */
+/**
+ * The reason why a partition moves. A goal never undoes one that comes before it here.
+ */
 public enum Goal {
     /** A drained broker has no replicas. */
     DRAIN,

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * All that a plan changes about one partition.
+ * The planned change of one partition's replicas, log directories or leader.
  *
  * @param from the replicas before the move, the preferred leader first
  * @param to the replicas after it

@@ -1,4 +1,6 @@
-/** What the balancer stores in ZooKeeper: its goals, drained brokers and running moves. */
+/**
+ * The balancer's state in ZooKeeper: its goals, drained brokers and running moves.
+ */
 @NullMarked
 package io.barnabas.balancer;
 

@@ -43,7 +43,9 @@ final class BrokerChanges {
         this.reassignment = reassignment;
     }
 
-    /** Only the partitions that need a decision are sent at once. The full state follows later. */
+    /**
+     * Loads the cluster state into a new controller, and schedules the repairs. Only the partitions that need a decision are sent at once. The full state follows later.
+     */
     Decision onStartup(ClusterState state) {
         List<Notice> notices = new ArrayList<>();
         state.image().brokers().values().forEach(broker -> notices.add(new Notice.BrokerReachable(broker)));
@@ -74,7 +76,9 @@ final class BrokerChanges {
         return starts.unclean().isEmpty() ? List.of() : List.of(new ControllerEvent.UncleanStarts(starts.unclean()));
     }
 
-    /** The marks are deleted in a later write, when all states are safely in the store. */
+    /**
+     * Reassesses the leaders and ISRs of the partitions that these unclean starts affect. The marks are deleted in a later write, when all states are safely in the store.
+     */
     Decision onUncleanStarts(List<UncleanStart> starts) {
         Set<Integer> brokers = new TreeSet<>();
         Set<String> marks = new TreeSet<>();
@@ -103,7 +107,9 @@ final class BrokerChanges {
         return repair(context.partitionsWhere(partition -> !live.containsKey(partition.leader())));
     }
 
-    /** The tracker may have let a leader stay. */
+    /**
+     * Repairs those of the partitions that are still offline. The tracker may have let a leader stay.
+     */
     Decision onLeaderless(Set<TopicPartition> partitions) {
         Set<TopicPartition> offline = new TreeSet<>(partitions);
         offline.removeIf(partition -> context.state(partition) != PartitionState.OFFLINE);
@@ -166,7 +172,7 @@ final class BrokerChanges {
     }
 
     /**
-     * A new broker epoch means that the broker has restarted. It may have lost records that were not flushed. So it
+     * Removes the brokers that have stopped or restarted. A new broker epoch means that the broker has restarted. It may have lost records that were not flushed. So it
      * first leaves its in-sync sets and leaderships as if it had failed, and is added as a new broker after that.
      */
     private Decision onBrokersGone(List<BrokerRegistration> live, Set<Integer> gone, Set<Integer> bounced) {
@@ -245,7 +251,9 @@ final class BrokerChanges {
         }
     }
 
-    /** The broker reports its lost replicas in its response to LeaderAndIsr. */
+    /**
+     * Sends LeaderAndIsr to the brokers with a failed log directory. The broker reports its lost replicas in its response to LeaderAndIsr.
+     */
     Decision onLogDirEvents(Set<String> notifications, Set<Integer> brokers) {
         return new Decision(
                 List.of(new ControllerRecord.NotificationsHandled(
@@ -273,7 +281,9 @@ final class BrokerChanges {
                 List.of(new ControllerEvent.ReplicaAvailabilityChanged(broker, lost, found)));
     }
 
-    /** Replicas went offline or online with their log directory while the broker stays alive. */
+    /**
+     * Reassesses the partitions whose replicas went offline or online with their log directory, on a live broker.
+     */
     Decision onReplicaAvailabilityChanged(ControllerEvent.ReplicaAvailabilityChanged event) {
         Set<TopicPartition> concerned = new TreeSet<>(event.lost());
         concerned.addAll(event.found());

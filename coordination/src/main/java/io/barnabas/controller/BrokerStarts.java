@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What brokers have published with their registrations.
+ * The data that brokers have published with their registrations.
  *
  * @param minIsrDefaults min.insync.replicas in server.properties, by the ids of our brokers
  * @param foreign the brokers that have registered without publishing anything: Apache's

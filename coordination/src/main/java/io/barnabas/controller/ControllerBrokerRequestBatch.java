@@ -101,7 +101,9 @@ public final class ControllerBrokerRequestBatch {
         return context.registration(partition).isPresent() && !context.isQueuedForDeletion(partition.topic());
     }
 
-    /** A replica that a reassignment adds and that has never been in sync may not exist on its broker. */
+    /**
+     * Whether a reassignment adds this replica and it is not in the ISR yet. It may not exist on its broker then.
+     */
     private boolean isStillToCome(TopicPartition partition, int broker) {
         return context.assignment(partition).orElseThrow().addingReplicas().contains(broker)
                 && !context.registration(partition)

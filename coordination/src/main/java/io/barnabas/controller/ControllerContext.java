@@ -35,7 +35,9 @@ public final class ControllerContext {
     private final FullStates fullStates = new FullStates();
     private final ReplicaTrust trust = new ReplicaTrust();
     private final Set<Integer> shuttingDown = new TreeSet<>();
-    /** Those of the live brokers that are not shutting down. */
+    /**
+     * The live brokers that are not shutting down.
+     */
     private final Set<Integer> staying = new TreeSet<>();
     /** Replicas in failed log directories, by broker. A restarted broker begins without any. */
     private final Map<Integer, Set<TopicPartition>> offlineDirs = new TreeMap<>();
@@ -48,7 +50,9 @@ public final class ControllerContext {
      * yet.
      */
     private final Map<TopicPartition, Set<Integer>> completing = new TreeMap<>();
-    /** What {@code /admin/reassign_partitions} held when it was last read. */
+    /**
+     * The content of {@code /admin/reassign_partitions} when it was last read.
+     */
     private final Map<TopicPartition, List<Integer>> legacyReassignments = new TreeMap<>();
 
     private int controllerEpoch;
@@ -156,6 +160,8 @@ public final class ControllerContext {
     }
 
     /**
+     * Records what brokers have published, and which partitions each unclean start affects.
+     *
      * @param lastOwnEpoch see {@link ClusterState}. Later controllers were Apache's. They delete no marks, but have dealt with
      *     a start in their own way, and it may be months ago
      */
@@ -277,7 +283,9 @@ public final class ControllerContext {
         return isReplicaOnline(replica, partition) && !trust.isUnverified(replica, partition);
     }
 
-    /** As {@link #isReplicaOnline}, but the broker may be shutting down. */
+    /**
+     * Whether the replica's broker is alive or shutting down, and its log directory has not failed.
+     */
     public boolean isReplicaPresent(int replica, TopicPartition partition) {
         return isLiveOrShuttingDown(replica) && !isOnOfflineDir(replica, partition);
     }

@@ -25,7 +25,9 @@ public sealed interface ControllerEffect {
         void on(CompareLogs effect);
     }
 
-    /** Requests can be sent to this broker from now on. */
+    /**
+     * Opens the channel to a broker, so that requests can be sent to it.
+     */
     record AddBroker(BrokerRegistration broker) implements ControllerEffect {
         @Override
         public void accept(Visitor visitor) {
@@ -49,7 +51,9 @@ public sealed interface ControllerEffect {
         }
     }
 
-    /** Ask the candidates of these partitions for their logs. The answers come back as {@link ControllerEvent.LogsReported}. */
+    /**
+     * Requests the log ends of these partitions from their candidates. The answers come back as {@link ControllerEvent.LogsReported}.
+     */
     record CompareLogs(Set<TopicPartition> partitions) implements ControllerEffect {
         @Override
         public void accept(Visitor visitor) {

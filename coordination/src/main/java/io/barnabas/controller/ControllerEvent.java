@@ -42,7 +42,9 @@ public sealed interface ControllerEvent {
         }
     }
 
-    /** Follow-up: the replicas of these starts must not count as complete any more. */
+    /**
+     * Follow-up: brokers have started uncleanly, so their replicas must not count as complete any more.
+     */
     record UncleanStarts(List<UncleanStart> starts) implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
@@ -106,8 +108,7 @@ public sealed interface ControllerEvent {
     }
 
     /**
-     * The answer to a request for one registration of a broker. If the broker has registered again while the answer was in
-     * the queue, it would be taken for the answer to a newer request.
+     * The response to a request that was sent to one registration of a broker. It is dropped if the broker has registered again since, because it would be taken for the response to a newer request.
      */
     record AnswerOf(int brokerId, long brokerEpoch, ControllerEvent answer) implements ControllerEvent {
         @Override
@@ -192,7 +193,9 @@ public sealed interface ControllerEvent {
         }
     }
 
-    /** A leader requests another in-sync set. */
+    /**
+     * A leader requests another ISR.
+     */
     record AlterPartitionReceived(AlterPartitionRequestData request, short version) implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
@@ -200,7 +203,9 @@ public sealed interface ControllerEvent {
         }
     }
 
-    /** Leaders of the time before AlterPartition have written these states themselves. */
+    /**
+     * Leaders that predate AlterPartition have changed the ISR and written these states themselves.
+     */
     record IsrChangeNotification(Set<String> notifications, Map<TopicPartition, PartitionRegistration> states)
             implements ControllerEvent {
         @Override
@@ -244,7 +249,9 @@ public sealed interface ControllerEvent {
         }
     }
 
-    /** Topics may be led by replicas out of sync where no other is left. */
+    /**
+     * These topics allow unclean elections: a replica outside the ISR may lead if no other is left.
+     */
     record UncleanLeaderElectionEnabled(Set<String> topics, Map<TopicPartition, List<ReportedLog>> reports)
             implements ControllerEvent {
         @Override

@@ -17,7 +17,9 @@ public sealed interface ControllerRecord {
     /** Applies the change. */
     void replay(ControllerContext context);
 
-    /** Must be in the store, fenced by the controller epoch, before it is replayed. */
+    /**
+     * A record that must be in the store, fenced by the controller epoch, before it is replayed.
+     */
     sealed interface Persisted extends ControllerRecord {
         /** Calls the visitor's method for this kind of record. */
         void accept(Visitor visitor);
@@ -42,7 +44,9 @@ public sealed interface ControllerRecord {
         }
     }
 
-    /** Not written to the store: it is already there, or it matters only during this controller's term. */
+    /**
+     * A record that is not written to the store: it is already there, or it matters only during this controller's term.
+     */
     sealed interface Observed extends ControllerRecord {}
 
     /** A partition has its first leader. */
@@ -59,7 +63,7 @@ public sealed interface ControllerRecord {
     }
 
     /**
-     * A partition has another leader or in-sync set.
+     * A partition has another leader or ISR.
      *
      * @param registration it still carries the partition epoch that it is based on
      * @param unclean whether the leader was elected although other replicas may have more
@@ -234,7 +238,9 @@ public sealed interface ControllerRecord {
         }
     }
 
-    /** A topic, or further partitions of it. */
+    /**
+     * A new topic, or further partitions of a topic, were found in the store.
+     */
     record TopicObserved(TopicAssignment topic) implements Observed {
         @Override
         public void replay(ControllerContext context) {

@@ -22,7 +22,9 @@ public record Decision(List<ControllerRecord> records, List<Notice> notices, Lis
         followUps = List.copyOf(followUps);
     }
 
-    /** Changes of leaders or in-sync sets, which the brokers are told. */
+    /**
+     * Returns a decision that records these changes of leaders or ISRs, and sends them to the brokers.
+     */
     static Decision ofLeadership(List<ControllerRecord> changed) {
         return changed.isEmpty()
                 ? NONE

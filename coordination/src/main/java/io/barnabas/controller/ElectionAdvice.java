@@ -23,6 +23,8 @@ public record ElectionAdvice(String title, List<String> lines, boolean offersUnc
     public static final int MAX_PARTITIONS = 3;
 
     /**
+     * Writes the advice for a partition.
+     *
      * @param stored null if ZooKeeper was not read
      * @param ends the answers of the online replicas, in assignment order
      */

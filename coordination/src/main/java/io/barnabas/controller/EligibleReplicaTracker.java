@@ -117,7 +117,11 @@ public final class EligibleReplicaTracker {
         return replicas;
     }
 
-    /** @param reassignedTo the replicas after the decision, or null if it leaves them alone */
+    /**
+     * Returns the change with the partition's eligible replicas, if it needs them.
+     *
+     * @param reassignedTo the replicas after the decision, or null if it leaves them alone
+     */
     private PartitionChanged track(
             PartitionChanged changed,
             @Nullable List<Integer> reassignedTo,
@@ -194,7 +198,9 @@ public final class EligibleReplicaTracker {
                 : known.candidates(replicas, now.isr());
     }
 
-    /** After two writes, nobody knows the value in between. */
+    /**
+     * Whether min.insync.replicas may have been lowered since the eligible replicas were written. After two writes, the value in between is unknown.
+     */
     private boolean mayHaveBeenLowered(TopicPartition partition, EligibleReplicas known, MinIsrSettings settings) {
         int writes = settings.version(partition.topic(), known.leader()) - known.configVersion();
         return isLowered(partition, settings) || writes < 0 || writes > 1;
@@ -210,7 +216,9 @@ public final class EligibleReplicaTracker {
         return minIsr(partition, lastLeader(partition), context.replicas(partition), settings);
     }
 
-    /** The default of one of Apache's brokers is unknown, and before 3.7 it commits records below the minimum. */
+    /**
+     * Returns the effective min.insync.replicas under this leader. It is 1 for one of Apache's brokers: its default is unknown, and before 3.7 it commits records below the minimum.
+     */
     private int minIsr(TopicPartition partition, int leader, List<Integer> replicas, MinIsrSettings settings) {
         return trust.isOurs(leader)
                 ? Math.min(replicas.size(), settings.value(partition.topic(), leader, trust.minIsrDefault(leader)))

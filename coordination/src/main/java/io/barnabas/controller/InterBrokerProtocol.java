@@ -11,7 +11,11 @@ public record InterBrokerProtocol(int release, int iv) {
     private static final int LAST_OF_RELEASE = 99;
     private static final int MINORS = 100;
 
-    /** @throws IllegalArgumentException when it is no version such as 3.9, 3.9-IV0 or 0.10.2-IV0 */
+    /**
+     * Parses a value of inter.broker.protocol.version.
+     *
+     * @throws IllegalArgumentException when it is no version such as 3.9, 3.9-IV0 or 0.10.2-IV0
+     */
     public static InterBrokerProtocol parse(String version) {
         String[] halves = version.strip().split("-IV", 2);
         String[] numbers = halves[0].split("\\.");
@@ -58,7 +62,9 @@ public record InterBrokerProtocol(int release, int iv) {
         return isAtLeast(208, 0);
     }
 
-    /** Of a follower's Fetch. */
+    /**
+     * The version of a follower's Fetch.
+     */
     public short fetchVersion() {
         if (isAtLeast(309, 0)) {
             return 17;
@@ -69,7 +75,9 @@ public record InterBrokerProtocol(int release, int iv) {
         return (short) (isAtLeast(301, 0) ? 13 : isAtLeast(207, 1) ? 12 : isAtLeast(203, 1) ? 11 : 10);
     }
 
-    /** Of a follower's ListOffsets. */
+    /**
+     * The version of a follower's ListOffsets.
+     */
     public short listOffsetsVersion() {
         if (isAtLeast(300, 1)) {
             return (short) (isAtLeast(309, 0) ? 9 : isAtLeast(305, 0) ? 8 : 7);
@@ -77,7 +85,9 @@ public record InterBrokerProtocol(int release, int iv) {
         return (short) (isAtLeast(208, 0) ? 6 : isAtLeast(202, 1) ? 5 : 4);
     }
 
-    /** Of a follower's OffsetForLeaderEpoch. */
+    /**
+     * The version of a follower's OffsetForLeaderEpoch.
+     */
     public short offsetForLeaderEpochVersion() {
         return (short) (isAtLeast(208, 0) ? 4 : isAtLeast(203, 1) ? 3 : 2);
     }

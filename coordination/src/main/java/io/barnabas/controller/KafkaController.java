@@ -38,6 +38,8 @@ public final class KafkaController {
     private final EligibleReplicaTracker tracker = new EligibleReplicaTracker(context);
 
     /**
+     * Creates a controller without state.
+     *
      * @param brokerId this broker, named as the sender of requests
      * @param interBrokerListener listener brokers use among themselves
      * @param protocol chooses versions of requests
@@ -95,7 +97,9 @@ public final class KafkaController {
         return alterPartition.verdicts(request, version);
     }
 
-    /** The answer to an AlterPartition, once it is replayed. */
+    /**
+     * Builds the AlterPartition response after the replay.
+     */
     public AlterPartitionResponseData alterPartitionResponse(
             AlterPartitionRequestData request, short version, Optional<List<Errors>> verdicts) {
         return alterPartition.respond(request, version, verdicts);

@@ -32,7 +32,9 @@ final class LastResortElections {
         this.trust = context.trust();
     }
 
-    /** The first two steps, which need no answers. */
+    /**
+     * Elects a leader by the first two steps, which need no log ends.
+     */
     Optional<LeaderAndIsr> atOnce(TopicPartition partition, LeaderAndIsr now) {
         Optional<LeaderAndIsr> eligible = eligible(partition, now);
         if (eligible.isPresent() && !awaitsLeader(partition, now)) {
@@ -44,7 +46,9 @@ final class LastResortElections {
                 : Optional.empty();
     }
 
-    /** The first step, also if the last leader is awaited. */
+    /**
+     * Elects an eligible replica (the first step), even if the last leader is awaited.
+     */
     Optional<LeaderAndIsr> eligible(TopicPartition partition, LeaderAndIsr now) {
         EligibleReplicas known = trust.eligible(partition);
         return Election.offline(
@@ -54,7 +58,9 @@ final class LastResortElections {
                 .map(leader -> now.newLeaderAndIsr(leader, List.of(leader)));
     }
 
-    /** Only while Apache would wait too: no in-sync replica is online. */
+    /**
+     * Whether the election waits for the last leader. It does so only while Apache would wait too: no replica of the ISR is online.
+     */
     private boolean awaitsLeader(TopicPartition partition, LeaderAndIsr now) {
         EligibleReplicas known = trust.eligible(partition);
         return known != null
@@ -70,7 +76,9 @@ final class LastResortElections {
         return areWorthAsking(partition, candidates) ? candidates : List.of();
     }
 
-    /** After a restore of ZooKeeper even a single log is asked for, because the new epoch must be above it. */
+    /**
+     * Whether the log ends of these replicas should be requested. After a restore of ZooKeeper even a single one is, because the new epoch must be above that log's.
+     */
     private boolean areWorthAsking(TopicPartition partition, List<Integer> replicas) {
         return (replicas.size() > 1 || trust.isRestored(partition))
                 && replicas.stream().allMatch(trust::isOurs);
@@ -100,7 +108,7 @@ final class LastResortElections {
     }
 
     /**
-     * The third step.
+     * Elects the candidate with the most complete log (the third step), if enough have reported.
      *
      * @param overdue whether the wait for the candidates that have not answered is over
      */
@@ -124,7 +132,9 @@ final class LastResortElections {
                 .map(next -> aboveRestoredLogs(partition, next, reports));
     }
 
-    /** The fourth step. It needs a report of each replica to ask, if only that it has not answered. */
+    /**
+     * Chooses the leader of an unclean election (the fourth step). It needs a report for each replica whose log is compared, even one that only notes a missing response.
+     */
     Optional<Integer> unclean(TopicPartition partition, LeaderAndIsr now, List<ReportedLog> reports) {
         List<Integer> asked = toAsk(partition, true);
         List<LogEnd> ends = current(asked, now, reports);

@@ -79,7 +79,9 @@ final class LeaderElections {
                                 : "PreferredReplicaPartitionLeaderElectionStrategy"));
     }
 
-    /** The znode is deleted whatever the result is: it is a one-time request and not retried. */
+    /**
+     * Elects the preferred leaders that the old znode requests. The znode is deleted whatever the result is: it is a one-time request and not retried.
+     */
     Decision onLegacyPreferredElection(Set<TopicPartition> partitions) {
         List<ControllerRecord> changed = states.electPreferred(new TreeSet<>(partitions));
         List<ControllerRecord> records = new ArrayList<>(changed);
@@ -131,7 +133,9 @@ final class LeaderElections {
         return Decision.ofLeadership(states.electMostComplete(reports, overdue));
     }
 
-    /** A new leader epoch is enough: the tracker then writes what is left of the eligible replicas. */
+    /**
+     * Raises the leader epoch of partitions whose min.insync.replicas was lowered. A new leader epoch is enough: the tracker then writes what is left of the eligible replicas.
+     */
     Decision onMinIsrLowered(Collection<TopicPartition> partitions) {
         return Decision.ofLeadership(states.changes(partitions, (partition, now) -> Optional.of(now.newEpoch())));
     }
@@ -159,7 +163,9 @@ final class LeaderElections {
                 List.of(new ControllerEvent.ReassignmentsProgressed(changed)));
     }
 
-    /** Leaders before AlterPartition write the state themselves. All brokers must get it. */
+    /**
+     * Takes over the ISR changes that leaders without AlterPartition have written themselves, and sends them to all brokers.
+     */
     Decision onIsrChanges(ControllerEvent.IsrChangeNotification event) {
         List<ControllerRecord> records = new ArrayList<>();
         Set<TopicPartition> told = new TreeSet<>();

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record MinIsrSettings(Map<ConfigEntity, Setting> znodes) {
     /**
+     * The value of min.insync.replicas in one znode.
+     *
      * @param value null if the znode does not set it
      * @param version of the znode
      */
@@ -33,7 +35,9 @@ public record MinIsrSettings(Map<ConfigEntity, Setting> znodes) {
                 .orElse(inServerProperties);
     }
 
-    /** Grows by one with every write to one of the {@link #sources}. */
+    /**
+     * Returns a number that grows by one with every write to one of the {@link #sources}.
+     */
     int version(String topic, int broker) {
         return sources(topic, broker).stream()
                 .mapToInt(source -> znodes.getOrDefault(source, ABSENT).version())

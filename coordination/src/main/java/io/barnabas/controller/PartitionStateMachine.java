@@ -17,7 +17,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Decides leaders and in-sync sets of partitions. Changes nothing: it reads the context and returns records. */
+/**
+ * Decides the leaders and ISRs of partitions. Changes nothing: it reads the context and returns records.
+ */
 final class PartitionStateMachine {
     private final ControllerContext context;
     private final InterBrokerProtocol protocol;
@@ -31,7 +33,9 @@ final class PartitionStateMachine {
         this.lastResort = new LastResortElections(context);
     }
 
-    /** First leaders: all live replicas are in sync, the first of them leads. Partitions without any stay NEW. */
+    /**
+     * Elects the first leaders: all online replicas form the ISR, and the first of them leads. Partitions without any stay NEW.
+     */
     List<ControllerRecord> initialize(Collection<TopicPartition> partitions) {
         List<ControllerRecord> records = new ArrayList<>();
         for (TopicPartition partition : partitions) {

@@ -12,7 +12,11 @@ import java.util.Optional;
 final class ReassignmentRules {
     private ReassignmentRules() {}
 
-    /** @param mustLive whether replicas that are added must be on live brokers */
+    /**
+     * Returns INVALID_REPLICA_ASSIGNMENT if the target replicas are invalid.
+     *
+     * @param mustLive whether replicas that are added must be on live brokers
+     */
     static Optional<ApiException> faultOf(
             ControllerContext context, TopicPartition partition, List<Integer> replicas, boolean mustLive) {
         if (replicas.isEmpty()) {
@@ -36,7 +40,9 @@ final class ReassignmentRules {
         return Optional.empty();
     }
 
-    /** As Scala prints its collections: operators compare these texts. */
+    /**
+     * Formats ids as Scala prints its collections, because operators compare these texts.
+     */
     private static String list(String kind, Iterable<Integer> ids) {
         StringBuilder text = new StringBuilder(kind).append('(');
         ids.forEach(id ->

@@ -21,7 +21,9 @@ import java.util.function.IntUnaryOperator;
  * all brokers are known, the replicas of a partition are in as many racks as possible.
  */
 public final class ReplicaPlacer {
-    /** More do not fit into a znode of ZooKeeper's default size, and their assignment could fill the heap before that is checked. */
+    /**
+     * The most partitions that are placed at once. More do not fit into a znode of ZooKeeper's default size, and their assignment could fill the heap before that is checked.
+     */
     private static final int MAX_PARTITIONS = 100_000;
 
     private final List<Integer> brokers;
@@ -51,7 +53,7 @@ public final class ReplicaPlacer {
     }
 
     /**
-     * Replicas for a new topic.
+     * Places the replicas of a new topic.
      *
      * @param random a number from 0 to (argument - 1)
      * @throws ApiException INVALID_PARTITIONS, INVALID_REPLICATION_FACTOR
@@ -63,9 +65,10 @@ public final class ReplicaPlacer {
     }
 
     /**
-     * Replicas for partitions added to a topic, continuing where its first partition began.
+     * Places the replicas of partitions that are added to a topic, continuing where its first partition began.
      *
      * @param firstReplica preferred leader of partition 0
+     * @throws ApiException INVALID_PARTITIONS, INVALID_REPLICATION_FACTOR
      */
     public Map<Integer, List<Integer>> extend(
             int firstNewPartition, int partitions, int replicationFactor, int firstReplica) {
@@ -140,7 +143,9 @@ public final class ReplicaPlacer {
         return (leaderIndex + 1 + (shift + step) % (brokers.size() - 1)) % brokers.size();
     }
 
-    /** One broker of each rack in turn: neighbours in the list are in different racks. */
+    /**
+     * Orders the brokers by taking one of each rack in turn, so that neighbours are in different racks.
+     */
     private static List<Integer> rackAlternated(Collection<Candidate> candidates) {
         Map<String, List<Integer>> byRack = new TreeMap<>();
         candidates.stream().sorted(Comparator.comparingInt(Candidate::id)).forEach(c -> byRack.computeIfAbsent(

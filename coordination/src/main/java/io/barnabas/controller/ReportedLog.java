@@ -3,7 +3,7 @@ package io.barnabas.controller;
 import io.barnabas.metadata.LogEnd;
 
 /**
- * A replica's answer about its log. It counts only while both epochs are current: later, the replica may have lost or
+ * A replica's report of where its log ends. It counts only while both epochs are current: later, the replica may have lost or
  * truncated records.
  *
  * @param brokerEpoch of the registration that was asked

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface AclStore {
     /**
-     * A deletion.
+     * The result of deleting one ACL.
      *
      * @param filter the index of the first filter that selected the ACL
      * @param acl the ACL

@@ -29,7 +29,7 @@ public interface BalancerStore {
     CompletableFuture<Election> elect(@Nullable Term current);
 
     /**
-     * The time of one leader. After another election, all futures fail and nothing is written. Start a write only when the one before
+     * The term of office of one leader. After another election, all futures fail and nothing is written. Start a write only when the one before
      * it has ended.
      */
     interface Term {
@@ -42,7 +42,9 @@ public interface BalancerStore {
         /** Reads the replicas and the state of partitions, which a broker's metadata may not have yet. Leaves out missing ones. */
         CompletableFuture<Map<TopicPartition, PartitionImage>> read(Set<TopicPartition> partitions);
 
-        /** As {@link ConfigStore#alter}. It also fails if the entity is a topic that does not exist. */
+        /**
+         * Changes the overrides of an entity, as {@link ConfigStore#alter} does. It also fails if the entity is a topic that does not exist.
+         */
         CompletableFuture<?> alterConfig(ConfigEntity entity, UnaryOperator<Map<String, String>> change);
     }
 }

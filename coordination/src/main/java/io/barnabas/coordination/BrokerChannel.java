@@ -13,14 +13,16 @@ import java.util.function.Consumer;
  */
 public interface BrokerChannel {
     /**
-     * The broker is alive at these endpoints, under this epoch. A new epoch replaces the old connection.
+     * Starts to send to a live broker at these endpoints, under this epoch. A new epoch replaces the old connection.
      *
      * @param onOverflow called once, on any thread, if the broker does not answer for so many requests that it gets no
      *     more: requests build on each other, so none may be left out. Add it again to start over
      */
     void addBroker(BrokerRegistration broker, Runnable onOverflow);
 
-    /** The broker has stopped: drop its queued requests. */
+    /**
+     * Drops the queued requests of a broker that has stopped.
+     */
     void removeBroker(int brokerId);
 
     /**

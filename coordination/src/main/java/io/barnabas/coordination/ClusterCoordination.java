@@ -100,10 +100,16 @@ public interface ClusterCoordination extends AutoCloseable {
 
     EncryptionRules encryptionRules();
 
-    /** @param onChange called on the store's thread when the leader may have changed since the last election. It must only enqueue */
+    /**
+     * Returns the balancer's election and state for this broker.
+     *
+     * @param onChange called on the store's thread when the leader may have changed since the last election. It must only enqueue
+     */
     BalancerStore balancerStore(int brokerId, Runnable onChange);
 
-    /** Each call gives a view with a listener of its own. */
+    /**
+     * Returns the store of erasures. Each call gives a view with a listener of its own.
+     */
     ErasureStore erasureStore();
 
     /** Offsets of consumers that keep them in the store. */
@@ -121,7 +127,7 @@ public interface ClusterCoordination extends AutoCloseable {
     void suspect(int brokerId);
 
     /**
-     * This broker starts to shut down. From now on it does not object to failure reports, and it does not register
+     * Notes that this broker starts to shut down. From now on it does not object to failure reports, and it does not register
      * again when its registration disappears.
      */
     void leave();

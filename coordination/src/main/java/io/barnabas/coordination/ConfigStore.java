@@ -13,11 +13,15 @@ public interface ConfigStore {
     /** Receives every change, including this broker's own. It is called on the store's thread and must only enqueue. */
     @FunctionalInterface
     interface ConfigChangeListener {
-        /** @param configs all current overrides of the entity; empty if it has none or was deleted */
+        /**
+         * Called when the overrides of an entity have changed.
+         *
+         * @param configs all current overrides of the entity; empty if it has none or was deleted
+         */
         void onConfigChange(ConfigEntity entity, Map<String, String> configs);
 
         /**
-         * This broker may have missed changes. The listener reads again what it follows.
+         * Called when this broker may have missed changes. The listener reads again what it follows.
          *
          * @return if it fails, this method is called again after a pause
          */

@@ -31,7 +31,9 @@ public interface Controller {
     /** ControlledShutdown (KIP-49): moves leadership away; the answer lists partitions this broker still leads. */
     CompletableFuture<ControlledShutdownResponseData> controlledShutdown(ControlledShutdownRequestData request);
 
-    /** AlterPartition (KIP-497): a leader requests another in-sync set. */
+    /**
+     * Handles AlterPartition (KIP-497), with which a leader requests another ISR.
+     */
     CompletableFuture<AlterPartitionResponseData> alterPartition(AlterPartitionRequestData request, short version);
 
     /**

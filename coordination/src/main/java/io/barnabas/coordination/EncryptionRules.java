@@ -15,10 +15,14 @@ import java.util.concurrent.CompletableFuture;
  * records, so Apache's broker would store them readable. A broker that is down is judged by its last registration.
  */
 public interface EncryptionRules {
-    /** The setting of topics, and of the default of all brokers. */
+    /**
+     * The name of the encryption setting, for topics and for the default of all brokers.
+     */
     String SETTING = "barnabas.encryption";
 
-    /** A broker with a master key has this among the features of its {@link io.barnabas.metadata.BrokerStart}. */
+    /**
+     * The feature that a broker with a master key lists in its {@link io.barnabas.metadata.BrokerStart}.
+     */
     String FEATURE = "encryption";
 
     /**
@@ -64,7 +68,9 @@ public interface EncryptionRules {
      */
     record ClusterKeys(KeySample inUse, List<String> retired) {}
 
-    /** Tells a broker which master key is right if it has no stored keys, or only those of retired master keys. */
+    /**
+     * Reads the cluster's master keys. A broker needs them if it has no stored keys, or only those of retired master keys.
+     */
     CompletableFuture<Optional<ClusterKeys>> masterKey();
 
     /**

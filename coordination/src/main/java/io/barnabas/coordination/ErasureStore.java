@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface ErasureStore {
     /**
-     * An erasure and the cluster at one time.
+     * A snapshot of an erasure, its reports and its replicas.
      *
      * @param reports by broker
      * @param replicas of its partitions now, also those that are being added or removed. A deleted topic has none
@@ -41,7 +41,9 @@ public interface ErasureStore {
             return report(broker).receipts().getOrDefault(partition, Receipt.NONE);
         }
 
-        /** Rises with every change of any receipt. */
+        /**
+         * Returns a number that rises with every change of any receipt.
+         */
         public long revision() {
             return reports.values().stream().mapToLong(Report::revision).sum();
         }
@@ -70,10 +72,14 @@ public interface ErasureStore {
     /** The ids of the open erasures. */
     CompletableFuture<List<Uuid>> open();
 
-    /** Empty if the erasure is not open. */
+    /**
+     * Reads the key hashes of an erasure. Empty if it is not open.
+     */
     CompletableFuture<Optional<KeyHashes>> keys(Uuid id);
 
-    /** Empty if there is no such erasure. */
+    /**
+     * Reads the progress of an erasure. Empty if there is no such erasure.
+     */
     CompletableFuture<Optional<Progress>> read(Uuid id);
 
     /** An erasure {@link Erasure#withoutEndOffsets without its end offsets}, for one read. Empty if there is none. */
@@ -82,7 +88,9 @@ public interface ErasureStore {
     /** The summaries of the open erasures, and of the last thousand of each user that have ended; the oldest first. */
     CompletableFuture<List<Erasure>> all();
 
-    /** By topic. It has every erasure that was done before the last {@link #open}. */
+    /**
+     * Reads the finished erasures, by topic. The result has every erasure that was done before the last {@link #open}.
+     */
     CompletableFuture<Map<String, FinishedErasures>> finished();
 
     /** The topics as they are now, without end offsets. It fails with UNKNOWN_TOPIC_OR_PARTITION if one is missing. */
@@ -91,13 +99,19 @@ public interface ErasureStore {
     /** Stores a new erasure. It fails with INVALID_REQUEST if its user has too many open ones, or if the id is that of another one. */
     CompletableFuture<Void> create(Erasure erasure, KeyHashes keys);
 
-    /** An offset that a partition's leader has told in this epoch. */
+    /**
+     * The end offset that a partition's leader has reported in this leader epoch.
+     */
     record EndOffset(long offset, int leaderEpoch) {}
 
-    /** Leaves out the partitions that have another leader epoch by now: a deposed leader does not have the newest records. */
+    /**
+     * Pins the end offsets of an erasure. Leaves out the partitions that have another leader epoch by now: a deposed leader does not have the newest records.
+     */
     CompletableFuture<Void> fixEndOffsets(Progress seen, Map<TopicPartition, EndOffset> found);
 
-    /** It rises when the request changes, and {@link #fixEndOffsets} then fails. Receipts do not change it. */
+    /**
+     * Returns the version of the request. It rises when the request changes, and pinning end offsets then fails. Receipts do not change it.
+     */
     int version(Progress seen);
 
     /** Makes sure that the request's version is no longer the one that was seen. */
@@ -105,6 +119,8 @@ public interface ErasureStore {
 
     CompletableFuture<Void> report(Progress seen, int broker, Report report);
 
-    /** Deletes the hashes and their secret. An erasure that is done joins the {@link #finished} ones in the same transaction. */
+    /**
+     * Ends an erasure, and deletes the hashes and their secret. An erasure that is done joins the {@link #finished} ones in the same transaction.
+     */
     CompletableFuture<Void> end(Progress seen, Erasure.State how, long nowMs);
 }

@@ -31,7 +31,9 @@ final class AclReader {
             AccessControlEntry.EVERYBODY, AccessControlEntry.ANY_HOST, AclOperation.ALL, AclPermissionType.DENY));
 
     private static final Logger LOG = LoggerFactory.getLogger("kafka.security.authorizer.AclAuthorizer");
-    /** Reads that are sent without waiting for earlier ones. */
+    /**
+     * The most reads that are in flight at a time.
+     */
     private static final int MAX_IN_FLIGHT = 1_000;
 
     private final MetadataStore store;

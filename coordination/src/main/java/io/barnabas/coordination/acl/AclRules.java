@@ -15,13 +15,17 @@ public final class AclRules {
 
     private AclRules() {}
 
-    /** Returns null if the ACL can be stored in ZooKeeper. */
+    /**
+     * Returns INVALID_REQUEST if the ACL cannot be stored in ZooKeeper, or else null.
+     */
     static @Nullable ApiException fault(AclBinding acl) {
         ApiException general = faultForAnyAuthorizer(acl);
         return general == null ? error(whyNotStorable(acl)) : general;
     }
 
-    /** Returns null if a third-party authorizer may get the ACL. Its principal can have any form. */
+    /**
+     * Returns INVALID_REQUEST if not even a third-party authorizer may get the ACL, or else null. Its principal can have any form.
+     */
     public static @Nullable ApiException faultForAnyAuthorizer(AclBinding acl) {
         ResourcePattern pattern = acl.pattern();
         if (pattern.resourceType() == ResourceType.CLUSTER && !pattern.name().equals(ResourceType.CLUSTER_NAME)) {

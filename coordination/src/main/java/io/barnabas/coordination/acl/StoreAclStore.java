@@ -39,10 +39,14 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code /kafka-acl} in the store. Reads and changes of this broker run one after the other, so that none is outdated. */
+/**
+ * Keeps the ACLs in {@code /kafka-acl} in the store. Reads and changes of this broker run one after the other, so that none is outdated.
+ */
 public final class StoreAclStore implements AclStore {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.security.authorizer.AclAuthorizer");
-    /** Requests for changes that may wait while the store does not answer. */
+    /**
+     * The most change requests that may wait while the store does not respond.
+     */
     private static final int MAX_WAITING = 1_000;
 
     private final ScheduledExecutorService timer;
@@ -54,12 +58,18 @@ public final class StoreAclStore implements AclStore {
 
     private volatile Acls acls = Acls.EMPTY;
 
-    /** Without readers of the metrics. */
+    /**
+     * Creates a store whose metrics are not published.
+     */
     public StoreAclStore(MetadataStore store, Time time, ScheduledExecutorService timer, int changeTimeoutMs) {
         this(store, time, timer, new Metrics(), changeTimeoutMs);
     }
 
-    /** @param changeTimeoutMs how long a change may wait for the store */
+    /**
+     * Creates a store that has no ACLs until it is started.
+     *
+     * @param changeTimeoutMs how long a change may wait for the store
+     */
     public StoreAclStore(
             MetadataStore store, Time time, ScheduledExecutorService timer, Metrics metrics, int changeTimeoutMs) {
         this.timer = timer;
@@ -162,7 +172,11 @@ public final class StoreAclStore implements AclStore {
         return index;
     }
 
-    /** @throws ApiException if a pattern failed before its ACLs were known */
+    /**
+     * Returns the result for each ACL that a filter selected.
+     *
+     * @throws ApiException if a pattern failed before its ACLs were known
+     */
     private static List<Deletion> deletions(
             Map<AclBinding, Integer> deleted, Map<ResourcePattern, CompletableFuture<Void>> outcomes) {
         Map<ResourcePattern, ApiException> failures = new HashMap<>();

@@ -30,11 +30,13 @@ import org.slf4j.LoggerFactory;
 final class BrokerProgress {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.KafkaServer");
 
-    /** Every broker sees every change, so without a pause each would cost ZooKeeper one write per broker. */
+    /**
+     * The shortest interval between writes. Every broker sees every change, so without it each change would cost ZooKeeper one write per broker.
+     */
     private static final long PAUSE_MS = 1_000;
 
     /**
-     * Each counter begins at a random number. So a disk that is further ahead has another counter: it was copied from another
+     * The limit of the disk's lead over the znode that still counts as a restore. Each counter begins at a random number. So a disk that is further ahead has another counter: it was copied from another
      * broker, or the znode was deleted and made again.
      */
     private static final long MAX_LEAD = 1L << 32;
@@ -53,7 +55,9 @@ final class BrokerProgress {
         this.disk = environment.threads().loop("progress-writer");
     }
 
-    /** Adds to the other writes in the transaction of this process's first registration. */
+    /**
+     * Returns the writes for the transaction of this process's first registration: the given ones, the counter, and the marks of a restore.
+     */
     CompletableFuture<List<Write>> writesAtStart(int id, List<Write> others) {
         brokerId = id;
         List<String> paths = List.of(

@@ -48,7 +48,9 @@ import org.slf4j.LoggerFactory;
 final class BrokerRegistry {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.zk.KafkaZkClient");
     private static final int MAX_ATTEMPTS = 20;
-    /** ZooKeeper expires sessions on whole ticks, so a little after the session time-out. */
+    /**
+     * The extra wait for the expiry of a session. ZooKeeper expires sessions on whole ticks, so a little after the session time-out.
+     */
     private static final long EXPIRY_SLACK_MS = 6_000;
 
     private final MetadataStore store;
@@ -81,6 +83,8 @@ final class BrokerRegistry {
     }
 
     /**
+     * Sets the listener for the loss of this broker's registration.
+     *
      * @param listener called on the store's thread with the epoch of a registration that disappeared before its session
      *     ended
      */

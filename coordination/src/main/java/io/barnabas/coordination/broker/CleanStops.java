@@ -16,7 +16,9 @@ import java.util.concurrent.CompletableFuture;
 final class CleanStops {
     private CleanStops() {}
 
-    /** See {@link io.barnabas.coordination.ClusterCoordination#recordStop}. */
+    /**
+     * Creates, updates or deletes the znode of a broker's clean stop. See {@link io.barnabas.coordination.ClusterCoordination#recordStop}.
+     */
     static CompletableFuture<?> write(
             MetadataStore store, int brokerId, long epoch, Set<TopicPartition> ahead, Set<TopicPartition> withLeader) {
         String path = CleanStopZNode.path(brokerId);

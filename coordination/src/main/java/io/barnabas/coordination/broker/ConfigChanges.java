@@ -54,7 +54,9 @@ final class ConfigChanges {
         }
     }
 
-    /** The follower must not create the folders: that would put its first listing behind the reads of the listeners. */
+    /**
+     * Creates the missing folders, and makes all listeners read again. The follower must not create the folders: that would put its first listing behind the reads of the listeners.
+     */
     private CompletableFuture<Void> reload(MetadataStore store) {
         return StoreFutures.createMissing(store, ConfigChangeZNode.OUR_FOLDERS)
                 .thenCompose(nothing -> Futures.all(listeners.stream()

@@ -39,7 +39,7 @@ final class ExtraTopicConfigs {
     }
 
     /**
-     * What is stored about a topic.
+     * The stored extra settings of a topic.
      *
      * @param node it may be that of an earlier topic with the same name
      * @param configs the settings of the present topic

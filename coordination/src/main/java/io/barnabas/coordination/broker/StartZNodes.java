@@ -23,7 +23,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** The writes that publish a {@link BrokerStart}. They belong into the transaction of the registration. */
 public final class StartZNodes {
-    /** Folders to make sure of, parents first. */
+    /**
+     * The folders that must exist, parents first.
+     */
     public static final List<String> FOLDERS = List.of(
             "/barnabas",
             BrokerProfileZNode.PARENT,
@@ -33,7 +35,11 @@ public final class StartZNodes {
 
     private StartZNodes() {}
 
-    /** @param first whether this process has not been registered before */
+    /**
+     * Returns the writes of the broker's profile and, in its first registration, of the mark of an unclean start.
+     *
+     * @param first whether this process has not been registered before
+     */
     static CompletableFuture<List<Write>> writes(MetadataStore store, int brokerId, BrokerStart start, boolean first) {
         String path = BrokerProfileZNode.path(brokerId);
         return StoreFutures.optional(store.get(path)).thenCombine(deletableMarks(store, brokerId), (last, marks) -> {

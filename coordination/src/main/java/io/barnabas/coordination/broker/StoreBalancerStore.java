@@ -28,14 +28,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** One transaction creates the leader's node and raises the version of the state. Every later write checks that version. */
+/**
+ * Keeps the balancer's election and state in the store. One transaction creates the leader's node and raises the version of the state. Every later write checks that version.
+ */
 final class StoreBalancerStore implements BalancerStore {
     private final MetadataStore store;
     private final StoreConfigStore configs;
     private final int brokerId;
     private final Watch watch;
 
-    /** @param onChange see {@link ClusterCoordination#balancerStore} */
+    /**
+     * Creates the view of one broker.
+     *
+     * @param onChange see {@link ClusterCoordination#balancerStore}
+     */
     StoreBalancerStore(MetadataStore store, StoreConfigStore configs, int brokerId, Runnable onChange) {
         this.store = store;
         this.configs = configs;

@@ -91,6 +91,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
      * Makes sure that the folders every broker needs exist. Blocks shortly.
      *
      * @param store connected; closed together with this
+     * @throws CoordinationException if the store refuses the writes or does not respond
      */
     public StoreClusterCoordination(
             MetadataStore store, CoordinationEnvironment environment, TopicAdminConfig topicAdminConfig) {
@@ -197,7 +198,9 @@ public final class StoreClusterCoordination implements ClusterCoordination {
         return started;
     }
 
-    /** Null until it has been started. For the simulation's checks. */
+    /**
+     * Returns the controller, or null until it has been started. For the simulation's checks.
+     */
     public @Nullable StoreController controller() {
         return controller;
     }
@@ -307,7 +310,9 @@ public final class StoreClusterCoordination implements ClusterCoordination {
         requestLeaderAndIsr(brokerId, MAX_NOTIFICATIONS);
     }
 
-    /** If the reply to a notification is lost, it may be sent twice, which is harmless. */
+    /**
+     * Writes the notification of a failed log directory, with retries. If the reply to a notification is lost, it may be sent twice, which is harmless.
+     */
     private void requestLeaderAndIsr(int brokerId, int attempts) {
         Write event = Write.createSequential(
                 LogDirEventNotificationZNode.createPath(), LogDirEventNotificationZNode.encode(brokerId));
@@ -393,7 +398,9 @@ public final class StoreClusterCoordination implements ClusterCoordination {
         });
     }
 
-    /** Other brokers considered this one dead, or an operator deleted its registration. */
+    /**
+     * Gives up the leaderships and registers again, after other brokers or an operator have removed this broker's registration.
+     */
     private void onRegistrationRemoved(long removedEpoch) {
         BrokerRegistration current = registration;
         if (current == null || leaving || closed) {

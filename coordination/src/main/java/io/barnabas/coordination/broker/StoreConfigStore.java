@@ -28,11 +28,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code /config} in the store. A change and its notification are one transaction. */
+/**
+ * Keeps the dynamic configuration in {@code /config} in the store. A change and its notification are one transaction.
+ */
 public final class StoreConfigStore implements ConfigStore {
     private static final Logger LOG = LoggerFactory.getLogger(StoreConfigStore.class);
     private static final int MAX_ATTEMPTS = 10;
-    /** A conflict means that another broker has written its change, and that broker may have many more in its queue. */
+    /**
+     * The most attempts of a change after version conflicts. A conflict means that another broker has written its change, and that broker may have many more in its queue.
+     */
     private static final int MAX_ATTEMPTS_ON_CONFLICT = 200;
 
     private final MetadataStore store;
@@ -42,12 +46,18 @@ public final class StoreConfigStore implements ConfigStore {
     private final GroupConfigWrites groups;
     private final ChangeQueues queues;
 
-    /** For commands, which add no listener. The timer then never starts its thread. */
+    /**
+     * Creates a store for commands, which add no listener. The timer then never starts its thread.
+     */
     public StoreConfigStore(MetadataStore store, Time time) {
         this(store, time, new SystemThreads().loop("coordination-timer"), new Metrics());
     }
 
-    /** @param store connected; its owner closes it */
+    /**
+     * Creates a store that can follow changes.
+     *
+     * @param store connected; its owner closes it
+     */
     StoreConfigStore(MetadataStore store, Time time, ScheduledExecutorService timer, Metrics metrics) {
         this.store = store;
         this.changes = new ConfigChanges(store, time, timer, metrics, this::read);
@@ -132,7 +142,9 @@ public final class StoreConfigStore implements ConfigStore {
         });
     }
 
-    /** A user with invalid data has no credentials. It must not keep the removed password of another one alive. */
+    /**
+     * Returns an entity's settings for a listing, or none for a user with invalid data. That user must not keep the removed password of another one alive.
+     */
     private static Map<String, String> configsAmongAll(Stored stored) {
         try {
             return stored.configs();
@@ -151,7 +163,11 @@ public final class StoreConfigStore implements ConfigStore {
         return alter(entity, change, List.of());
     }
 
-    /** @param checks the change is written only if they hold */
+    /**
+     * Changes the overrides of an entity, in one transaction with further checks.
+     *
+     * @param checks the change is written only if they hold
+     */
     CompletableFuture<Map<String, String>> alter(
             ConfigEntity entity, UnaryOperator<Map<String, String>> change, List<Write> checks) {
         // Groups share a queue, because new ones conflict on the version of their folder.
@@ -162,7 +178,11 @@ public final class StoreConfigStore implements ConfigStore {
                         : CompletableFuture.completedFuture(after)));
     }
 
-    /** @param unsure what an attempt whose reply was lost has tried to write */
+    /**
+     * Makes one attempt at a change, and retries it if that can help.
+     *
+     * @param unsure what an attempt whose reply was lost has tried to write
+     */
     private CompletableFuture<Map<String, String>> alter(
             ConfigEntity entity,
             UnaryOperator<Map<String, String>> change,
@@ -232,7 +252,7 @@ public final class StoreConfigStore implements ConfigStore {
     }
 
     /**
-     * users/alice/clients/app needs users/alice and users/alice/clients. The other folders are missing before the first
+     * Creates the folders that the entity's znodes need. users/alice/clients/app needs users/alice and users/alice/clients. The other folders are missing before the first
      * broker has started.
      */
     private CompletableFuture<Void> createFolders(ConfigEntity entity) {

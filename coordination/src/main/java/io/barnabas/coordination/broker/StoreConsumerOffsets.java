@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
-/** One node for each offset. */
+/**
+ * Keeps the offsets of old consumers in the store, with one node for each offset.
+ */
 final class StoreConsumerOffsets implements ConsumerOffsets {
     private final MetadataStore store;
 

@@ -34,7 +34,9 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides by the present state of the store. A broker's own copy of the settings lacks the topics of other brokers. */
+/**
+ * Applies the encryption rules to the present state of the store. A broker's own copy of the settings lacks the topics of other brokers.
+ */
 final class StoreEncryptionRules implements EncryptionRules {
     private static final Logger LOG = LoggerFactory.getLogger(StoreEncryptionRules.class);
 
@@ -46,7 +48,11 @@ final class StoreEncryptionRules implements EncryptionRules {
         this.extras = new ExtraTopicConfigs(store);
     }
 
-    /** @param configs those of a request may have null values */
+    /**
+     * Whether these settings turn encryption on, or leave it on by default.
+     *
+     * @param configs those of a request may have null values
+     */
     static boolean isOn(Map<String, String> configs, boolean byDefault) {
         String value = configs.get(SETTING);
         return value == null ? byDefault : Boolean.parseBoolean(value.trim());
@@ -113,7 +119,11 @@ final class StoreEncryptionRules implements EncryptionRules {
                 }));
     }
 
-    /** @param special the topics that may override the default */
+    /**
+     * Returns those of the topics that are encrypted.
+     *
+     * @param special the topics that may override the default
+     */
     private CompletableFuture<Set<String>> encrypted(
             Collection<String> topics, List<String> special, boolean byDefault) {
         return Futures.values(

@@ -41,15 +41,21 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@link ErasureZNode} in the store. A cluster that has never erased anything has none of these nodes. */
+/**
+ * Keeps the erasures in the nodes of {@link ErasureZNode}. A cluster that has never erased anything has none of these nodes.
+ */
 public final class StoreErasureStore implements ErasureStore {
     private static final Logger LOG = LoggerFactory.getLogger(StoreErasureStore.class);
-    /** A user gets at most half of the room that the others leave. */
+    /**
+     * The most erasures that may be open. A user gets at most half of the room that the others leave.
+     */
     private static final int MAX_OPEN = 200;
 
     private static final int MAX_ENDED_PER_USER = 1_000;
     private static final int MAX_ENDED = 5_000;
-    /** For one replica of each partition. ZooKeeper keeps all nodes in its heap. */
+    /**
+     * The most bytes for the receipts of ended erasures, counted for one replica of each partition. ZooKeeper keeps all nodes in its heap.
+     */
     private static final long MAX_ENDED_BYTES = 16_000_000;
 
     private static final int RECEIPT_BYTES = 60;
@@ -58,7 +64,9 @@ public final class StoreErasureStore implements ErasureStore {
 
     private final MetadataStore store;
 
-    /** They never change, so each is read once. */
+    /**
+     * The erasures that have ended, by id. They never change, so each is read once.
+     */
     private final Map<Uuid, Erasure> ended = new ConcurrentHashMap<>();
 
     /** The users whose request is being stored. Concurrent requests of one user would all pass the limit. */
@@ -109,7 +117,9 @@ public final class StoreErasureStore implements ErasureStore {
         return StoreFutures.orElse(store.children(path), Code.NO_NODE, List.of());
     }
 
-    /** One by one, because they can be large. */
+    /**
+     * Reads the nodes that exist, by path. Each has its own request, because they can be large.
+     */
     private CompletableFuture<Map<String, Node>> nodes(List<String> paths) {
         return Futures.values(paths.stream()
                         .map(path -> StoreFutures.optional(store.get(path)))
@@ -273,7 +283,9 @@ public final class StoreErasureStore implements ErasureStore {
         }
     }
 
-    /** A client repeats a request whose answer it has lost. */
+    /**
+     * Fails with INVALID_REQUEST unless the stored erasure with this id is the same one. A client retries a request whose response it has lost.
+     */
     private CompletableFuture<Void> throwIfOther(Erasure erasure) {
         return store.get(ErasureZNode.path(erasure.id())).thenAccept(node -> {
             Erasure stored = ErasureZNode.decode(erasure.id(), node.data());

@@ -85,14 +85,22 @@ final class StoreTopicAdmin implements TopicAdmin {
         return outcomes;
     }
 
-    /** @param obstacles the reasons why encryption cannot be turned on, if a topic asks for that */
+    /**
+     * The cluster's state against which new topics are checked.
+     *
+     * @param obstacles the reasons why encryption cannot be turned on, if a topic asks for that
+     */
     private record Facts(ClusterView cluster, Limits limits, List<String> obstacles) {}
 
     private static boolean turnsEncryptionOn(NewTopic topic) {
         return StoreEncryptionRules.isOn(topic.configs(), false);
     }
 
-    /** @param taken names taken by topics earlier in the same request; touched on the store's thread only */
+    /**
+     * Validates one topic, places its replicas and writes it.
+     *
+     * @param taken names taken by topics earlier in the same request; touched on the store's thread only
+     */
     private CompletableFuture<CreatedTopic> createTopic(
             NewTopic topic, Facts facts, Set<String> taken, boolean validateOnly) {
         Map<Integer, List<Integer>> assignments = plan(topic, facts, taken);
@@ -192,7 +200,9 @@ final class StoreTopicAdmin implements TopicAdmin {
         return new TopicAssignment(topic, topicId, partitions);
     }
 
-    /** Topic and configuration in one transaction, so that no reader sees one without the other. */
+    /**
+     * Writes the topic and its configuration in one transaction, so that no reader sees one without the other.
+     */
     private CompletableFuture<Void> write(NewTopic topic, TopicAssignment assignment) {
         String configPath = ConfigZNode.path(ConfigEntity.topic(topic.name()));
         byte[] configData = ConfigZNode.encode(ExtraTopicConfigs.select(topic.name(), topic.configs(), false));
@@ -214,7 +224,11 @@ final class StoreTopicAdmin implements TopicAdmin {
                 });
     }
 
-    /** @param creation the writes without the one of the configuration */
+    /**
+     * Finds out whether the topic was created after all, and creates it if only a left-over configuration was in the way.
+     *
+     * @param creation the writes without the one of the configuration
+     */
     private CompletableFuture<Void> afterFailedCreate(
             String topic, TopicAssignment assignment, List<Write> creation, Throwable thrown) {
         MetadataStoreException.Code code = MetadataStoreException.codeOf(thrown);
@@ -259,7 +273,9 @@ final class StoreTopicAdmin implements TopicAdmin {
         });
     }
 
-    /** The mark is the last znode that the controller deletes, and nothing else changes it. */
+    /**
+     * Watches the topic's deletion mark. The mark is the last znode that the controller deletes, and nothing else changes it.
+     */
     @Override
     public CompletableFuture<Void> awaitDeletion(String topic, long timeoutMs) {
         CompletableFuture<Void> ended = new CompletableFuture<>();

@@ -13,6 +13,8 @@ public final class SystemEnvironment {
     private SystemEnvironment() {}
 
     /**
+     * Returns a new environment.
+     *
      * @param memory the last registration of this broker
      * @param metrics gets the values of the controller
      */

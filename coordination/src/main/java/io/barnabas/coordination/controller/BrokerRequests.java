@@ -18,7 +18,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Sends the controller's requests to brokers, and makes events of the answers that matter. */
+/**
+ * Sends the controller's requests to brokers, and turns the responses that matter into events.
+ */
 final class BrokerRequests {
     private final BrokerChannel channel;
     private final TermContext term;
@@ -79,7 +81,9 @@ final class BrokerRequests {
         }
     }
 
-    /** Failed log directories appear as errors of their replicas. Other replicas have no entry. */
+    /**
+     * Submits an event if the response shows replicas in a failed log directory (KAFKA_STORAGE_ERROR), or ones that are online again.
+     */
     private void onLeaderAndIsrResponse(int brokerId, long epoch, LeaderAndIsrResponseData answer) {
         Set<TopicPartition> online = new TreeSet<>();
         Set<TopicPartition> offline = new TreeSet<>();

@@ -44,6 +44,8 @@ final class ClusterReader {
     }
 
     /**
+     * Creates a reader for one load of the cluster's state.
+     *
      * @param thread the controller's
      * @param identifier null if the inter-broker protocol has no topic ids
      */
@@ -108,7 +110,9 @@ final class ClusterReader {
                         .toList();
     }
 
-    /** The previous controller may have been dead for as long as a session lasts. */
+    /**
+     * Returns the brokers that have been registered for longer than a session time-out. The previous controller may have been dead for that long.
+     */
     private Set<Integer> running(List<BrokerRegistration> brokers) {
         long informedUntilMs = time.milliseconds() - store.sessionTimeoutMs();
         return brokers.stream()

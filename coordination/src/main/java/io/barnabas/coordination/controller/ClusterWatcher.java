@@ -118,7 +118,9 @@ final class ClusterWatcher {
         readTopicsAndDeletions();
     }
 
-    /** In this order, because the mark of an unknown topic is removed. */
+    /**
+     * Reads the topic names, and then the deletion marks. The order matters, because the mark of an unknown topic is removed.
+     */
     void readTopicsAndDeletions() {
         readTopicNames(this::onDeletionsChanged);
     }
@@ -222,8 +224,7 @@ final class ClusterWatcher {
     }
 
     /**
-     * The broker is registered but does not answer requests. It is treated as offline until it answers, so that it does
-     * not lead partitions without knowing it. Then it gets the full state, like a broker that has just started.
+     * Treats a registered broker that does not respond as offline, so that it does not lead partitions without knowing it. When it responds again it gets the full state, like a broker that has just started.
      */
     void onUnreachable(BrokerRegistration broker) {
         unreachable.put(broker.id(), broker);

@@ -34,7 +34,9 @@ final class ControllerElection {
         /** This broker may not become the controller; the reason is for the operator. */
         record Refused(String reason) implements Outcome {}
 
-        /** The controller left just now, or a reply was lost: ask again. */
+        /**
+         * The controller left just now, or a response was lost: retry the election.
+         */
         record Again() implements Outcome {}
     }
 
@@ -44,7 +46,11 @@ final class ControllerElection {
         this.brokerId = brokerId;
     }
 
-    /** @param watch fires when the controller changes after this */
+    /**
+     * Finds the controller, and tries to make this broker the controller if there is none.
+     *
+     * @param watch fires when the controller changes after this
+     */
     CompletableFuture<Outcome> elect(@Nullable Watch watch) {
         return store.exists(ControllerZNode.PATH, watch)
                 .thenCompose(stat -> stat.isPresent() ? current() : migration());

@@ -37,7 +37,11 @@ final class ControllerMetrics {
 
     private long beganNs;
 
-    /** @param isActive whether this broker is the controller now */
+    /**
+     * Registers the metrics.
+     *
+     * @param isActive whether this broker is the controller now
+     */
     ControllerMetrics(Metrics metrics, Time time, BooleanSupplier isActive) {
         this.time = time;
         this.isActive = isActive;
@@ -80,13 +84,19 @@ final class ControllerMetrics {
         return MetricName.of("kafka.controller", type, name);
     }
 
-    /** An event has to wait for those before it. Returns the time, for {@link #onBegin}. */
+    /**
+     * Counts an event that has to wait for those before it. Returns the time, for {@link #onBegin}.
+     */
     long onQueued() {
         waiting.incrementAndGet();
         return time.nanoseconds();
     }
 
-    /** @param queuedNs from {@link #onQueued} */
+    /**
+     * Records an event's time in the queue, and starts to time it unless it is a follow-up.
+     *
+     * @param queuedNs from {@link #onQueued}
+     */
     void onBegin(ControllerEvent event, long queuedNs) {
         waiting.decrementAndGet();
         long now = time.nanoseconds();
@@ -98,7 +108,9 @@ final class ControllerMetrics {
         }
     }
 
-    /** The event's changes are applied. Its follow-ups come next, and their time counts for it, too. */
+    /**
+     * Notes that an event's changes are applied. Its follow-ups come next, and their time counts for it, too.
+     */
     void onApplied(int followUps) {
         unfinished += followUps - 1;
         if (unfinished == 0) {
@@ -117,7 +129,9 @@ final class ControllerMetrics {
         activity = ControllerActivity.IDLE;
     }
 
-    /** A change is applied. */
+    /**
+     * Counts the record if it is an unclean election.
+     */
     void onRecord(ControllerRecord record) {
         if (record instanceof ControllerRecord.PartitionChanged changed && changed.unclean()) {
             uncleanElections.mark();

@@ -55,7 +55,7 @@ final class ControllerRecordWriter {
     }
 
     /**
-     * Completes when all records are in the store. If it fails, some may still be there. Assignments are written first,
+     * Writes the records, and completes when all are in the store. If it fails, some may still be there. Assignments are written first,
      * so that no state refers to a reassignment that the topic does not contain.
      *
      * @param tracked the partitions that have a znode with eligible replicas
@@ -74,7 +74,9 @@ final class ControllerRecordWriter {
         private final List<Supplier<CompletableFuture<?>>> others = new ArrayList<>();
         private final List<ControllerRecord.PartitionCreated> created = new ArrayList<>();
 
-        /** The writes of one partition share a transaction. */
+        /**
+         * The writes of each changed partition, which share a transaction.
+         */
         private final List<List<Write>> changes = new ArrayList<>();
 
         private final Set<TopicPartition> tracked;
@@ -189,7 +191,7 @@ final class ControllerRecordWriter {
     }
 
     /**
-     * A znode of eligible replicas that cannot be deleted must not hold up the state. It is invalid as soon as the state
+     * Writes partition states in one transaction. A znode of eligible replicas that cannot be deleted must not hold up the state. It is invalid as soon as the state
      * is written without it, and is overwritten when it is needed again. Each further attempt has one obstacle less.
      */
     private CompletableFuture<Void> writeStates(List<Write> writes) {
@@ -280,7 +282,9 @@ final class ControllerRecordWriter {
                 });
     }
 
-    /** Checks first whether the znode exists, because few topics have one. */
+    /**
+     * Deletes the znode with a topic's extra settings. Checks first whether it exists, because few topics have one.
+     */
     private CompletableFuture<Void> removeExtraConfigs(String topic) {
         String path = ExtraTopicConfigZNode.path(topic);
         return store.exists(path, null)

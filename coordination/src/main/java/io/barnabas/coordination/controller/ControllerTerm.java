@@ -59,13 +59,15 @@ final class ControllerTerm {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.controller.KafkaController");
     private static final Logger STATE_CHANGES = LoggerFactory.getLogger("state.change.logger");
     private static final String FENCED = "another controller has been elected";
-    /** The writes and decisions of one event, before everything is read again. */
+    /**
+     * The most attempts to decide and write one event, before everything is read again.
+     */
     private static final int MAX_ATTEMPTS = 5;
 
     private static final Backoff RELOAD_BACKOFF = new Backoff(250, 30_000);
-    /** A new controller gives brokers time to connect to each other before it rebalances leaders. */
+    /** The delay of the first leader rebalance, in which brokers connect to each other. */
     private static final long FIRST_REBALANCE_MS = 5_000;
-    /** Counting looks at all partitions, so it follows a change after this time, and then only once. */
+    /** The delay of the count after a change. It looks at all partitions, so changes share one. */
     private static final long COUNT_DELAY_MS = 500;
 
     private static final Function<KafkaController, Supplier<Void>> NO_ANSWER = kafka -> () -> null;
@@ -97,9 +99,9 @@ final class ControllerTerm {
     private boolean suspended;
     private boolean ended;
     private boolean countScheduled;
-    /** Incremented with every load of the cluster's state. Callbacks of an older load are ignored. */
+    /** The number of the current load of the state. Callbacks of an older load are ignored. */
     private int generation;
-    /** Grows while reading everything again does not help, for example because a znode has invalid data. */
+    /** The reloads since the last successful write, for the backoff. A znode may have invalid data. */
     private int reloads;
 
     private record Task(
@@ -172,7 +174,7 @@ final class ControllerTerm {
     }
 
     /**
-     * Tools that write assignments themselves remove the topic's id. A known topic gets its id back, because the log
+     * Writes an id into a topic that has none. Tools that write assignments themselves remove the topic's id. A known topic gets its id back, because the log
      * directories contain it and brokers refuse to load replicas with another id.
      */
     private CompletableFuture<TopicAssignment> identify(TopicAssignment topic, int version) {
@@ -241,7 +243,11 @@ final class ControllerTerm {
         }
     }
 
-    /** @param onDecide called when the event is decided; returns a supplier that computes the answer after the replay */
+    /**
+     * Queues an event. The future fails if the event fails, or if the term reloads or ends first.
+     *
+     * @param onDecide called when the event is decided; returns a supplier that computes the answer after the replay
+     */
     @SuppressWarnings("unchecked")
     <T> CompletableFuture<T> submit(ControllerEvent event, Function<KafkaController, Supplier<T>> onDecide) {
         CompletableFuture<Object> answer = new CompletableFuture<>();
@@ -321,7 +327,7 @@ final class ControllerTerm {
         }
     }
 
-    /** The work that grows with the cluster. It waits until the partitions of a failed broker have been decided. */
+    /** Starts the work that grows with the cluster, after the partitions of a failed broker are decided. */
     private void betweenEvents() {
         if (!watching) {
             watching = true;
@@ -350,7 +356,7 @@ final class ControllerTerm {
         }
     }
 
-    /** After a failure the event is lost and the state may be half changed, so the term starts over. */
+    /** Runs a step of a task. After a failure the state may be half changed, so the term starts over. */
     private void guarded(Task task, Runnable step) {
         try {
             step.run();

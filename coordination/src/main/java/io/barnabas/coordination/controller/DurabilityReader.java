@@ -51,7 +51,11 @@ final class DurabilityReader {
     private final FencedStore fenced;
     private final Executor thread;
 
-    /** @param thread the controller's, which decodes */
+    /**
+     * Creates a reader for one term.
+     *
+     * @param thread the controller's, which decodes
+     */
     DurabilityReader(MetadataStore store, FencedStore fenced, Executor thread) {
         this.store = store;
         this.fenced = fenced;
@@ -106,7 +110,9 @@ final class DurabilityReader {
                         thread);
     }
 
-    /** The broker has gone back to Apache Kafka. With its old profile, it would count as ours whenever it is down. */
+    /**
+     * Deletes the profile of a broker that has gone back to Apache Kafka. With it, the broker would count as ours whenever it is down.
+     */
     private void dropIfForeign(BrokerRegistration broker, Map<Integer, Node> profiles) {
         Node profile = profiles.get(broker.id());
         if (profile != null && profile.stat().mzxid() < broker.epoch()) {
@@ -177,7 +183,9 @@ final class DurabilityReader {
                 .thenApply(nothing -> valid);
     }
 
-    /** Reads the records of those of these brokers that have one. */
+    /**
+     * Reads the clean stops of those of these brokers that have one.
+     */
     CompletableFuture<Map<Integer, CleanStop>> readStops(Set<Integer> brokerIds) {
         return read(brokerIds, CleanStopZNode::path)
                 .thenCombineAsync(
@@ -204,7 +212,9 @@ final class DurabilityReader {
                         thread);
     }
 
-    /** Invalid data counts as 1, with which no replica is eligible. */
+    /**
+     * Decodes min.insync.replicas from a configuration znode. Invalid data counts as 1, with which no replica is eligible.
+     */
     private static MinIsrSettings.Setting minIsr(ConfigEntity source, Node node) {
         int version = node.stat().version();
         return Unreadable.skip(() -> {

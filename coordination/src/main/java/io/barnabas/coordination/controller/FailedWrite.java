@@ -19,7 +19,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is in the store after the records of a decision could not be written. Any of their transactions may have been
+ * The state of the store after the records of a decision could not be written. Any of their transactions may have been
  * applied. Only the znodes that they touch are read.
  */
 final class FailedWrite {
@@ -62,7 +62,11 @@ final class FailedWrite {
         }
     }
 
-    /** @param thread decodes the znodes and completes the result */
+    /**
+     * Reads the znodes that the records touch, and compares them with the records.
+     *
+     * @param thread decodes the znodes and completes the result
+     */
     static CompletableFuture<FailedWrite> read(MetadataStore store, List<Persisted> records, Executor thread) {
         List<String> paths = records.stream()
                 .map(FailedWrite::path)

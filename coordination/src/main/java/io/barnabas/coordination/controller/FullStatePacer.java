@@ -17,11 +17,17 @@ import java.util.function.IntConsumer;
  * requests are answered, so that they do not delay new leaders.
  */
 final class FullStatePacer {
-    /** No wave begins while the unanswered metadata takes this much heap. */
+    /**
+     * The limit of the heap for metadata in requests without a response. No wave begins at or above it.
+     */
     static final long MAX_UNANSWERED_BYTES = 64 << 20;
-    /** A broker that does not answer delays a wave for this long. */
+    /**
+     * The longest time for which a broker that does not respond delays a wave.
+     */
     static final long MAX_WAIT_MS = 1_000;
-    /** A broker that has not answered for this long, while the memory was used up, is treated as offline. */
+    /**
+     * The time without a response, while the memory is used up, after which a broker is treated as offline.
+     */
     static final long STALLED_MS = 60_000;
 
     private static final int WAVES = 8;
@@ -35,7 +41,11 @@ final class FullStatePacer {
     private boolean waitedEnough;
     private boolean watchingStalls;
 
-    /** @param onStalled gets the id of a broker whose requests must be dropped to free memory */
+    /**
+     * Creates a pacer for one load of the cluster's state.
+     *
+     * @param onStalled gets the id of a broker whose requests must be dropped to free memory
+     */
     FullStatePacer(TermContext term, UnansweredRequests unanswered, IntConsumer onStalled) {
         this.term = term;
         this.unanswered = unanswered;

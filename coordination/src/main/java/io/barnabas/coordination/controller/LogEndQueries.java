@@ -23,17 +23,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Asks the replicas of leaderless partitions where their logs end. A replica answers when it has recovered its log and
- * knows that there is no leader, so the question is repeated. All methods run on the controller's thread.
+ * Requests the log ends of leaderless partitions from their replicas. A replica reports its log end only when it has recovered its log and knows that there is no leader, so the request is retried. All methods run on the controller's thread.
  */
 final class LogEndQueries {
     private static final short VERSION = 4;
     private static final long PAUSE_MS = 200;
 
-    /** A broker that hangs delays the partitions of the others for this long. */
+    /**
+     * The time-out of one round of requests. A broker that hangs delays the partitions of the others for this long.
+     */
     private static final long ROUND_MS = 2_000;
 
-    /** An unclean election is meant to end an outage, so after this time it goes by the replicas that have answered. */
+    /**
+     * The time after which an unclean election goes by the replicas that have responded. It is meant to end an outage.
+     */
     private static final long UNCLEAN_PATIENCE_MS = 5_000;
 
     private final BrokerChannel channel;
@@ -41,7 +44,9 @@ final class LogEndQueries {
     private final long candidateWaitMs;
     private final Set<TopicPartition> waiting = new TreeSet<>();
 
-    /** For the waiting partitions that have had enough answers: completes when the other candidates are late. */
+    /**
+     * The deadlines of the waiting partitions that have had enough responses. Each completes when the other candidates are late.
+     */
     private final Map<TopicPartition, CompletableFuture<Void>> deadlines = new HashMap<>();
 
     private final List<CompletableFuture<?>> uncleanQueries = new ArrayList<>();
@@ -123,7 +128,9 @@ final class LogEndQueries {
         });
     }
 
-    /** The placeholders come last, so they count only if there is no report that is still current. */
+    /**
+     * Adds a placeholder with an unknown log end for each replica. The placeholders come last, so they count only if there is no report that is still current.
+     */
     private Map<TopicPartition, List<ReportedLog>> withSilentReplicas(
             Set<TopicPartition> partitions, Map<TopicPartition, List<ReportedLog>> reports) {
         term.kafka()
@@ -144,7 +151,9 @@ final class LogEndQueries {
                 .leaderEpoch();
     }
 
-    /** The term starts over or ends. */
+    /**
+     * Fails the queries for unclean elections, because the term starts over or ends.
+     */
     void cancel() {
         uncleanQueries.forEach(
                 query -> query.completeExceptionally(new CoordinationException("the controller starts over")));

@@ -70,7 +70,9 @@ public final class StoreController implements Controller {
     private volatile boolean active;
     private volatile int activeControllerId = -1;
     private String lastRefusal = "";
-    /** Only one read and one watch of the controller's node at a time. Otherwise each would cause several others. */
+    /**
+     * Whether an election is running. Only one read and one watch of the controller's node may exist at a time, or each would cause several others.
+     */
     private boolean electing;
 
     private boolean changedMeanwhile;
@@ -142,7 +144,9 @@ public final class StoreController implements Controller {
         });
     }
 
-    /** Not the controller any more, from this moment on. */
+    /**
+     * Resigns because the session is lost. The controller is inactive when this returns.
+     */
     public void onSessionLost() {
         active = false;
         events.put(() -> {
@@ -153,7 +157,9 @@ public final class StoreController implements Controller {
         });
     }
 
-    /** Registered again, in a new session. */
+    /**
+     * Takes part in elections again, after the broker has registered again.
+     */
     public void onNewSession() {
         suspended = false;
         events.put(this::elect);
@@ -242,7 +248,9 @@ public final class StoreController implements Controller {
         return new AllocateProducerIdsResponseData().setErrorCode(error.code());
     }
 
-    /** A configuration has changed. It may now allow elections that were not allowed before. */
+    /**
+     * Checks whether a changed configuration allows elections that were not allowed before.
+     */
     public void onConfigChange(ConfigEntity entity) {
         boolean topic = entity.type().equals("topics");
         if (topic || entity.type().equals("brokers")) {
@@ -345,7 +353,9 @@ public final class StoreController implements Controller {
         }
     }
 
-    /** Logged once. The election is retried, so no restart is needed after the cause is fixed. */
+    /**
+     * Logs, once, why this broker does not become the controller. The election is retried, so no restart is needed after the cause is fixed.
+     */
     private void refuse(String reason) {
         if (!reason.equals(lastRefusal)) {
             LOG.error("[Controller id={}] Will not become the controller: {}.", config.brokerId(), reason);

@@ -13,10 +13,14 @@ interface TermContext {
     /** The current state. On the controller's thread only. */
     KafkaController kafka();
 
-    /** Later, on the controller's thread. */
+    /**
+     * Runs work later, on the controller's thread.
+     */
     void execute(Runnable work);
 
-    /** After that many milliseconds, on the controller's thread. */
+    /**
+     * Runs work after a delay in milliseconds, on the controller's thread.
+     */
     void executeLater(Runnable work, long delayMs);
 
     /**
@@ -24,7 +28,9 @@ interface TermContext {
      */
     <T> void read(CompletableFuture<T> read, Consumer<T> then);
 
-    /** An event to decide when those before it are done; on the controller's thread only. */
+    /**
+     * Queues an event, which is decided after those before it. Call on the controller's thread only.
+     */
     void submit(ControllerEvent event);
 
     /** Lets the term continue with work that waits for a condition; on the controller's thread only. */

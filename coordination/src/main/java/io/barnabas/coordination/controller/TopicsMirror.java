@@ -43,10 +43,16 @@ final class TopicsMirror {
     private final Set<String> unreadable = new TreeSet<>();
     private Set<String> changedPaths = new HashSet<>();
     private MetadataImage image = MetadataImage.EMPTY;
-    /** Refreshes run one after the other. After a failure all fail, because its marks are lost. */
+    /**
+     * The end of the latest refresh. Refreshes run one after the other. After a failure all fail, because its marks are lost.
+     */
     private CompletableFuture<Void> lastRefresh = CompletableFuture.completedFuture(null);
 
-    /** @param thread the controller's. It decodes, so that the store's thread stays free */
+    /**
+     * Creates an empty mirror.
+     *
+     * @param thread the controller's. It decodes, so that the store's thread stays free
+     */
     TopicsMirror(MetadataStore store, Executor thread) {
         this.store = store;
         this.thread = thread;
@@ -143,14 +149,20 @@ final class TopicsMirror {
         return done;
     }
 
-    /** One by one, because a single topic can fill a reply. */
+    /**
+     * Reads the znodes of topics. Each has its own request, because a single topic can fill a response.
+     */
     private CompletableFuture<List<Optional<Node>>> readTopics(List<String> names) {
         return Futures.values(names.stream()
                 .map(name -> StoreFutures.optional(store.get(TopicZNode.path(name))))
                 .toList());
     }
 
-    /** @param toRead gets the topic's new partitions */
+    /**
+     * Puts a topic's assignment into the delta, or removes the topic if its znode is missing or invalid.
+     *
+     * @param toRead gets the topic's new partitions
+     */
     private void onTopic(String name, @Nullable Node node, MetadataDelta delta, List<TopicPartition> toRead) {
         delta.removeTopic(name);
         unreadable.remove(name);
@@ -185,7 +197,9 @@ final class TopicsMirror {
         }
     }
 
-    /** With invalid data, the partition exists, but no leader can be elected. */
+    /**
+     * Decodes the state of a partition. With invalid data, the partition exists, but no leader can be elected.
+     */
     static PartitionRegistration decodeState(TopicPartition partition, Node node) {
         int version = node.stat().version();
         return Unreadable.skip(() -> TopicPartitionZNode.decode(partition, node.data(), version))

@@ -12,7 +12,9 @@ import java.util.TreeMap;
 /** The controller's requests that wait in the queues of the brokers, and the heap that their metadata takes. */
 final class UnansweredRequests {
     private final Map<Integer, Deque<SendRequest>> byBroker = new TreeMap<>();
-    /** Brokers share the encoded metadata, so it counts once. */
+    /**
+     * The number of requests that refer to each encoded metadata. Brokers share it, so it counts once.
+     */
     private final IdentityHashMap<byte[], Integer> references = new IdentityHashMap<>();
 
     private long bytes;
@@ -25,7 +27,9 @@ final class UnansweredRequests {
         }
     }
 
-    /** A broker answers in order, so its earlier requests are done too. */
+    /**
+     * Releases a request that has its response, and the earlier ones to that broker, which responds in order.
+     */
     void onAnswered(SendRequest request) {
         Deque<SendRequest> queue = byBroker.get(request.brokerId());
         if (queue == null || !queue.stream().anyMatch(sent -> sent == request)) {

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Returns whether a topic allows unclean elections. The first value found counts: the topic's, the controller broker's,
+ * Reads whether topics allow unclean elections. The first value found counts: the topic's, the controller broker's,
  * the cluster default, server.properties. It is read only when an election needs it.
  */
 final class UncleanElectionConfig {

@@ -56,7 +56,7 @@ final class BrokerRemoval {
     }
 
     /**
-     * Completes with REMOVE if the registration was removed, and with another verdict if the state has changed. Fails
+     * Removes a suspect's registration if the rules still allow it. Completes with REMOVE if it did, and with another verdict if the state has changed. Fails
      * if the store refuses, or if a reply is lost and the result is unknown.
      *
      * @param epoch the epoch of the failed broker's registration
@@ -98,7 +98,9 @@ final class BrokerRemoval {
         });
     }
 
-    /** The controller epoch is read first. A later election changes it, and then the deletion fails. */
+    /**
+     * Reads the state for a verdict, the controller epoch first. A later election changes that, and then the deletion fails.
+     */
     private CompletableFuture<Reading> read(int self) {
         CompletableFuture<Node> epoch = StoreFutures.orElse(store.get(ControllerEpochZNode.PATH), Code.NO_NODE, null);
         CompletableFuture<Node> controller = readController();

@@ -38,7 +38,11 @@ public final class FailureMarks {
     private String selfAddress = "";
     private boolean leaving;
 
-    /** @param onChange called on the loop when there is something new */
+    /**
+     * Creates an instance that has read no marks yet.
+     *
+     * @param onChange called on the loop when there is something new
+     */
     FailureMarks(MetadataStore store, CoordinationEnvironment environment, Loop loop, Runnable onChange) {
         this.store = store;
         this.environment = environment;
@@ -77,7 +81,9 @@ public final class FailureMarks {
         selfEpoch = BrokerRegistration.NO_EPOCH;
     }
 
-    /** No objections from here on. */
+    /**
+     * Stops objecting to reports about this broker.
+     */
     void leave() {
         leaving = true;
     }

@@ -23,7 +23,9 @@ import java.util.TreeSet;
 final class FailureRules {
     private static final int WITNESSES = 2;
 
-    /** The answer, and why. */
+    /**
+     * The decision about a suspect, with its reason.
+     */
     enum Verdict {
         /** It is not registered, or no broker reports it in its current epoch. */
         NOT_SUSPECTED,
@@ -63,7 +65,9 @@ final class FailureRules {
             return has(Kind.ALIVE, brokerId);
         }
 
-        /** The epoch does not matter, because the mark also protects the registrations after the removed one. */
+        /**
+         * Whether the broker has a SPARED mark. The epoch does not matter, because the mark also protects the registrations after the removed one.
+         */
         boolean isSpared(int brokerId) {
             return marks.stream().anyMatch(m -> m.kind() == Kind.SPARED && m.brokerId() == brokerId);
         }
@@ -85,7 +89,9 @@ final class FailureRules {
             return witnesses;
         }
 
-        /** Reported by any broker, without an objection. */
+        /**
+         * Whether another broker reports this one, and it has not objected.
+         */
         boolean isSuspected(int brokerId) {
             return !objects(brokerId) && !witnesses(brokerId).isEmpty();
         }
@@ -93,7 +99,11 @@ final class FailureRules {
 
     private FailureRules() {}
 
-    /** @param waited whether the responsible broker has not removed it in time, so that others may */
+    /**
+     * Decides whether this broker removes the suspect's registration.
+     *
+     * @param waited whether the responsible broker has not removed it in time, so that others may
+     */
     static Verdict on(int suspect, Situation seen, boolean waited) {
         if (!seen.live().containsKey(suspect) || seen.witnesses(suspect).isEmpty()) {
             return Verdict.NOT_SUSPECTED;

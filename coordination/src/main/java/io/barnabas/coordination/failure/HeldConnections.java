@@ -28,7 +28,11 @@ final class HeldConnections {
     private @Nullable AsynchronousChannelGroup group;
     private int open;
 
-    /** @param resolver runs what may wait for a name service */
+    /**
+     * Creates an instance without connections or a thread.
+     *
+     * @param resolver runs what may wait for a name service
+     */
     HeldConnections(Executor resolver) {
         this.resolver = resolver;
     }
@@ -136,7 +140,9 @@ final class HeldConnections {
             }
         }
 
-        /** We closed it ourselves, so no listener is called. */
+        /**
+         * Closes the connection without calling the listener. Returns false if it has already ended.
+         */
         boolean close() {
             synchronized (this) {
                 if (ended) {

@@ -29,7 +29,11 @@ final class RegisteredBrokers {
     private final Map<Integer, BrokerRegistration> live = new TreeMap<>();
     private final Set<Integer> reading = new TreeSet<>();
 
-    /** @param onChange called on the loop when a broker registers, leaves, or registers again */
+    /**
+     * Creates a tracker that has read nothing yet.
+     *
+     * @param onChange called on the loop when a broker registers, leaves, or registers again
+     */
     RegisteredBrokers(MetadataStore store, Loop loop, Runnable onChange) {
         this.store = store;
         this.loop = loop;

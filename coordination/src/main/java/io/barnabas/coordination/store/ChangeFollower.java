@@ -104,7 +104,11 @@ public final class ChangeFollower {
         enqueued.complete(null);
     }
 
-    /** @param load null if the notifications are enough */
+    /**
+     * Queues an update, unless one is waiting already.
+     *
+     * @param load null if the notifications are enough
+     */
     private void requestUpdate(@Nullable Task load) {
         synchronized (this) {
             if (!started) {

@@ -25,11 +25,13 @@ public interface MetadataStore extends AutoCloseable {
     /** Version that matches any version. A write with it needs a reason. */
     int ANY_VERSION = -1;
 
-    /** A node: its data and its numbers. */
+    /**
+     * A node with its data and its versions.
+     */
     record Node(byte @Nullable [] data, Stat stat) {}
 
     /**
-     * Numbers of a node.
+     * The versions, the owner and the creation time of a node.
      *
      * @param czxid transaction that created it; it differs when a path is deleted and created again
      * @param mzxid transaction that last set its data; transactions have increasing numbers across all nodes
@@ -101,22 +103,30 @@ public interface MetadataStore extends AutoCloseable {
     interface SessionStateListener {
         void onSuspended();
 
-        /** Connected again in the same session. Watches survive. */
+        /**
+         * Called when the client has reconnected in the same session. Watches survive.
+         */
         void onReconnected();
 
         /** The session has ended, with its ephemeral nodes and watches. */
         void onLost();
 
-        /** A new session after a lost one. */
+        /**
+         * Called when a new session has begun after a lost one.
+         */
         void onNewSession(long sessionId);
     }
 
-    /** The node; fails with NO_NODE. */
+    /**
+     * Reads a node. The future fails with NO_NODE if it does not exist.
+     */
     default CompletableFuture<Node> get(String path) {
         return get(path, null);
     }
 
-    /** The node, and a watch on its data; a watch on a missing node is set by {@link #exists(String, Watch)} only. */
+    /**
+     * Reads a node and watches its data. The future fails with NO_NODE if it does not exist; only {@link #exists(String, Watch)} can watch a missing node.
+     */
     CompletableFuture<Node> get(String path, @Nullable Watch watch);
 
     /**
@@ -140,7 +150,9 @@ public interface MetadataStore extends AutoCloseable {
     /** Returns the node's version numbers if it exists. The watch also fires when the node is created. */
     CompletableFuture<Optional<Stat>> exists(String path, @Nullable Watch watch);
 
-    /** Names (not paths) of the children, in no order; fails with NO_NODE. */
+    /**
+     * Lists the names (not paths) of a node's children, in no order. The future fails with NO_NODE if it does not exist.
+     */
     default CompletableFuture<List<String>> children(String path) {
         return children(path, null);
     }

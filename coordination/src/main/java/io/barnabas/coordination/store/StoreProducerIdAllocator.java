@@ -16,7 +16,9 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Blocks of producer ids from {@code /latest_producer_id_block}, taken with versioned writes. */
+/**
+ * Takes blocks of producer ids from {@code /latest_producer_id_block}, with versioned writes.
+ */
 public final class StoreProducerIdAllocator implements ProducerIdAllocator {
     private static final int MAX_ATTEMPTS = 10;
     /** Producers that may wait for the next block; more are refused until it is there. */
@@ -37,7 +39,11 @@ public final class StoreProducerIdAllocator implements ProducerIdAllocator {
         this(store, brokerId, fence, () -> {});
     }
 
-    /** @param onAllocated called for each block that was taken */
+    /**
+     * Creates an allocator that has no block yet.
+     *
+     * @param onAllocated called for each block that was taken
+     */
     public StoreProducerIdAllocator(MetadataStore store, int brokerId, List<Write> fence, Runnable onAllocated) {
         this.onAllocated = onAllocated;
         this.store = store;

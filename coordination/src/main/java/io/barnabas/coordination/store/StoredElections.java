@@ -19,7 +19,9 @@ import java.util.concurrent.CompletableFuture;
 public final class StoredElections {
     private StoredElections() {}
 
-    /** Empty if the store has no state of the partition, or one of another leader epoch. */
+    /**
+     * Reads the eligible replicas of a partition, and which of its brokers run Barnabas. Empty if the store has no state of the partition, or one of another leader epoch.
+     */
     public static CompletableFuture<Optional<LeaderlessPartition.Stored>> read(
             MetadataStore store, LeaderlessPartition partition) {
         List<String> paths = new ArrayList<>(

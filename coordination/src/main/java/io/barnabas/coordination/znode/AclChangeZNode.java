@@ -18,17 +18,23 @@ public final class AclChangeZNode {
 
     private AclChangeZNode() {}
 
-    /** The notifications for patterns of this type. */
+    /**
+     * The folder of the notifications for patterns of this type.
+     */
     public static String folder(PatternType patternType) {
         return patternType == PatternType.PREFIXED ? "/kafka-acl-extended-changes" : "/kafka-acl-changes";
     }
 
-    /** To create as a sequential node. */
+    /**
+     * The path with which a notification is created as a sequential node.
+     */
     public static String createPath(ResourcePattern pattern) {
         return folder(pattern.patternType()) + "/" + NAME_PREFIX;
     }
 
-    /** Literal patterns have the short form that brokers before 2.0 understand. */
+    /**
+     * Encodes a notification. Literal patterns have the short form that brokers before 2.0 understand.
+     */
     public static byte[] encode(ResourcePattern pattern) {
         if (pattern.patternType() == PatternType.LITERAL) {
             return (pattern.resourceType() + ":" + pattern.name()).getBytes(StandardCharsets.UTF_8);
@@ -41,7 +47,11 @@ public final class AclChangeZNode {
         return Json.bytes(json);
     }
 
-    /** @throws IllegalArgumentException if the data names no pattern */
+    /**
+     * Decodes the pattern that a notification names.
+     *
+     * @throws IllegalArgumentException if the data names no pattern
+     */
     public static ResourcePattern decode(PatternType patternType, byte @Nullable [] data) {
         String folder = folder(patternType);
         ResourcePattern pattern;

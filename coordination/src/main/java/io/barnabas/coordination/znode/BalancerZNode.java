@@ -24,11 +24,17 @@ import org.jspecify.annotations.Nullable;
 public final class BalancerZNode {
     private static final String PARENT = "/barnabas/balancer";
 
-    /** Folders to make sure of, parents first. */
+    /**
+     * The folders that must exist, parents first.
+     */
     public static final List<String> FOLDERS = List.of("/barnabas", PARENT);
-    /** Ephemeral: the broker that runs the balancer. */
+    /**
+     * The ephemeral node that names the broker that runs the balancer.
+     */
     public static final String LEADER = PARENT + "/leader";
-    /** A {@link BalancerState}. Every election raises its version, which fences earlier leaders. */
+    /**
+     * The node with the {@link BalancerState}. Every election raises its version, which fences earlier leaders.
+     */
     public static final String STATE = PARENT + "/state";
 
     private static final int VERSION = 1;
@@ -100,7 +106,11 @@ public final class BalancerZNode {
         return json;
     }
 
-    /** @throws IllegalArgumentException if the data is invalid, or of a newer version */
+    /**
+     * Decodes the balancer's state.
+     *
+     * @throws IllegalArgumentException if the data is invalid, or of a newer version
+     */
     public static BalancerState decode(byte @Nullable [] data) {
         Fields fields = Fields.of(STATE, data);
         if (fields.integer("version") != VERSION) {

@@ -49,6 +49,8 @@ public final class BrokerIdZNode {
     }
 
     /**
+     * Decodes a broker's registration.
+     *
      * @param epoch czxid of the znode
      * @throws IllegalArgumentException when the data is not a registration
      */

@@ -29,12 +29,20 @@ public final class BrokerProfileZNode {
         return Json.bytes(json);
     }
 
-    /** See {@link BrokerStart#minIsr}. */
+    /**
+     * Decodes {@link BrokerStart#minIsr}.
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
     public static int minIsr(int brokerId, byte @Nullable [] data) {
         return Fields.of(path(brokerId), data).integer("min_insync_replicas");
     }
 
-    /** See {@link BrokerStart#features}. */
+    /**
+     * Decodes {@link BrokerStart#features}.
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
     public static List<String> features(int brokerId, byte @Nullable [] data) {
         Fields fields = Fields.of(path(brokerId), data);
         return fields.has("features") ? fields.texts("features") : List.of();

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /barnabas/clean_stops/BROKER}: see {@link CleanStop}. Each clean stop of the broker replaces or deletes it. */
+/**
+ * {@code /barnabas/clean_stops/BROKER}: the broker's last {@link CleanStop}. Each clean stop of the broker replaces or deletes it.
+ */
 public final class CleanStopZNode {
     public static final String PARENT = "/barnabas/clean_stops";
 
@@ -32,6 +34,8 @@ public final class CleanStopZNode {
     }
 
     /**
+     * Decodes a broker's clean stop.
+     *
      * @param latestEpoch of the broker's latest registration
      * @throws IllegalArgumentException if the data is invalid
      */

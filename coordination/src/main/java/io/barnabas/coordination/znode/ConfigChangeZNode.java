@@ -10,10 +10,14 @@ import org.jspecify.annotations.Nullable;
 /** {@code /config/changes/config_change_NNNNNNNNNN}, sequential: whose configuration has changed. */
 public final class ConfigChangeZNode {
     public static final String PARENT = "/config/changes";
-    /** For the types of entities in {@link ConfigZNode#OUR_PARENT}. */
+    /**
+     * The folder of notifications for the types of entities in {@link ConfigZNode#OUR_PARENT}.
+     */
     public static final String OUR_PARENT = ConfigZNode.OUR_PARENT + "/changes";
 
-    /** Folders to make sure of, parents first. */
+    /**
+     * The folders that must exist, parents first.
+     */
     public static final List<String> OUR_FOLDERS = List.of("/barnabas", ConfigZNode.OUR_PARENT, OUR_PARENT);
 
     public static final String NAME_PREFIX = "config_change_";
@@ -27,7 +31,9 @@ public final class ConfigChangeZNode {
         return ConfigZNode.parent(entity.type()) + "/changes";
     }
 
-    /** To create as a sequential node. */
+    /**
+     * The path with which a notification is created as a sequential node.
+     */
     public static String createPath(ConfigEntity entity) {
         return parent(entity) + "/" + NAME_PREFIX;
     }
@@ -43,7 +49,11 @@ public final class ConfigChangeZNode {
         return Json.bytes(json);
     }
 
-    /** Reads version 2 (entity_path) and version 1 (entity_type, entity_name) of old tools. */
+    /**
+     * Reads version 2 (entity_path) and version 1 (entity_type, entity_name) of old tools.
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
     public static ConfigEntity decode(String name, byte @Nullable [] data) {
         Fields fields = Fields.of(path(name), data);
         if (fields.integer("version") == 1) {

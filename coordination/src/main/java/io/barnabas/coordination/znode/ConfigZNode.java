@@ -35,7 +35,11 @@ public final class ConfigZNode {
         return Json.bytes(json);
     }
 
-    /** Empty for a node without data, which is only the parent of another entity, such as users/alice/clients. */
+    /**
+     * Decodes an entity's settings. Empty for a node without data, which is only the parent of another entity, such as users/alice/clients.
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
     public static Map<String, String> decode(ConfigEntity entity, byte @Nullable [] data) {
         return data == null || data.length == 0
                 ? Map.of()

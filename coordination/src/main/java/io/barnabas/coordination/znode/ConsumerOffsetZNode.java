@@ -31,7 +31,11 @@ public final class ConsumerOffsetZNode {
         return Long.toString(offset).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Empty for a node that has no data yet. */
+    /**
+     * Decodes an offset. Empty for a node that has no data yet.
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
     public static OptionalLong decode(byte @Nullable [] data) {
         return data == null || data.length == 0
                 ? OptionalLong.empty()

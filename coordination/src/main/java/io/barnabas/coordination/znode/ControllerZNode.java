@@ -23,7 +23,11 @@ public final class ControllerZNode {
         return Json.bytes(json);
     }
 
-    /** Broker id of the controller. */
+    /**
+     * Broker id of the controller.
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
     public static int decode(byte @Nullable [] data) {
         return Fields.of(PATH, data).integer("brokerid");
     }

@@ -12,7 +12,9 @@ public final class DelegationTokenChangeZNode {
 
     private DelegationTokenChangeZNode() {}
 
-    /** To create as a sequential node. */
+    /**
+     * The path with which a notification is created as a sequential node.
+     */
     public static String createPath() {
         return PARENT + "/" + NAME_PREFIX;
     }

@@ -38,7 +38,11 @@ public final class DelegationTokenZNode {
         return Json.bytes(json);
     }
 
-    /** Versions 1 and 2 have no requester, because only owners could create tokens (KIP-373). */
+    /**
+     * Decodes a token. Versions 1 and 2 have no requester, because only owners could create tokens (KIP-373).
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
     public static DelegationToken decode(String tokenId, byte @Nullable [] data) {
         String path = path(tokenId);
         Fields fields = Fields.of(path, data);

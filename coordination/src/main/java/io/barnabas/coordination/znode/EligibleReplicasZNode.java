@@ -13,14 +13,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code /barnabas/eligible_replicas/BUCKET/TOPIC-PARTITION}: see {@link EligibleReplicas}. It is written in one
+ * {@code /barnabas/eligible_replicas/BUCKET/TOPIC-PARTITION}: the {@link EligibleReplicas} of a partition. It is written in one
  * transaction with the partition's state, and is <em>valid only if both nodes have the same mzxid</em>: Apache's
  * controllers write states without it.
  */
 public final class EligibleReplicasZNode {
     public static final String PARENT = "/barnabas/eligible_replicas";
 
-    /** After a power cut every partition has a node, and one reply could not list them all. */
+    /**
+     * The folders over which the nodes are spread. After a power cut every partition has a node, and one response could not list them all.
+     */
     public static final List<String> BUCKETS =
             IntStream.range(0, 16).mapToObj(bucket -> PARENT + "/" + bucket).toList();
 
@@ -54,7 +56,11 @@ public final class EligibleReplicasZNode {
         return Json.bytes(json);
     }
 
-    /** @throws IllegalArgumentException if the data is invalid */
+    /**
+     * Decodes the eligible replicas of a partition.
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
     public static EligibleReplicas decode(TopicPartition partition, byte @Nullable [] data) {
         Fields fields = Fields.of(path(partition), data);
         return new EligibleReplicas(

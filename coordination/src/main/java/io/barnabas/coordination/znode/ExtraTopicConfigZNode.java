@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 public final class ExtraTopicConfigZNode {
     public static final String PARENT = "/barnabas/topic_config";
 
-    /** Folders to make sure of before the first znode, parents first. */
+    /**
+     * The folders that must exist before the first znode, parents first.
+     */
     public static final List<String> FOLDERS = List.of("/barnabas", PARENT);
 
     private static final int VERSION = 1;
@@ -34,7 +36,11 @@ public final class ExtraTopicConfigZNode {
         return Json.bytes(json);
     }
 
-    /** Returns the settings, or none if they were those of an earlier topic. */
+    /**
+     * Returns the settings, or none if they were those of an earlier topic.
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
     public static Map<String, String> decode(String topic, Uuid topicId, byte @Nullable [] data) {
         Fields fields = Fields.of(path(topic), data);
         return Uuid.fromString(fields.text("topic_id")).equals(topicId) ? fields.textMap("config") : Map.of();

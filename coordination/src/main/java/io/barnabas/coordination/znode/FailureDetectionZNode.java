@@ -16,7 +16,9 @@ public final class FailureDetectionZNode {
     /** Parent of all marks. */
     public static final String PARENT = "/barnabas/failure_detection";
 
-    /** Folders to make sure of, parents first. */
+    /**
+     * The folders that must exist, parents first.
+     */
     public static final List<String> FOLDERS = List.of("/barnabas", PARENT);
 
     private static final int VERSION = 1;
@@ -92,7 +94,9 @@ public final class FailureDetectionZNode {
         }
     }
 
-    /** Empty for an unknown name, because a later version may have others. */
+    /**
+     * Parses the name of a mark. Empty for an unknown name, because a later version may have others.
+     */
     public static Optional<Mark> parse(String name) {
         String[] parts = name.split("-");
         Optional<Kind> kind = Kind.of(parts[0]);
@@ -112,6 +116,8 @@ public final class FailureDetectionZNode {
     }
 
     /**
+     * Encodes the data of a mark, which is for operators.
+     *
      * @param address the checked address, or the broker's own
      * @param timestampMs wall-clock time, milliseconds since 1970
      */

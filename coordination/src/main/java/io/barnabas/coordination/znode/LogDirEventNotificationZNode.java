@@ -16,7 +16,9 @@ public final class LogDirEventNotificationZNode {
 
     private LogDirEventNotificationZNode() {}
 
-    /** To create as a sequential node. */
+    /**
+     * The path with which a notification is created as a sequential node.
+     */
     public static String createPath() {
         return PARENT + "/" + NAME_PREFIX;
     }
@@ -37,7 +39,11 @@ public final class LogDirEventNotificationZNode {
         return Json.bytes(json);
     }
 
-    /** The broker. */
+    /**
+     * Decodes the id of the broker whose log directory has failed.
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
     public static int decode(String name, byte @Nullable [] data) {
         return Fields.of(path(name), data).integer("broker");
     }

@@ -17,7 +17,9 @@ public final class MasterKeyZNode {
 
     private MasterKeyZNode() {}
 
-    /** Leaves out the oldest retired keys beyond {@value #MAX_RETIRED}. */
+    /**
+     * Encodes the cluster's keys. Leaves out the oldest retired keys beyond {@value #MAX_RETIRED}.
+     */
     public static byte[] encode(ClusterKeys keys) {
         List<String> retired = keys.retired();
         Map<String, Object> json = new LinkedHashMap<>();
@@ -28,7 +30,11 @@ public final class MasterKeyZNode {
         return Json.bytes(json);
     }
 
-    /** @throws IllegalArgumentException if the data is invalid */
+    /**
+     * Decodes the cluster's keys.
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
     public static ClusterKeys decode(byte @Nullable [] data) {
         Fields fields = Fields.of(PATH, data);
         return new ClusterKeys(

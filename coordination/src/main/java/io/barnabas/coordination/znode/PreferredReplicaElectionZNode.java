@@ -14,7 +14,11 @@ public final class PreferredReplicaElectionZNode {
         return PartitionList.encode(partitions);
     }
 
-    /** @throws IllegalArgumentException if the data is invalid */
+    /**
+     * Decodes the partitions for which an election is requested.
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
     public static Set<TopicPartition> decode(byte @Nullable [] data) {
         return PartitionList.decode(PATH, data);
     }

@@ -24,7 +24,11 @@ public final class ProducerIdBlockZNode {
         return Json.bytes(json);
     }
 
-    /** Empty before the first block was allocated. */
+    /**
+     * Decodes the last block. Empty before the first block was allocated.
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
     public static Optional<ProducerIdBlock> decode(byte @Nullable [] data) {
         if (data == null || data.length == 0) {
             return Optional.empty();

@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 public final class ProgressZNode {
     public static final String PARENT = "/barnabas/progress";
 
-    /** Written by the first broker that notices a restore. The counters that are older belong to the backup. */
+    /**
+     * The node that the first broker to notice a restore writes. The counters that are older belong to the backup.
+     */
     public static final String RESTORE = PARENT + "/restore";
 
     private ProgressZNode() {}
@@ -25,7 +27,11 @@ public final class ProgressZNode {
         return Json.bytes(json);
     }
 
-    /** @throws IllegalArgumentException if the data is invalid */
+    /**
+     * Decodes a broker's counter.
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
     public static long decode(int brokerId, byte @Nullable [] data) {
         return Fields.of(path(brokerId), data).number("count");
     }

@@ -35,7 +35,11 @@ public final class ReassignPartitionsZNode {
         return Json.bytes(json);
     }
 
-    /** @throws IllegalArgumentException if the data is invalid */
+    /**
+     * Decodes the target replicas, by partition.
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
     public static Map<TopicPartition, List<Integer>> decode(byte @Nullable [] data) {
         Map<TopicPartition, List<Integer>> targets = new TreeMap<>();
         for (Fields entry : Fields.of(PATH, data).objects("partitions")) {

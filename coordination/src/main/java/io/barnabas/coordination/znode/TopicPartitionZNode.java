@@ -11,7 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /brokers/topics/T/partitions/N/state}: who leads a partition. Its version is the partition epoch. */
+/**
+ * {@code /brokers/topics/T/partitions/N/state}: the leader and the ISR of a partition. Its version is the partition epoch.
+ */
 public final class TopicPartitionZNode {
     private static final int VERSION = 1;
     private static final Pattern STATE_PATH =
@@ -55,7 +57,12 @@ public final class TopicPartitionZNode {
         return Json.bytes(json);
     }
 
-    /** @param version version of the znode */
+    /**
+     * Decodes the state of a partition.
+     *
+     * @param version version of the znode
+     * @throws IllegalArgumentException if the data is invalid
+     */
     public static PartitionRegistration decode(TopicPartition partition, byte @Nullable [] data, int version) {
         Fields fields = Fields.of(statePath(partition), data);
         LeaderAndIsr leaderAndIsr = new LeaderAndIsr(
