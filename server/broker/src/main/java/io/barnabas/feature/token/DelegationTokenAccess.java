@@ -10,7 +10,11 @@ import io.barnabas.server.security.KafkaPrincipal;
 final class DelegationTokenAccess {
     private final DelegationTokens tokens;
 
-    /** @param tokens null if they are disabled */
+    /**
+     * Wraps the broker's tokens.
+     *
+     * @param tokens null if they are disabled
+     */
     DelegationTokenAccess(DelegationTokens tokens) {
         this.tokens = tokens;
     }
@@ -29,7 +33,11 @@ final class DelegationTokenAccess {
         }
     }
 
-    /** @throws ApiException if delegation tokens are disabled */
+    /**
+     * Returns the broker's tokens.
+     *
+     * @throws ApiException if delegation tokens are disabled
+     */
     DelegationTokens enabled() {
         if (tokens == null) {
             throw new ApiException(Errors.DELEGATION_TOKEN_AUTH_DISABLED);

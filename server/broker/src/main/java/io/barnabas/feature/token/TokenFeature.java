@@ -47,7 +47,9 @@ public final class TokenFeature implements Feature {
         return tokens.map(DelegationTokens::loaded).orElseGet(Feature.super::loaded);
     }
 
-    /** Empty if they are disabled. */
+    /**
+     * The broker's tokens; empty if they are disabled.
+     */
     public Optional<DelegationTokens> tokens() {
         return tokens;
     }

@@ -34,18 +34,24 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * ShareFetch 1 to 2 (KIP-932). It first waits until its acknowledgements are stored and its partitions are open. Records are
+ * Handles ShareFetch 1 to 2 (KIP-932). It first waits until its acknowledgements are stored and its partitions are open. Records are
  * acquired only after that, so that their locks do not run out while a share coordinator is slow.
  */
 public final class ShareFetchHandler implements RequestHandler<ShareFetchRequestData> {
-    /** Clients ask again at once when the broker has no room for their session. */
+    /**
+     * The longest delay of SHARE_SESSION_LIMIT_REACHED. Clients retry at once when the broker has no room for their session.
+     */
     private static final int MAX_REFUSAL_DELAY_MS = 500;
 
     private final DeliveryRequests requests;
     private final RequestTimer timer;
     private final int fetchMaxBytes;
 
-    /** @param fetchMaxBytes fetch.max.bytes: limit of one answer's records */
+    /**
+     * Creates the handler.
+     *
+     * @param fetchMaxBytes fetch.max.bytes: limit of one answer's records
+     */
     public ShareFetchHandler(DeliveryRequests requests, int fetchMaxBytes) {
         this.requests = requests;
         this.timer = new RequestTimer(requests.services().timers());
@@ -226,7 +232,9 @@ public final class ShareFetchHandler implements RequestHandler<ShareFetchRequest
         return new ShareFetchResponseData().setErrorCode(error.code()).setErrorMessage(message);
     }
 
-    /** The end of the connection releases the records of the response. */
+    /**
+     * Forbids the replacement of a response. The end of the connection releases the records of the response.
+     */
     @Override
     public boolean mayReplaceResponse() {
         return false;

@@ -16,7 +16,9 @@ import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.levels.ClusterFeature;
 import io.barnabas.server.levels.ClusterFeatures;
 
-/** ShareGroupHeartbeat 1 (KIP-932). Version 0 was a draft. */
+/**
+ * Handles ShareGroupHeartbeat 1 (KIP-932). Version 0 was a draft.
+ */
 record ShareGroupHeartbeatHandler(GroupCoordinator coordinator, ClusterFeatures features)
         implements RequestHandler<ShareGroupHeartbeatRequestData> {
     @Override

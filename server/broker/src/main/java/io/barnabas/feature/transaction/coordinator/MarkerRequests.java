@@ -21,7 +21,9 @@ import java.util.Queue;
 
 /** Converts markers to WriteTxnMarkers requests, and reads the responses. */
 final class MarkerRequests {
-    /** Partitions in one request, unless a single marker has more. */
+    /**
+     * The number of partitions from which a request takes no further marker.
+     */
     private static final int MAX_PARTITIONS = 5_000;
 
     /** Identical markers, which are sent as one. */
@@ -79,7 +81,9 @@ final class MarkerRequests {
         return new ArrayList<>(topics.values());
     }
 
-    /** The answers by producer id. */
+    /**
+     * The error of each partition in a response, by producer id.
+     */
     static Map<Long, Map<TopicPartition, Errors>> answers(WriteTxnMarkersResponseData response) {
         Map<Long, Map<TopicPartition, Errors>> answers = new HashMap<>();
         for (WritableTxnMarkerResult marker : response.markers()) {

@@ -59,6 +59,8 @@ public final class TransactionCoordinator {
     private volatile boolean active = true;
 
     /**
+     * Creates a coordinator without shards, and registers its metrics.
+     *
      * @param brokerId this broker's
      * @param metadataCache how many partitions {@code __transaction_state} has
      * @param producerIds ids for new transactional ids
@@ -148,14 +150,18 @@ public final class TransactionCoordinator {
         LOG.debug("{}A partition is not asked: {}", prefix, error);
     }
 
-    /** In order. */
+    /**
+     * The numbers of the shards' partitions, in ascending order.
+     */
     private List<Integer> partitions() {
         TreeSet<Integer> partitions = new TreeSet<>();
         shards.partitions().forEach(partitions::add);
         return new ArrayList<>(partitions);
     }
 
-    /** Which partition of {@code __transaction_state} keeps the transactional id. */
+    /**
+     * Returns the partition of {@code __transaction_state} that stores the transactional id.
+     */
     public int partitionFor(String transactionalId) {
         TopicImage topic = metadataCache.image().topic(InternalTopics.TRANSACTION_STATE);
         int partitions = topic == null
@@ -164,7 +170,9 @@ public final class TransactionCoordinator {
         return GroupPartitioner.partitionFor(transactionalId, partitions);
     }
 
-    /** Ms since the epoch. */
+    /**
+     * The current time, in ms since the epoch.
+     */
     public long nowMs() {
         return threads.time().milliseconds();
     }
@@ -188,7 +196,9 @@ public final class TransactionCoordinator {
         }
     }
 
-    /** InitProducerId with a transactional id, which must not be empty; a new producer id is fetched if one is needed. */
+    /**
+     * Handles InitProducerId with a transactional id, which must not be empty; a new producer id is fetched if one is needed.
+     */
     public void initProducerId(InitProducerIdRequest request, Consumer<InitProducerIdResult> reply) {
         run(
                 request.transactionalId(),
@@ -215,7 +225,7 @@ public final class TransactionCoordinator {
     }
 
     /**
-     * ListTransactions: those of all shards of this broker.
+     * Lists the transactions of all shards of this broker, for ListTransactions.
      *
      * @param done receives them, and NONE, or why there are none: COORDINATOR_LOAD_IN_PROGRESS or COORDINATOR_NOT_AVAILABLE
      */

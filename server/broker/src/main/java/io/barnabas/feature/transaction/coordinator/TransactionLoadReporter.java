@@ -14,7 +14,11 @@ public final class TransactionLoadReporter<S extends CoordinatorShard> implement
     private final String prefix;
     private final ToIntFunction<S> transactionalIds;
 
-    /** @param transactionalIds the number of ids in a shard */
+    /**
+     * Creates the reporter.
+     *
+     * @param transactionalIds the number of ids in a shard
+     */
     public TransactionLoadReporter(int brokerId, ToIntFunction<S> transactionalIds) {
         this.prefix = "[Transaction State Manager " + brokerId + "]: ";
         this.transactionalIds = transactionalIds;

@@ -44,6 +44,8 @@ public final class TransactionMarkerSender {
     private static final long RETRY_PAUSE_MS = 100;
 
     /**
+     * The settings of the sender.
+     *
      * @param brokerId this broker's
      * @param version of WriteTxnMarkers, by inter.broker.protocol.version
      * @param requestTimeoutMs request.timeout.ms: after which an answer counts as lost
@@ -57,13 +59,17 @@ public final class TransactionMarkerSender {
     private final MetadataCache metadataCache;
     private final ScheduledExecutorService executor;
 
-    /** Markers without a reachable leader. They are tried again after a pause, or when the cluster has changed. */
+    /**
+     * Markers without a reachable leader. They are tried again after a backoff, or when the cluster has changed.
+     */
     private volatile List<OutgoingMarker> waiting = new ArrayList<>();
 
     private boolean wakeScheduled;
     private boolean closed;
 
     /**
+     * Creates the sender, which follows the changes of the metadata.
+     *
      * @param endPoints the address of a broker's inter-broker listener, null if the broker is not known to be alive
      * @param executor runs one task at a time
      */
@@ -103,7 +109,9 @@ public final class TransactionMarkerSender {
                 () -> waiting.size());
     }
 
-    /** No marker is sent from here on; those under way may still be written. */
+    /**
+     * Stops sending markers. Those under way may still be written.
+     */
     public void close() {
         execute(() -> {
             closed = true;

@@ -31,7 +31,9 @@ final class VerificationBatcher
         implements BatchingSender.Batcher<VerificationBatcher.Producer, VerificationBatcher.Verification> {
     /** The maximum number of waiting producers. Others get a retriable error. */
     private static final int MAX_WAITING = 10_000;
-    /** Producers asked about in one request. */
+    /**
+     * The most producers in one request.
+     */
     private static final int MAX_IN_REQUEST = 1_000;
 
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.AddPartitionsToTxnManager");
@@ -55,7 +57,9 @@ final class VerificationBatcher
         this.protocol = protocol;
     }
 
-    /** Below inter.broker.protocol.version 3.5, a broker may not support verification until it is upgraded. */
+    /**
+     * The settings of the sender. Below inter.broker.protocol.version 3.5, a broker may not support verification until it is upgraded.
+     */
     BatchingSender.Settings settings() {
         Map<ApiKeys, Short> required = protocol.isTransactionVerificationSupported()
                 ? Map.of()
@@ -63,7 +67,9 @@ final class VerificationBatcher
         return new BatchingSender.Settings(1, MAX_WAITING, required, false);
     }
 
-    /** A batch has one producer of each transactional id, because the response identifies results only by that id. */
+    /**
+     * Removes the verifications of the next request. A batch has one producer of each transactional id, because the response identifies results only by that id.
+     */
     @Override
     public List<Verification> take(Map<Producer, Queue<Verification>> lanes) {
         List<Verification> batch = new ArrayList<>();

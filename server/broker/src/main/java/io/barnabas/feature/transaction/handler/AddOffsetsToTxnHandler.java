@@ -17,12 +17,18 @@ import io.barnabas.server.handler.RequestHandler;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** AddOffsetsToTxn 0 to 4: a group's partition of {@code __consumer_offsets} becomes part of the transaction. */
+/**
+ * Handles AddOffsetsToTxn 0 to 4: a group's partition of {@code __consumer_offsets} becomes part of the transaction.
+ */
 public final class AddOffsetsToTxnHandler implements RequestHandler<AddOffsetsToTxnRequestData> {
     private final TransactionCoordinator coordinator;
     private final GroupCoordinator groups;
 
-    /** @param groups finds the partition of a group's offsets */
+    /**
+     * Creates the handler.
+     *
+     * @param groups finds the partition of a group's offsets
+     */
     public AddOffsetsToTxnHandler(TransactionCoordinator coordinator, GroupCoordinator groups) {
         this.coordinator = coordinator;
         this.groups = groups;

@@ -24,7 +24,9 @@ import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import java.util.List;
 
-/** DescribeProducers 0 (KIP-664): the producers of partitions that this broker leads or follows. */
+/**
+ * Handles DescribeProducers 0 (KIP-664): the producers of partitions that this broker leads or follows.
+ */
 public final class DescribeProducersHandler implements RequestHandler<DescribeProducersRequestData> {
     private static final long NO_TRANSACTION = -1;
 
@@ -86,7 +88,11 @@ public final class DescribeProducersHandler implements RequestHandler<DescribePr
                 .setErrorMessage(error.message());
     }
 
-    /** @param invalid what is wrong with the name, or null */
+    /**
+     * Describes the producers of one partition.
+     *
+     * @param invalid what is wrong with the name, or null
+     */
     private PartitionResponse describe(String topic, int index, String invalid) {
         PartitionResponse answer = new PartitionResponse().setPartitionIndex(index);
         if (invalid != null) {

@@ -26,12 +26,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** WriteTxnMarkers 0 and 1: a transaction coordinator, or an administrator, ends transactions in partitions led here. */
+/**
+ * Handles WriteTxnMarkers 0 and 1: a transaction coordinator, or an administrator, ends transactions in partitions led here.
+ */
 public final class WriteTxnMarkersHandler implements RequestHandler<WriteTxnMarkersRequestData> {
     private final ReplicaManager replicaManager;
     private final int requestTimeoutMs;
 
-    /** @param requestTimeoutMs request.timeout.ms: how long the replicas may take, milliseconds */
+    /**
+     * Creates the handler.
+     *
+     * @param requestTimeoutMs request.timeout.ms: how long the replicas may take, milliseconds
+     */
     public WriteTxnMarkersHandler(ReplicaManager replicaManager, int requestTimeoutMs) {
         this.replicaManager = replicaManager;
         this.requestTimeoutMs = requestTimeoutMs;

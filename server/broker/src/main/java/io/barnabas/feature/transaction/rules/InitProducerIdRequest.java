@@ -1,7 +1,7 @@
 package io.barnabas.feature.transaction.rules;
 
 /**
- * A producer requests its id and epoch.
+ * A producer's request for its id and epoch.
  *
  * @param nowMs ms since the epoch
  * @param transactionalId not empty

@@ -52,7 +52,9 @@ final class TransactionEntry {
         former = producer;
     }
 
-    /** In order. */
+    /**
+     * The partitions that still lack their marker, in ascending order.
+     */
     Set<TopicPartition> unmarked() {
         return unmarked;
     }

@@ -16,6 +16,8 @@ public final class TransactionFilter {
     private final long durationMs;
 
     /**
+     * Creates a filter from the fields of the request.
+     *
      * @param nowMs ms since the epoch
      * @param stateNames any of these, all when empty
      * @param producerIds any of these, all when empty

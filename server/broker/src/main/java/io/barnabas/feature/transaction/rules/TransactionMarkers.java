@@ -13,6 +13,8 @@ public interface TransactionMarkers {
      */
     void send(TransactionMarker marker, List<TopicPartition> partitions);
 
-    /** The term is over: no marker of it is sent any more. */
+    /**
+     * Stops sending the markers of this term, because it is over.
+     */
     void close();
 }

@@ -27,7 +27,9 @@ public record TransactionMetadata(
         SortedSet<TopicPartition> partitions,
         long startMs,
         long lastUpdateMs) {
-    /** No transaction has begun. */
+    /**
+     * The start time of an id that has not begun a transaction.
+     */
     public static final long NO_TIME = -1;
 
     private static final SortedSet<TopicPartition> NO_PARTITIONS = Collections.unmodifiableSortedSet(new TreeSet<>());
@@ -36,7 +38,9 @@ public record TransactionMetadata(
         partitions = Collections.unmodifiableSortedSet(new TreeSet<>(partitions));
     }
 
-    /** A producer was given this id and epoch, and has no transaction. */
+    /**
+     * Returns the state of a producer that was given this id and epoch, and has no transaction.
+     */
     static TransactionMetadata empty(String transactionalId, ProducerIdAndEpoch producer, int timeoutMs, long nowMs) {
         return new TransactionMetadata(
                 transactionalId,
@@ -67,7 +71,9 @@ public record TransactionMetadata(
         return next(epoch, prepare, partitions, startMs, nowMs);
     }
 
-    /** Every partition has its marker. */
+    /**
+     * Returns the state after every partition has its marker.
+     */
     TransactionMetadata completed(long nowMs) {
         TransactionState complete = state == TransactionState.PREPARE_COMMIT
                 ? TransactionState.COMPLETE_COMMIT

@@ -79,13 +79,15 @@ public final class TransactionShard implements CoordinatorShard {
         return transactions.all().size();
     }
 
-    /** InitProducerId with a transactional id. */
+    /**
+     * Handles InitProducerId with a transactional id.
+     */
     public CoordinatorResult initProducerId(InitProducerIdRequest request, Consumer<InitProducerIdResult> reply) {
         return initProducerIds.init(request, reply);
     }
 
     /**
-     * AddPartitionsToTxn and AddOffsetsToTxn.
+     * Handles AddPartitionsToTxn and AddOffsetsToTxn.
      *
      * @param nowMs ms since the epoch
      * @param reply receives NONE, INVALID_PRODUCER_ID_MAPPING, PRODUCER_FENCED, CONCURRENT_TRANSACTIONS, or why it could
@@ -110,7 +112,7 @@ public final class TransactionShard implements CoordinatorShard {
     }
 
     /**
-     * EndTxn. The answer does not wait for the markers.
+     * Handles EndTxn. The response does not wait for the markers.
      *
      * @param nowMs ms since the epoch
      * @param reply receives NONE (also when that was the end already), INVALID_PRODUCER_ID_MAPPING, PRODUCER_FENCED,
@@ -121,7 +123,9 @@ public final class TransactionShard implements CoordinatorShard {
         return ends.end(nowMs, transactionalId, producer, commit, reply);
     }
 
-    /** Some partitions have their marker, or do not need one any more. */
+    /**
+     * Notes the partitions that have their marker or no longer need one, and completes the transaction after the last.
+     */
     public CoordinatorResult onMarkersWritten(long nowMs, TransactionMarker marker, Collection<TopicPartition> done) {
         return ends.onMarkersWritten(nowMs, marker, done);
     }
@@ -141,7 +145,9 @@ public final class TransactionShard implements CoordinatorShard {
         return expiry.expire(nowMs);
     }
 
-    /** One id of a DescribeTransactions. */
+    /**
+     * Describes one id for DescribeTransactions.
+     */
     public CoordinatorResult describe(
             String transactionalId, Consumer<DescribeTransactionsResponseData.TransactionState> reply) {
         var answer = TransactionDescriptions.describe(transactionalId, transactions.find(transactionalId));
@@ -152,7 +158,9 @@ public final class TransactionShard implements CoordinatorShard {
                         .setErrorCode(TransactionWrites.asClientError(error).code())));
     }
 
-    /** ListTransactions: those of this partition that pass. */
+    /**
+     * Lists the transactions of this partition that pass the filter, for ListTransactions.
+     */
     public CoordinatorResult list(
             TransactionFilter filter, Consumer<List<ListTransactionsResponseData.TransactionState>> reply) {
         var listed = TransactionDescriptions.list(transactions.all(), filter);

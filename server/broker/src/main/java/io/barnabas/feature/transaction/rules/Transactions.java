@@ -19,7 +19,9 @@ final class Transactions {
 
     private static final long PARTITION_BYTES = 120;
 
-    /** In the order in which they came, so that the same log has the same consequences. */
+    /**
+     * The entries in the order in which they came, so that the same log has the same consequences.
+     */
     private final Map<String, TransactionEntry> byId = new LinkedHashMap<>();
 
     private final ShardMemory memory;

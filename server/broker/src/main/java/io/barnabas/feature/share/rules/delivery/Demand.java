@@ -1,7 +1,7 @@
 package io.barnabas.feature.share.rules.delivery;
 
 /**
- * The records that a fetch asks for.
+ * The records that a fetch wants to acquire.
  *
  * @param owner gets the locks
  * @param maxRecords 1 or more

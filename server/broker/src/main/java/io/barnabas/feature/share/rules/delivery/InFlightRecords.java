@@ -38,7 +38,11 @@ public final class InFlightRecords {
 
     private long changedTo;
 
-    /** @param stored with a start offset that has been chosen */
+    /**
+     * Restores the records from the stored state.
+     *
+     * @param stored with a start offset that has been chosen
+     */
     public InFlightRecords(ShareState stored) {
         stateEpoch = stored.stateEpoch();
         runs = new OffsetRuns<>(stored.startOffset(), RecordStatus.NEW);
@@ -224,7 +228,9 @@ public final class InFlightRecords {
                 .sum();
     }
 
-    /** The dead letters of these records have been written. */
+    /**
+     * Archives the records whose dead letters have been written.
+     */
     public void archive(List<GivenUp> written) {
         for (GivenUp record : written) {
             runs.between(record.offset(), record.offset() + 1)
@@ -264,7 +270,9 @@ public final class InFlightRecords {
         return new ShareState(stateEpoch, leaderEpoch, runs.start(), (int) Math.min(done, Integer.MAX_VALUE), batches);
     }
 
-    /** The changes that were taken may not have been stored. The next ones contain the whole state. */
+    /**
+     * Marks the whole state as changed, because the changes that were taken may not have been stored.
+     */
     public void onStoreFailure() {
         changedFrom = runs.start();
         changedTo = endOffset();

@@ -17,7 +17,9 @@ final class OffsetRuns<T> {
         }
     }
 
-    /** By the first offset of each run. Never empty. */
+    /**
+     * The value of each run, by its first offset. Never empty.
+     */
     private final TreeMap<Long, T> values = new TreeMap<>();
 
     OffsetRuns(long start, T value) {

@@ -2,7 +2,9 @@ package io.barnabas.feature.share.rules.state;
 
 import java.util.List;
 
-/** Where a record is in its delivery to a share group. The ordinals are the numbers in Kafka's messages and records. */
+/**
+ * The state of a record in its delivery to a share group. The ordinals are the numbers in Kafka's messages and records.
+ */
 public enum DeliveryState {
     AVAILABLE,
     /** Locked by a member. This is never stored: after a change of the leader, the record is available. */

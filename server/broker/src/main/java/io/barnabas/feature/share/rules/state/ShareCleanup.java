@@ -11,10 +11,14 @@ import java.util.function.Predicate;
 
 /** Keeps a shard and its log bounded: it removes deleted keys, renews old snapshots, and prunes the log. */
 final class ShareCleanup {
-    /** The metadata of a broker can be behind. A topic counts as deleted when it has been unknown for this long. */
+    /**
+     * The time for which a topic must be unknown before it counts as deleted, because the metadata of a broker can be behind.
+     */
     static final long TOPIC_GRACE_MS = 60 * 60 * 1000;
 
-    /** The records of one round stop at this many keys and batches, which is a few MB. */
+    /**
+     * The number of keys and batches at which the records of one round stop, which is a few MB.
+     */
     private static final int MAX_ROUND_SIZE = 100_000;
 
     private final ShareConfig config;
@@ -22,7 +26,9 @@ final class ShareCleanup {
     private final Predicate<Uuid> isUnknownTopic;
     private final LongConsumer prune;
 
-    /** In the last round, the records from the start to the end offset had the whole state. */
+    /**
+     * The start of the range of records that had the whole state in the last round. The next field is its end.
+     */
     private long plannedStartOffset;
 
     private long plannedEndOffset;

@@ -19,7 +19,9 @@ final class ShareEntries {
         final int snapshotEpoch;
         ShareState state;
 
-        /** Since the snapshot. */
+        /**
+         * The number of updates since the snapshot.
+         */
         int updates;
 
         /** For how long this broker has not known the key's topic. It is not stored, and a change of the key resets it. */
@@ -37,7 +39,9 @@ final class ShareEntries {
         }
     }
 
-    /** In the order of their snapshots. */
+    /**
+     * The entries, in the order of their snapshots.
+     */
     final Map<ShareKey, Entry> byKey = new LinkedHashMap<>();
 
     /** The highest state epoch that any key has had or reserved. Every snapshot has it as its snapshot epoch. */
@@ -73,7 +77,9 @@ final class ShareEntries {
         }
     }
 
-    /** A load needs no record below this offset. */
+    /**
+     * The first offset that a load needs.
+     */
     long firstNeededOffset() {
         return byKey.isEmpty() ? 0 : byKey.values().iterator().next().snapshotOffset;
     }

@@ -4,14 +4,16 @@ import io.barnabas.common.protocol.Errors;
 import java.util.List;
 
 /**
- * The answer to a {@link ShareOperation}.
+ * The result of a {@link ShareOperation}.
  *
  * @param state has a meaning only if there is no error and the kind of the operation names an answer
  */
 public record ShareOutcome(Errors error, ShareState state) {
     private static final ShareState NO_STATE = new ShareState(0, 0, ShareState.NOT_STARTED, 0, List.of());
 
-    /** An answer without a state. */
+    /**
+     * A result without a state.
+     */
     public ShareOutcome(Errors error) {
         this(error, NO_STATE);
     }

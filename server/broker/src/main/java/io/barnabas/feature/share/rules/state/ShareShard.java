@@ -37,6 +37,8 @@ public final class ShareShard implements CoordinatorShard {
     private long highWatermark;
 
     /**
+     * Creates an empty shard.
+     *
      * @param isUnknownTopic whether this broker knows the cluster's topics, and none has this id
      * @param prune raises the start offset of the shard's log
      */
@@ -115,7 +117,9 @@ public final class ShareShard implements CoordinatorShard {
         return decision.snapshot(epoch, empty(epoch, former, ShareState.NOT_STARTED), DONE);
     }
 
-    /** The snapshot stores the epoch, so that no later coordinator hands it out again. */
+    /**
+     * Reserves the next state epoch. The snapshot stores the epoch, so that no later coordinator hands it out again.
+     */
     private CoordinatorResult reserve(Decision decision, ShareState state) {
         int epoch = entries.lastEpoch + 1;
         reserved.put(decision.key(), epoch);
