@@ -36,7 +36,7 @@ final class BodyChunks implements ChunkedInput<ByteBuf> {
         this.compress = compress;
     }
 
-    /** The fastest level: metrics shrink to a twentieth with it already. */
+    /** A gzip stream at the fastest level, which already shrinks metrics to a twentieth. */
     private static final class FastGzip extends GZIPOutputStream {
         FastGzip(OutputStream out) throws IOException {
             super(out, GZIP_BUFFER_BYTES);

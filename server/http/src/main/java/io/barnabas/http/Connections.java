@@ -21,11 +21,11 @@ import java.util.Set;
  */
 final class Connections {
     private final HttpLimits limits;
-    /** The connection that was used least recently is in front. */
+    /** The open connections, least recently used first. */
     private final Set<Channel> open = new LinkedHashSet<>();
     /** The connections whose response is being made. */
     private final Set<Channel> waiting = new HashSet<>();
-    /** Bytes of content that have arrived, the upload that began first in front. */
+    /** The bytes of content that have arrived on each connection, oldest upload first. */
     private final Map<Channel, Long> uploads = new LinkedHashMap<>();
 
     private long uploadedBytes;
@@ -58,19 +58,19 @@ final class Connections {
         first.close();
     }
 
-    /** A request is complete. The client waits until {@link #onAnswered}. */
+    /** Marks the connection as waiting for the response to a complete request. */
     void onRequest(Channel channel) {
         if (open.contains(channel)) {
             waiting.add(channel);
         }
     }
 
-    /** The end of the response is made. A client that does not read it gains nothing by that. */
+    /** Marks the connection as idle once its whole response is made. A client gains nothing by not reading it. */
     void onAnswered(Channel channel) {
         waiting.remove(channel);
     }
 
-    /** The connection takes a part of a response. */
+    /** Marks the connection as recently used, when it takes a part of a response. */
     void onUse(Channel channel) {
         if (open.remove(channel)) {
             open.add(channel);
@@ -83,7 +83,7 @@ final class Connections {
         onUploaded(channel);
     }
 
-    /** A part of a request's content has arrived. */
+    /** Counts a part of a request's content, and closes one upload if all together exceed the limit. */
     void onUpload(Channel channel, int bytes) {
         uploads.merge(channel, (long) bytes, Long::sum);
         uploadedBytes += bytes;
@@ -92,13 +92,13 @@ final class Connections {
         }
     }
 
-    /** The content is complete, or does not matter any more. */
+    /** Stops counting the connection's content, which is complete or does not matter any more. */
     void onUploaded(Channel channel) {
         Long bytes = uploads.remove(channel);
         uploadedBytes -= bytes == null ? 0 : bytes;
     }
 
-    /** Whether one more response of several chunks may begin. */
+    /** Takes a slot for a response of several chunks. Returns false if none is free. */
     boolean beginLongResponse() {
         if (longResponses == limits.longResponses()) {
             return false;

@@ -15,7 +15,11 @@ import java.util.Set;
 public final class HostNames {
     private final Set<String> own = new HashSet<>();
 
-    /** @param own the names of this server, in addition to localhost. Empty ones, for all interfaces, do not count. */
+    /**
+     * Creates the check for a server with these names.
+     *
+     * @param own the names of this server, in addition to localhost. Empty ones, for all interfaces, do not count.
+     */
     public HostNames(Collection<String> own) {
         own.forEach(name -> this.own.add(name.toLowerCase(Locale.ROOT)));
         this.own.remove("");

@@ -35,7 +35,11 @@ public final class HttpServer implements AutoCloseable {
     private final EventLoopGroup eventLoop = transport.newGroup(1, "http-listener");
     private final Connections connections;
 
-    /** @param tls the TLS engine of the next connection; null to serve without TLS */
+    /**
+     * Creates a server whose port is not open yet.
+     *
+     * @param tls the TLS engine of the next connection; null to serve without TLS
+     */
     public HttpServer(Site site, Supplier<SSLEngine> tls, HttpLimits limits) {
         this.site = site;
         this.tls = tls;

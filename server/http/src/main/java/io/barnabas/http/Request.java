@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLSession;
 
 /**
- * A request.
+ * An HTTP request with its whole content.
  *
  * @param uri the path and the query as they were sent
  * @param path decoded, without the query
@@ -30,7 +30,7 @@ public record Request(
         byte[] content) {
     private static final byte[] NO_CONTENT = {};
 
-    /** Without content, and with a path that needs no decoding. */
+    /** Creates a request without content, whose path needs no decoding. */
     public Request(
             String method,
             String path,

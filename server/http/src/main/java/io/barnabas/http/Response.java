@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A response.
+ * An HTTP response, whose body is written in parts.
  *
  * @param headers in addition to those that every response has
  */
@@ -17,12 +17,12 @@ public record Response(int status, String contentType, Map<String, String> heade
         return new Response(status, contentType, all, body);
     }
 
-    /** One line of text. */
+    /** Creates a response with one line of plain text. */
     public static Response text(int status, String text) {
         return text(status, text, Map.of());
     }
 
-    /** One line of text, with more headers. */
+    /** Creates a response with one line of plain text and more headers. */
     public static Response text(int status, String text, Map<String, String> headers) {
         return new Response(status, "text/plain; charset=utf-8", headers, out -> {
             out.write((text + "\n").getBytes(StandardCharsets.UTF_8));

@@ -31,13 +31,19 @@ final class ResponseWriter {
     private final Connections connections;
     private final boolean headersOnly;
     private final boolean compress;
-    /** A client of HTTP/1.0 does not understand chunks. It finds the end of the response by the end of the connection. */
+    /**
+     * Whether the client speaks HTTP/1.1. A client of HTTP/1.0 finds the end of the response by the end of the connection.
+     */
     private final boolean understandsChunks;
 
     private final Consumer<Boolean> onResponded;
     private boolean keepAlive;
 
-    /** @param onResponded is told whether the connection can be used for another request */
+    /**
+     * Creates the writer for the response to this request.
+     *
+     * @param onResponded is told whether the connection can be used for another request
+     */
     ResponseWriter(
             ChannelHandlerContext context,
             Site site,

@@ -2,7 +2,7 @@ package io.barnabas.http;
 
 import java.util.function.Consumer;
 
-/** Answers requests. */
+/** Handles the requests of an HTTP server. */
 @FunctionalInterface
 public interface Site {
     /**

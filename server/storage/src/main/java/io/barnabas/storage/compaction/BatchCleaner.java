@@ -38,6 +38,8 @@ public final class BatchCleaner {
     private final MapKey keys = new MapKey();
 
     /**
+     * Creates the cleaner for one pass over the batches.
+     *
      * @param map built from the log's dirty part
      * @param transactions for this pass only; contains the aborted transactions of the range
      * @param lastRecords the last of every active producer, by its id
@@ -101,7 +103,9 @@ public final class BatchCleaner {
         return hasHorizon(batch) && batch.baseTimestamp() <= run.nowMs();
     }
 
-    /** Earlier versions wrote negative ones when delete.retention.ms was very large. These do not count. */
+    /**
+     * Whether the batch has a valid delete horizon. Earlier versions wrote negative ones when delete.retention.ms was very large.
+     */
     private static boolean hasHorizon(RecordBatch batch) {
         return batch.hasDeleteHorizonMs() && batch.baseTimestamp() >= 0;
     }

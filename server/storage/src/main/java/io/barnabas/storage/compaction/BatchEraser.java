@@ -35,7 +35,11 @@ public final class BatchEraser {
         }
     }
 
-    /** @param endOffset records from here on stay */
+    /**
+     * Creates an eraser for the records that have one of these keys.
+     *
+     * @param endOffset records from here on stay
+     */
     public BatchEraser(KeyHashes.Matcher keys, long endOffset, long logEndOffset, BufferSupplier buffers) {
         this.keys = keys;
         this.endOffset = endOffset;
@@ -109,17 +113,17 @@ public final class BatchEraser {
         return left;
     }
 
-    /** The records that it has found so far, without one that {@link #movesEnd}. */
+    /** The number of matching records so far, without one that {@link #movesEnd}. */
     public long matches() {
         return matches;
     }
 
-    /** The offset of the first of them, or -1. */
+    /** The offset of the first matching record, or -1. */
     public long firstMatch() {
         return firstMatch;
     }
 
-    /** The offset of the last of them, or -1. */
+    /** The offset of the last matching record, or -1. */
     public long lastMatch() {
         return lastMatch;
     }

@@ -20,13 +20,13 @@ public final class CleanerStats {
         messagesRead += messages;
     }
 
-    /** A batch goes into the cleaned log. */
+    /** Counts a batch that goes into the cleaned log. */
     void written(int bytes, int messages) {
         bytesWritten += bytes;
         messagesWritten += messages;
     }
 
-    /** A record without a key was dropped. */
+    /** Counts a record that was dropped because it has no key. */
     void invalidMessage() {
         invalidMessagesRead++;
     }

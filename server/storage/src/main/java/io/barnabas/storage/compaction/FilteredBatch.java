@@ -16,6 +16,8 @@ final class FilteredBatch {
     private FilteredBatch() {}
 
     /**
+     * Returns a copy of the batch with only the kept records.
+     *
      * @param kept the indexes of the records that stay, at least one
      * @param newDeleteHorizonMs empty to keep the batch's own, if it has one
      */

@@ -19,7 +19,7 @@ import java.util.Map;
  */
 public final class NeededBatches {
     private static final int RETRIED_BATCHES = 5;
-    /** Further producers keep all their batches. */
+    /** The largest number of producers that are tracked. Further producers keep all their batches. */
     private static final int MAX_PRODUCERS = 100_000;
 
     private final Map<Long, Producer> producers = new HashMap<>();
@@ -28,18 +28,22 @@ public final class NeededBatches {
     private int epoch = Integer.MIN_VALUE;
 
     private static final class Producer {
-        /** Its stable batches with data that the second pass has not reached. */
+        /** The number of the producer's stable data batches that the second pass has not reached. */
         int ahead;
 
         boolean inTransaction;
     }
 
-    /** @param stableOffset at most the last stable offset, and the same on all replicas if possible */
+    /**
+     * Creates the state for both passes over one segment.
+     *
+     * @param stableOffset at most the last stable offset, and the same on all replicas if possible
+     */
     public NeededBatches(long stableOffset) {
         this.stableOffset = stableOffset;
     }
 
-    /** The first pass. A header is enough. */
+    /** Counts the next batch of the first pass. A header is enough. */
     public void count(RecordBatch batch) {
         lastOffset = batch.lastOffset();
         if (batch.hasProducerId() && !batch.isControlBatch() && lastOffset < stableOffset) {
@@ -52,7 +56,7 @@ public final class NeededBatches {
         }
     }
 
-    /** The second pass. */
+    /** Returns whether the next batch of the second pass must stay even if it is empty. */
     public boolean isNeeded(RecordBatch batch) {
         boolean beginsEpoch = batch.partitionLeaderEpoch() != epoch;
         epoch = batch.partitionLeaderEpoch();

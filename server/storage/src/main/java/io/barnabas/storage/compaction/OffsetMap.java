@@ -13,7 +13,7 @@ public final class OffsetMap {
     public static final int BYTES_PER_ENTRY = 24;
 
     private static final int LONGS_PER_ENTRY = 3;
-    /** The map grows one piece at a time, so at most one piece is in memory twice. */
+    /** The number of pieces of a large map. It grows one piece at a time, so at most one piece is in memory twice. */
     private static final int PIECES = 64;
 
     private static final int MIN_PIECE_SLOTS = 1024;
@@ -29,10 +29,13 @@ public final class OffsetMap {
     private long latestOffset = NONE;
 
     /**
+     * Creates an empty map.
+     *
      * @param memoryBytes how large it may grow ({@code log.cleaner.dedupe.buffer.size}, or a thread's share of it)
      * @param loadFactor how full it may get, above 0, at most 1 ({@code log.cleaner.io.buffer.load.factor})
      * @param hashKey0 one half of the hash's key; random, so that clients cannot construct collisions
      * @param hashKey1 the other half
+     * @throws IllegalArgumentException if the memory is too small for one entry, or the load factor is not above 0
      */
     public OffsetMap(long memoryBytes, double loadFactor, long hashKey0, long hashKey1) {
         long slots = Math.min(Integer.MAX_VALUE / 2, memoryBytes / BYTES_PER_ENTRY);
@@ -95,17 +98,17 @@ public final class OffsetMap {
         latestOffset = Math.max(latestOffset, offset);
     }
 
-    /** How many keys are in it. */
+    /** The number of keys in the map. */
     public int size() {
         return size;
     }
 
-    /** How many keys it may hold. */
+    /** The largest number of keys that the map may hold. */
     public int maxEntries() {
         return maxEntries;
     }
 
-    /** Which part of its slots is taken, 0 to 1. */
+    /** The share of slots that are taken, 0 to 1. */
     public double utilization() {
         return (double) size / ((long) slotsPerPiece * pieces.length);
     }
@@ -131,7 +134,7 @@ public final class OffsetMap {
         return pieces.length == 1 ? 0 : (int) (hash.high() & (PIECES - 1));
     }
 
-    /** Where the hash is, or where it would go; -1 when it is not there and every slot is taken. */
+    /** Returns the index of the hash's slot, or of the free slot for it; -1 if it is absent and every slot is taken. */
     private static int find(long[] slots, long low, long high) {
         int count = slots.length / LONGS_PER_ENTRY;
         int start = (int) Math.multiplyHigh(low >>> 1, 2L * count) * LONGS_PER_ENTRY;

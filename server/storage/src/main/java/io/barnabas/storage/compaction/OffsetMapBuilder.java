@@ -18,6 +18,8 @@ public final class OffsetMapBuilder {
     private final MapKey keys = new MapKey();
 
     /**
+     * Creates a builder that fills this map.
+     *
      * @param map empty
      * @param startOffset the first dirty offset; of the batch that holds it, records below do not count
      * @param transactions for this pass only; contains the aborted transactions from the start offset on
@@ -37,7 +39,7 @@ public final class OffsetMapBuilder {
     }
 
     /**
-     * Takes the next batch.
+     * Adds the keys of the next batch to the map.
      *
      * @return false when a key did not fit: the map's {@link OffsetMap#latestOffset} is the last that did
      * @throws io.barnabas.common.record.InvalidRecordException the records do not parse

@@ -14,7 +14,7 @@ import java.nio.channels.WritableByteChannel;
  */
 public final class EncryptedChannel extends FileChannel {
     private static final int STAGE_BYTES = 128 * 1024;
-    /** The ciphertext of a write. The caller's buffers must stay as they are. */
+    /** Each thread's buffer for the ciphertext of a write. The caller's buffers must stay as they are. */
     private static final ThreadLocal<ByteBuffer> STAGES =
             ThreadLocal.withInitial(() -> ByteBuffer.allocate(STAGE_BYTES));
 
@@ -25,7 +25,11 @@ public final class EncryptedChannel extends FileChannel {
 
     /** The cipher of a file. */
     interface Keystream {
-        /** Called before a write. It throws if a position was used before. */
+        /**
+         * Reserves the positions for a write.
+         *
+         * @throws IllegalStateException if a position was used before
+         */
         void reserve(long position, int bytes);
 
         /** Encrypts or decrypts the remaining bytes of {@code from}. The two buffers may share their memory. */
@@ -106,7 +110,9 @@ public final class EncryptedChannel extends FileChannel {
         return Math.max(0, file.size() - headerBytes);
     }
 
-    /** Also forces the file. The log goes on in a new segment, which batches that a power failure brings back would overlap. */
+    /**
+     * Truncates the file and forces it to the device. The log goes on in a new segment, which batches that a power failure brings back would overlap.
+     */
     @Override
     public FileChannel truncate(long size) throws IOException {
         file.truncate(headerBytes + size);

@@ -22,7 +22,11 @@ public final class KeyWrap {
 
     private KeyWrap() {}
 
-    /** @param random a {@link java.security.SecureRandom}, except in tests */
+    /**
+     * Generates a random AES-256 key.
+     *
+     * @param random a {@link java.security.SecureRandom}, except in tests
+     */
     public static byte[] newKey(Random random) {
         byte[] key = new byte[KEY_BYTES];
         random.nextBytes(key);
@@ -42,7 +46,7 @@ public final class KeyWrap {
         }
     }
 
-    /** Empty if another key has wrapped it, or if it was changed. */
+    /** Unwraps a key. Returns empty if another key has wrapped it, or if it was changed. */
     public static Optional<byte[]> unwrap(byte[] outer, byte[] wrapped) {
         if (wrapped.length != WRAPPED_BYTES) {
             return Optional.empty();
@@ -57,7 +61,7 @@ public final class KeyWrap {
         }
     }
 
-    /** The same for a wrapped key in Base64. */
+    /** Unwraps a key that is given in Base64. Returns empty if that fails. */
     public static Optional<byte[]> unwrap(byte[] outer, String base64) {
         try {
             return unwrap(outer, Base64.getDecoder().decode(base64));

@@ -27,30 +27,34 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe. Methods that use the master key may block for seconds, and throw {@link KeyUnavailableException}.
  */
 public final class Keyring {
-    /** It can make and open no key. */
+    /** The keyring of a broker without a master key. It can make and open no key. */
     public static final Keyring WITHOUT_MASTER_KEY = new Keyring(null, new Random(), Time.SYSTEM);
 
-    /** The reason for that. */
+    /** The error message of a broker without a master key. */
     public static final String NO_MASTER_KEY =
             "This broker has no master key: set barnabas.encryption.key.file or barnabas.encryption.vault.url.";
 
     private static final Logger LOG = LoggerFactory.getLogger(Keyring.class);
 
-    /** After a failure that took longer, calls fail at once for a while. Otherwise each partition would wait for a Vault that hangs. */
+    /**
+     * The duration from which a failed call starts a backoff, during which calls fail at once. Otherwise each partition would wait for a Vault that hangs.
+     */
     private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** More than one, so that a damaged file does not count as a wrong master key. */
+    /**
+     * The most wrapped keys that are kept to recognise the master key. It is more than one, so that a damaged file does not count as a wrong master key.
+     */
     private static final int MAX_SAMPLES = 3;
 
     private final @Nullable MasterKey master;
     private final Random random;
     private final Time time;
-    /** By topic, all keys that were made or unwrapped. If their master key is lost, this is the last copy. */
+    /** All keys that were made or unwrapped, by topic. If their master key is lost, this is the last copy. */
     private final Map<String, Map<Wrapped, byte[]>> unwrapped = new ConcurrentHashMap<>();
 
-    /** By the kind of the master key, so that Vault does not hold up a key file. */
+    /** The last slow failure for each kind of master key, so that Vault does not hold up a key file. */
     private final Map<String, Failure> failures = new ConcurrentHashMap<>();
 
     private volatile @Nullable InUse inUse;
@@ -80,6 +84,8 @@ public final class Keyring {
     }
 
     /**
+     * Creates a keyring that has no keys yet.
+     *
      * @param master null if the broker has none
      * @param random a {@link java.security.SecureRandom}, except in tests
      */
@@ -156,17 +162,29 @@ public final class Keyring {
         return new InUse(List.of(proven(key, call("", each -> each.wrap(key)))), byRotation);
     }
 
-    /** Proves that the master key in use is still the same one, and that it wraps and unwraps. Returns a key that protects nothing. */
+    /**
+     * Proves that the master key in use is still the same one, and that it wraps and unwraps. Returns a key that protects nothing.
+     *
+     * @throws KeyUnavailableException if the proof fails
+     */
     public Wrapped proveMasterKey() {
         return make(choose()).wrapped();
     }
 
-    /** Proves that the next start can unwrap a stored key. */
+    /**
+     * Proves that the next start can unwrap a stored key.
+     *
+     * @throws KeyUnavailableException if the master key cannot unwrap it
+     */
     public void prove(String topic, Wrapped stored) {
         remember(topic, stored, unwrap(stored));
     }
 
-    /** Unwraps a stored key, unless it is in memory. */
+    /**
+     * Unwraps a stored key, unless it is in memory.
+     *
+     * @throws KeyUnavailableException if the master key cannot unwrap it, or an older key in the file is damaged
+     */
     public TopicKey open(String topic, TopicKeyFile file) {
         byte[] key = unwrapped.getOrDefault(topic, Map.of()).get(file.wrapped());
         if (key == null) {
@@ -176,7 +194,11 @@ public final class Keyring {
         return new TopicKey(key, file, random);
     }
 
-    /** The key for a partition that has none. */
+    /**
+     * Returns the topic's key for a partition that has none, and makes it if necessary.
+     *
+     * @throws KeyUnavailableException if a key must be made and the master key cannot be used
+     */
     public TopicKey forNewLog(String topic) {
         InUse now = choose();
         TopicKey known = now.forNewLogs.get(topic);
@@ -205,8 +227,10 @@ public final class Keyring {
     }
 
     /**
-     * The key that a log has after a rotation. That is a new one, so that the old master key opens no later segment. A key stays if the
+     * Returns the key that a log has after a rotation. That is a new one, so that the old master key opens no later segment. A key stays if the
      * master key in use unwraps it, so a repeated rotation changes nothing.
+     *
+     * @throws KeyUnavailableException if a key must be made and the master key cannot be used
      */
     public TopicKey renew(String topic, TopicKey key) {
         InUse now = choose();
@@ -224,7 +248,7 @@ public final class Keyring {
     }
 
     /**
-     * A topic of this name gets a new key from now on.
+     * Makes a topic of this name get a new key from now on.
      *
      * @param isStored whether the broker keeps files of the topic. Then its keys stay in memory
      */
@@ -279,7 +303,11 @@ public final class Keyring {
         return call(wrapped.masterKey(), each -> each.unwrap(wrapped));
     }
 
-    /** @param name of the master key; empty for the newest */
+    /**
+     * Calls the master key, or fails at once during the backoff after a slow failure.
+     *
+     * @param name of the master key; empty for the newest
+     */
     private <T> T call(String name, Function<MasterKey, T> call) {
         String need = name.isEmpty() ? "" : "It needs the master key " + name + ". ";
         String kind = name.split(":", 2)[0];

@@ -23,6 +23,10 @@ public interface MasterKey {
      */
     Wrapped wrap(byte[] key, String masterKey);
 
-    /** @throws KeyUnavailableException with a message that names the master key */
+    /**
+     * Returns the plaintext of a wrapped key.
+     *
+     * @throws KeyUnavailableException with a message that names the master key
+     */
     byte[] unwrap(Wrapped wrapped);
 }

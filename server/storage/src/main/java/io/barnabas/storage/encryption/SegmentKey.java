@@ -22,14 +22,16 @@ import org.jspecify.annotations.Nullable;
  * from a header that a power failure has torn. Such a file counts as a plain one that is damaged from its first byte.
  */
 public final class SegmentKey {
-    /** Negative as the offset of a batch, so no plain segment begins with it. The rest is "BARNAB" and a version. */
+    /**
+     * The first eight bytes of an encrypted file. They are negative as the offset of a batch, so no plain segment begins with them. After the first byte come "BARNAB" and a version.
+     */
     private static final long MAGIC = 0x89_42_41_52_4E_41_42_00L;
 
-    /** What the file has more than the segment. */
+    /** The size of the header, by which the file is larger than its segment. */
     public static final int HEADER_BYTES = Long.BYTES + KeyWrap.WRAPPED_BYTES + Integer.BYTES;
 
     private static final int BLOCK_BYTES = 16;
-    /** The JIT compiles the cipher early only if it is called often. */
+    /** The most bytes for one call of the cipher. The JIT compiles the cipher early only if it is called often. */
     private static final int PIECE_BYTES = 16 * 1024;
 
     private static final ThreadLocal<Workspace> WORKSPACES = ThreadLocal.withInitial(Workspace::new);
@@ -40,7 +42,7 @@ public final class SegmentKey {
 
     private volatile long unusedFrom;
 
-    /** The JDK's cipher is fastest between two arrays. */
+    /** One thread's cipher and buffers. The JDK's cipher is fastest between two arrays. */
     private static final class Workspace {
         final byte[] in = new byte[PIECE_BYTES];
         final byte[] out = new byte[PIECE_BYTES];
@@ -103,7 +105,11 @@ public final class SegmentKey {
         return new SegmentKey(KeyWrap.unwrap(wrapper, wrapped).orElseThrow(), wrapper, Long.MAX_VALUE);
     }
 
-    /** The same for a file that is not open. */
+    /**
+     * Opens a file and reads its header. Returns null if the file is not encrypted.
+     *
+     * @throws KeyUnavailableException if it is encrypted, but not with this key
+     */
     public static @Nullable SegmentKey read(Path name, @Nullable TopicKey topicKey) throws IOException {
         try (FileChannel file = FileChannel.open(name, StandardOpenOption.READ)) {
             return read(file, name, topicKey);

@@ -23,7 +23,11 @@ public final class TopicKey {
     private final TopicKeyFile file;
     private final Random random;
 
-    /** @throws KeyUnavailableException if an older key in the file is damaged */
+    /**
+     * Creates the key, and unwraps the older keys of its file.
+     *
+     * @throws KeyUnavailableException if an older key in the file is damaged
+     */
     TopicKey(byte[] key, TopicKeyFile file, Random random) {
         this.key = key;
         this.file = file;

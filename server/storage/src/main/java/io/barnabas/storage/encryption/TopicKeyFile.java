@@ -21,7 +21,7 @@ public record TopicKeyFile(Wrapped wrapped, List<String> olderKeys) {
     private static final int FIXED_LINES = 3;
 
     /**
-     * Empty if there is no such file.
+     * Reads the key file of a partition. Returns empty if there is none.
      *
      * @throws KeyUnavailableException if it has another format
      */
@@ -39,7 +39,7 @@ public record TopicKeyFile(Wrapped wrapped, List<String> olderKeys) {
                 new TopicKeyFile(new Wrapped(lines.get(1), lines.get(2)), lines.subList(FIXED_LINES, lines.size())));
     }
 
-    /** It is on the device when this returns. */
+    /** Writes the key file and forces it to the device. */
     public void write(Path partitionDirectory) throws IOException {
         List<String> lines = new ArrayList<>(List.of(version(olderKeys.size()), masterKey(), wrapped.ciphertext()));
         lines.addAll(olderKeys);

@@ -118,7 +118,11 @@ public final class PlatformFiles {
         }
     }
 
-    /** @param repeat whether other processes can block the change for a moment */
+    /**
+     * Runs a change, and optionally retries it while another process blocks it.
+     *
+     * @param repeat whether other processes can block the change for a moment
+     */
     static void change(Change change, boolean repeat) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -133,7 +137,9 @@ public final class PlatformFiles {
         }
     }
 
-    /** A deleted file keeps its name, and a sharing violation has no class of its own. */
+    /**
+     * Whether the failure may come from another process that has the file open. A deleted file keeps its name, and a sharing violation has no class of its own.
+     */
     private static boolean isBlocked(FileSystemException failure) {
         return failure instanceof AccessDeniedException
                 || failure instanceof DirectoryNotEmptyException

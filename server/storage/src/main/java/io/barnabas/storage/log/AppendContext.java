@@ -13,25 +13,25 @@ import io.barnabas.storage.validation.AppendOrigin;
  *     may still be on their way from the previous leader
  */
 public record AppendContext(AppendOrigin origin, VerificationGuard guard, boolean afterTakeover) {
-    /** Records of a producer. */
+    /** The context for records of a producer. */
     public static final AppendContext CLIENT = new AppendContext(AppendOrigin.CLIENT);
 
-    /** Records of a producer to a leader that followed another a moment ago. */
+    /** The context for records of a producer to a leader that was a follower a moment ago. */
     public static final AppendContext CLIENT_AFTER_TAKEOVER = new AppendContext(AppendOrigin.CLIENT, null, true);
 
-    /** Records of a producer that continue its open transaction. */
+    /** The context for records that continue a producer's open transaction. */
     public static final AppendContext CLIENT_IN_TRANSACTION =
             new AppendContext(AppendOrigin.CLIENT, VerificationGuard.ALREADY_OPEN);
 
-    /** Records of a coordinator of this broker. */
+    /** The context for records of a coordinator of this broker. */
     public static final AppendContext COORDINATOR = new AppendContext(AppendOrigin.COORDINATOR);
 
-    /** Without verification. */
+    /** Creates a context without transaction verification. */
     public AppendContext(AppendOrigin origin) {
         this(origin, null);
     }
 
-    /** With a verification, or null. */
+    /** Creates a context with the guard of a transaction verification, which may be null. */
     public AppendContext(AppendOrigin origin, VerificationGuard guard) {
         this(origin, guard, false);
     }

@@ -18,16 +18,18 @@ import org.slf4j.LoggerFactory;
 final class DiskThreads implements Executor {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
-    /** The default of Apache Kafka's num.io.threads. */
+    /** The most threads of one directory, which is the default of Apache Kafka's num.io.threads. */
     private static final int THREADS = 8;
 
-    /** A write may take this long for each byte before it counts as waiting: 20 MB/s. */
+    /** The time that a write may take for each byte before it counts as waiting: 20 MB/s. */
     private static final long NS_PER_BYTE = 50;
 
-    /** One write that waits so long makes the directory slow. */
+    /** The wait from which one write makes the directory slow. */
     private static final long LONG_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** Shorter waits count only in a row, because a thread also waits when it loses its processor. */
+    /**
+     * The wait from which several writes in a row make the directory slow. One is not enough, because a thread also waits when it loses its processor.
+     */
     private static final long SHORT_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final int SHORT_WAITS = 3;

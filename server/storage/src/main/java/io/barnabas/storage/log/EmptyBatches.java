@@ -21,24 +21,24 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>That takes a look at each header. An empty file marks the logs that need it. Changes need the log's lock.
  */
 final class EmptyBatches {
-    /** Bounds the work of one read. The consumer then gets the last of them, and asks again. */
+    /** The most empty batches that one read skips. The consumer then gets the last of them, and fetches again. */
     private static final int MAX_SKIPPED = 100_000;
 
     private final LogSegments segments;
     private final AtomicBoolean isMarkUnflushed = new AtomicBoolean();
-    /** All of them lie below this offset. 0 while the log has no mark. */
+    /** The offset below which all empty batches lie. 0 while the log has no mark. */
     private volatile long endOffset;
 
     EmptyBatches(LogSegments segments) {
         this.segments = segments;
     }
 
-    /** The log has a mark, which does not tell where they are. */
+    /** Assumes empty batches anywhere in a log that has the mark, because the mark does not say where they are. */
     void onMarkFound(long logEndOffset) {
         endOffset = logEndOffset;
     }
 
-    /** Call before batches below this offset are written empty. */
+    /** Marks the log as having empty batches below this offset. Call it before they are written. */
     void expectBelow(Path directory, long offset) throws IOException {
         if (endOffset == 0) {
             Files.write(directory.resolve(LogFileNames.EMPTY_BATCHES), new byte[0]);
@@ -47,7 +47,7 @@ final class EmptyBatches {
         endOffset = Math.max(endOffset, offset);
     }
 
-    /** Whether the caller has to flush the directory. */
+    /** Returns once that the mark was written, after which the caller has to flush the directory. */
     boolean takeUnflushedMark() {
         return isMarkUnflushed.getAndSet(false);
     }
@@ -56,7 +56,9 @@ final class EmptyBatches {
         return offset < endOffset;
     }
 
-    /** Where a consumer's read begins: behind the empty batches at this offset, or at the last of them if no other follows. */
+    /**
+     * Returns the offset at which a consumer's read begins: behind the empty batches at this offset, or at the last of them if no other follows.
+     */
     long skip(long startOffset, long limitOffset) throws IOException {
         long next = startOffset;
         int skipped = 0;

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * @param further the ids of erasures that were still open
  */
 public record ErasureMark(long finished, Set<Uuid> further) {
-    /** Of a log without the file. */
+    /** The mark of a log without the file. */
     static final ErasureMark NONE = new ErasureMark(0, Set.of());
 
     static final String NAME = "erasure.mark";
@@ -26,7 +26,7 @@ public record ErasureMark(long finished, Set<Uuid> further) {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
     private static final String VERSION = "0";
 
-    /** A damaged file shows nothing. */
+    /** Reads the mark of a log. A missing or damaged file counts as no erasures. */
     static ErasureMark read(Path directory) throws IOException {
         String content = new AtomicFile(directory.resolve(NAME)).read();
         List<String> lines = content == null ? List.of() : content.lines().toList();
@@ -43,7 +43,7 @@ public record ErasureMark(long finished, Set<Uuid> further) {
         }
     }
 
-    /** Returns when it is on the device. */
+    /** Writes the mark and forces it to the device. */
     void write(Path directory) throws IOException {
         String ids = further.stream().map(id -> id + "\n").sorted().collect(Collectors.joining());
         new AtomicFile(directory.resolve(NAME)).write(VERSION + "\n" + finished + "\n" + ids, true);

@@ -18,9 +18,9 @@ public record FetchDataInfo(
     /** The effect of {@link EmptyBatches} on a consumer's read. */
     public enum Cut {
         NONE,
-        /** The read has stopped before some. */
+        /** The read has stopped before a run of empty batches. */
         BEFORE_EMPTY_BATCHES,
-        /** The read has one, and nothing else. */
+        /** The read consists of one empty batch. */
         ONLY_EMPTY_BATCH
     }
 

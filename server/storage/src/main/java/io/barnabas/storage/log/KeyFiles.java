@@ -60,12 +60,14 @@ public final class KeyFiles {
         return Collections.unmodifiableMap(refused);
     }
 
-    /** Returns whether there were any. */
+    /** Forgets the logs that were not created for lack of a key. Returns whether there were any. */
     public boolean forgetRefused() {
         return refused.keySet().removeIf(tp -> true);
     }
 
-    /** Only then its segments may have headers, so other brokers do not have to open each of them at their start. */
+    /**
+     * Whether this directory has the mark. Only then may its segments have headers, so other brokers do not have to open each of them at their start.
+     */
     boolean isMarked(LogDir dir) {
         return marked.contains(dir);
     }
@@ -76,7 +78,9 @@ public final class KeyFiles {
         }
     }
 
-    /** Tells the ring which master keys the stored keys need, whatever the key file has now. Call before any log is loaded. */
+    /**
+     * Passes the stored keys to the keyring, which continues with the master key that most of them need, whatever the key file has now. Call before any log is loaded.
+     */
     public void resume() {
         if (ring.hasMasterKey()) {
             ring.resume(dirs.stream()
@@ -86,7 +90,9 @@ public final class KeyFiles {
         }
     }
 
-    /** Leaves out what cannot be read. The loading of the logs reports that. */
+    /**
+     * Returns the stored keys of the directory's logs, without those that cannot be read. The loading of the logs reports these.
+     */
     private static List<Wrapped> storedIn(LogDir dir) {
         List<Wrapped> keys = new ArrayList<>();
         try {
@@ -103,7 +109,7 @@ public final class KeyFiles {
         return keys;
     }
 
-    /** Empty also if the file cannot be read. */
+    /** Reads the key file of a partition. Returns empty if it is missing or cannot be read. */
     public static Optional<TopicKeyFile> storedIn(Path partitionDirectory) {
         try {
             return TopicKeyFile.read(partitionDirectory);
@@ -112,7 +118,11 @@ public final class KeyFiles {
         }
     }
 
-    /** Gets the key for a new log, before its directory is created. It throws KAFKA_STORAGE_ERROR, which makes the replica offline. */
+    /**
+     * Gets the key for a new log, before its directory is created.
+     *
+     * @throws ApiException KAFKA_STORAGE_ERROR if the key is unavailable, which makes the replica offline
+     */
     public void prepare(TopicPartition tp, LogConfig config) {
         try {
             if (config.encrypted()) {
@@ -141,7 +151,11 @@ public final class KeyFiles {
         return key;
     }
 
-    /** Replaces the key in a directory that is no open log, if it has one. */
+    /**
+     * Replaces the key in a directory that is no open log, if it has one.
+     *
+     * @throws KeyUnavailableException if the old key cannot be unwrapped, or no new one can be made
+     */
     public void renew(LogDir dir, String topic, Path directory) throws IOException {
         TopicKey key = open(dir, topic, directory);
         if (key != null) {

@@ -13,6 +13,8 @@ public final class LeaderAppend {
     private RuntimeException failure;
 
     /**
+     * Creates an append that has no result yet.
+     *
      * @param records the batch; its base offset and leader epoch are written into these bytes
      * @param context who wrote it: it decides what is checked
      * @param needsAllReplicas whether it is refused when too few replicas are in sync (acks=all)
@@ -31,7 +33,7 @@ public final class LeaderAppend {
         return context;
     }
 
-    /** Replaces the context. Before the append. */
+    /** Replaces the context. Call it before the append. */
     public void context(AppendContext other) {
         context = other;
     }
@@ -40,12 +42,12 @@ public final class LeaderAppend {
         return needsAllReplicas;
     }
 
-    /** The batch is in the log. */
+    /** Sets the result of a batch that is in the log. */
     public void complete(LogAppendInfo appended) {
         info = appended;
     }
 
-    /** The batch is not in the log. */
+    /** Sets the reason why the batch is not in the log. */
     public void refuse(RuntimeException reason) {
         failure = reason;
     }
@@ -55,12 +57,16 @@ public final class LeaderAppend {
         return info != null || failure != null;
     }
 
-    /** Why the batch is not in the log; null if it is. */
+    /** The reason why the batch was refused, or null. */
     public RuntimeException failure() {
         return failure;
     }
 
-    /** What the append did; throws the reason if the batch was refused. */
+    /**
+     * Returns the result of the append.
+     *
+     * @throws RuntimeException the reason, if the batch was refused
+     */
     public LogAppendInfo infoOrThrow() {
         if (failure != null) {
             throw failure;

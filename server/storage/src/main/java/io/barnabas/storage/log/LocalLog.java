@@ -32,7 +32,7 @@ final class LocalLog {
     private final Object directoryLock = new Object();
     private volatile Path directory;
     private volatile LogConfig config;
-    /** Null if the directory has no key file. */
+    /** The topic key of the log; null if the directory has no key file. */
     private volatile TopicKey key;
 
     private volatile LogOffsetMetadata logEndOffset;
@@ -90,7 +90,7 @@ final class LocalLog {
         config = newConfig;
     }
 
-    /** The directory keeps its name while this monitor is held. It is taken after the log's lock. */
+    /** The monitor that prevents a rename of the directory. It is taken after the log's lock. */
     Object directoryLock() {
         return directoryLock;
     }
@@ -103,12 +103,14 @@ final class LocalLog {
         key = newKey;
     }
 
-    /** Null if they are not encrypted. */
+    /** The key for new segments; null if they are not encrypted. */
     TopicKey keyForNewSegments() {
         return config.encrypted() ? key : null;
     }
 
-    /** Call before records are written. The setting arrives on one thread, and another then has to get the key. */
+    /**
+     * Refuses a write to an encrypted log that has no key yet. The setting arrives on one thread, and another then has to get the key.
+     */
     void throwIfKeyIsMissing() {
         if (config.encrypted() && key == null) {
             throw new DiskFullException(
@@ -120,7 +122,7 @@ final class LocalLog {
         return logEndOffset;
     }
 
-    /** Everything below is on the device. */
+    /** The offset below which everything is on the device. */
     long recoveryPoint() {
         return recoveryPoint;
     }
@@ -293,7 +295,9 @@ final class LocalLog {
         return gone;
     }
 
-    /** The segments that {@link #truncateFullyAndStartAt} has returned are deleted. */
+    /**
+     * Removes the roll mark of {@link #truncateFullyAndStartAt}, after the segments that it has returned are deleted.
+     */
     void onRestarted(long offset) throws IOException {
         marks.removeUpTo(directory, offset);
     }

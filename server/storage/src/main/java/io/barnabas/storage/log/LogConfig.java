@@ -47,7 +47,9 @@ public final class LogConfig {
     private final long messageTimestampAfterMaxMs;
     private final SchemaFields schemaFields;
 
-    /** The last result. The partitions of a topic request it one after the other and share it. */
+    /**
+     * The last result of {@link #withOverrides}. The partitions of a topic request it one after the other and share it.
+     */
     private volatile LogConfig latestDerived;
 
     private LogConfig(Map<String, String> overrides, Map<String, String> defaults) {
@@ -90,12 +92,20 @@ public final class LogConfig {
                 booleanValue(LogConfigKeys.VALUE_SCHEMA_VALIDATION, false));
     }
 
-    /** From effective values, all taken as overrides of Kafka's defaults. */
+    /**
+     * Creates a configuration from effective values, all taken as overrides of Kafka's defaults.
+     *
+     * @throws IllegalArgumentException if a value cannot be parsed
+     */
     public static LogConfig of(Map<String, String> values) {
         return new LogConfig(values, Map.of());
     }
 
-    /** A topic's configuration where these values are the defaults. */
+    /**
+     * A topic's configuration where these values are the defaults.
+     *
+     * @throws IllegalArgumentException if a value cannot be parsed
+     */
     public LogConfig withOverrides(Map<String, String> topicOverrides) {
         LogConfig latest = latestDerived;
         if (latest == null || !latest.overrides.equals(topicOverrides)) {
@@ -156,12 +166,12 @@ public final class LogConfig {
         return flushMs;
     }
 
-    /** {@code retention.bytes}: -1 for no limit. */
+    /** {@code retention.bytes}: the size above which the oldest segments are deleted; -1 for no limit. */
     public long retentionBytes() {
         return retentionBytes;
     }
 
-    /** {@code retention.ms}: -1 for no limit. */
+    /** {@code retention.ms}: the age after which a segment is deleted; -1 for no limit. */
     public long retentionMs() {
         return retentionMs;
     }
@@ -211,12 +221,12 @@ public final class LogConfig {
         return deleteRetentionMs;
     }
 
-    /** {@code min.insync.replicas}. */
+    /** {@code min.insync.replicas}: the smallest ISR that accepts a write with acks=all. */
     public int minInSyncReplicas() {
         return minInSyncReplicas;
     }
 
-    /** {@code unclean.leader.election.enable}. */
+    /** {@code unclean.leader.election.enable}: whether a replica outside the ISR may become the leader. */
     public boolean uncleanLeaderElectionEnable() {
         return uncleanLeaderElectionEnable;
     }
@@ -241,7 +251,7 @@ public final class LogConfig {
         return intValue("compression." + codec + ".level", fallback);
     }
 
-    /** {@code message.timestamp.type}. */
+    /** {@code message.timestamp.type}: whether records have the producer's time or that of the append. */
     public TimestampType messageTimestampType() {
         return messageTimestampType;
     }

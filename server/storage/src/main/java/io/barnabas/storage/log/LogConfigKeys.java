@@ -5,16 +5,20 @@ public final class LogConfigKeys {
     public static final String CLEANUP_POLICY = "cleanup.policy";
     public static final String COMPRESSION_TYPE = "compression.type";
     public static final String DELETE_RETENTION_MS = "delete.retention.ms";
-    /** Not a key of Apache Kafka. */
+    /** The setting that encrypts a topic's segments. Apache Kafka does not have it. */
     public static final String ENCRYPTION = "barnabas.encryption";
-    /** Only the broker's defaults can have it. It overrules a topic's {@link #ENCRYPTION}. */
+    /**
+     * The setting that encrypts all topics, whatever their {@link #ENCRYPTION} says. Only the broker's defaults can have it.
+     */
     public static final String ENCRYPTION_REQUIRED = "barnabas.encryption.required";
 
     public static final String FILE_DELETE_DELAY_MS = "file.delete.delay.ms";
     public static final String FLUSH_MESSAGES = "flush.messages";
     public static final String FLUSH_MS = "flush.ms";
     public static final String INDEX_INTERVAL_BYTES = "index.interval.bytes";
-    /** Not a key of Apache Kafka, like {@link #VALUE_SCHEMA_VALIDATION}. The names are those of Confluent Server. */
+    /**
+     * The setting that requires a known schema id in each key. Its name is that of Confluent Server, like {@link #VALUE_SCHEMA_VALIDATION}. Apache Kafka has neither.
+     */
     public static final String KEY_SCHEMA_VALIDATION = "confluent.key.schema.validation";
 
     public static final String MAX_COMPACTION_LAG_MS = "max.compaction.lag.ms";

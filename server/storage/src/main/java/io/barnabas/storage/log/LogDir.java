@@ -32,7 +32,7 @@ public final class LogDir implements AutoCloseable {
     private static final String LOCK_FILE = ".lock";
     private static final int MAX_GAP_PAUSE_TICKS = 256;
 
-    /** Another broker uses the directory. */
+    /** Thrown when another broker uses the directory. */
     public static final class InUseException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -44,7 +44,7 @@ public final class LogDir implements AutoCloseable {
     private final Path path;
     private final DiskSpace space;
     private final DiskThreads threads;
-    /** At most 1 MiB kept for all logs of the directory together. */
+    /** The decompression buffers that all logs of the directory share. At most 1 MiB is kept. */
     private final BufferSupplier decompressionBuffers = new BufferSupplier(16);
 
     private final StrayDirs strays = new StrayDirs();
@@ -58,7 +58,11 @@ public final class LogDir implements AutoCloseable {
     private volatile KeyFiles keys;
     private FileChannel lockChannel;
 
-    /** @param space the room left on its volume */
+    /**
+     * Creates the object without accessing the disk.
+     *
+     * @param space the room left on its volume
+     */
     public LogDir(Path path, DiskSpace space) {
         this.path = path;
         this.space = space;
@@ -66,7 +70,7 @@ public final class LogDir implements AutoCloseable {
         this.keys = new KeyFiles(List.of(this));
     }
 
-    /** All directories of a broker share one. */
+    /** The key files, which all directories of a broker share. */
     KeyFiles keys() {
         return keys;
     }
@@ -88,7 +92,7 @@ public final class LogDir implements AutoCloseable {
         threads.stop();
     }
 
-    /** The room left on its volume. */
+    /** The free space on its volume. */
     public DiskSpace space() {
         return space;
     }
@@ -122,7 +126,11 @@ public final class LogDir implements AutoCloseable {
         onFailure = listener;
     }
 
-    /** Creates the directory if it is missing, and makes sure that this process can write to it. */
+    /**
+     * Creates the directory if it is missing, and makes sure that this process can write to it.
+     *
+     * @throws IOException if it cannot be created, read or written
+     */
     public void create() throws IOException {
         if (!Files.isDirectory(path)) {
             LOG.info("Log directory {} not found, creating it.", path);
@@ -162,12 +170,12 @@ public final class LogDir implements AutoCloseable {
                 && (Files.isDirectory(logDirectory) || Files.exists(path.resolve(LOCK_FILE)));
     }
 
-    /** The directory of a log was renamed for its deletion. */
+    /** Records that the directory of a log was renamed for its deletion. */
     public void onDeletion() {
         hasUnflushedDeletions.set(true);
     }
 
-    /** Makes all such renames durable with one fsync, so that a power failure brings no deleted log back. */
+    /** Makes the renames of deleted logs durable with one fsync, so that a power failure brings none of them back. */
     public void flushDeletions() {
         if (!isOffline() && hasUnflushedDeletions.getAndSet(false)) {
             try {
@@ -179,14 +187,15 @@ public final class LogDir implements AutoCloseable {
         }
     }
 
-    /** A log in this directory lacks segments. */
+    /**
+     * Records that a log in this directory needs its role again, for example because it lacks segments. It restarts the backoff.
+     */
     void onGap() {
         gapTicks.set(0);
     }
 
     /**
-     * Whether the roles of logs with gaps should be requested again. The controller sends none to a replica that has refused its last
-     * one. Call it once a second: the pauses double, up to four minutes.
+     * Whether the roles of logs with gaps should be requested again. The controller sends none to a replica that has refused its last one. Call it once a second: the backoff doubles, up to four minutes.
      */
     public boolean isGapReportDue(BooleanSupplier hasGaps) {
         long ticks = gapTicks.updateAndGet(before -> before < 0 ? before : before + 1);

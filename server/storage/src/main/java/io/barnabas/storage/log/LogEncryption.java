@@ -59,7 +59,9 @@ public final class LogEncryption {
         }
     }
 
-    /** The next key is on the device before its first use. */
+    /**
+     * Replaces the log's key, unless that has changed meanwhile. The next key is on the device before its first use.
+     */
     private void replace(TopicKey key, TopicKey next) throws IOException {
         // Not the log's lock, for which appends would have to wait during the fsync.
         synchronized (local.directoryLock()) {
@@ -86,7 +88,9 @@ public final class LogEncryption {
         }
     }
 
-    /** A missing file is left to the repair of the log, because its directory may be missing too. */
+    /**
+     * Whether the key file is damaged or differs from the expected one. A missing file is left to the repair of the log, because its directory may be missing too.
+     */
     private boolean isChanged(TopicKeyFile expected) throws IOException {
         try {
             return !TopicKeyFile.read(local.directory()).orElse(expected).equals(expected);
@@ -162,7 +166,9 @@ public final class LogEncryption {
         }
     }
 
-    /** No header that was removed, and no deleted segment, may come back after a power failure. */
+    /**
+     * Flushes the unflushed segments and the directory, so that no removed header and no deleted segment comes back after a power failure.
+     */
     private void flushHeaders() throws IOException {
         for (LogSegment segment : local.segments().between(local.recoveryPoint(), Long.MAX_VALUE)) {
             segment.flush();

@@ -59,7 +59,9 @@ final class LogGaps {
         }
     }
 
-    /** Where a truncation to the offset must end the log. Records that are appended inside a gap would count as missing. */
+    /**
+     * Returns the offset at which a truncation to this one must end the log. Records that are appended inside a gap would count as missing.
+     */
     long truncationPoint(long offset) {
         long point = offset;
         while (isAnyBetween(offset, offset + 1) && isAnyBetween(point - 1, point)) {
@@ -82,7 +84,11 @@ final class LogGaps {
         return start != null && from < Math.min(to, endOf(start));
     }
 
-    /** @throws ApiException KAFKA_STORAGE_ERROR if {@link #isAnyBetween} */
+    /**
+     * Refuses a range of offsets that touches a gap.
+     *
+     * @throws ApiException KAFKA_STORAGE_ERROR if {@link #isAnyBetween}
+     */
     void throwIfAnyBetween(long from, long to) {
         if (isAnyBetween(from, to)) {
             throw new ApiException(

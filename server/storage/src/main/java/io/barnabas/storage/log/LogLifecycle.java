@@ -20,7 +20,7 @@ public final class LogLifecycle {
         this.replacements = replacements;
     }
 
-    /** See {@link UnifiedLog#close}. */
+    /** Writes a producer snapshot, cuts the files to size and closes them. */
     void close() {
         log.lock.lock();
         try {
@@ -35,7 +35,7 @@ public final class LogLifecycle {
         }
     }
 
-    /** See {@link UnifiedLog#closeHandlers}. */
+    /** Closes the files and leaves them as they are. */
     void closeHandlers() {
         log.lock.lock();
         try {
@@ -49,7 +49,11 @@ public final class LogLifecycle {
         }
     }
 
-    /** Renames the partition's directory, within its log directory; nothing is appended any more. */
+    /**
+     * Renames the partition's directory, within its log directory; nothing is appended any more.
+     *
+     * @throws io.barnabas.common.protocol.ApiException KAFKA_STORAGE_ERROR if the rename fails
+     */
     public void renameDir(String newName) {
         log.lock.lock();
         try {
@@ -61,7 +65,11 @@ public final class LogLifecycle {
         }
     }
 
-    /** Renames the partition's directory within its log directory. The log stays usable. */
+    /**
+     * Renames the partition's directory within its log directory. The log stays usable.
+     *
+     * @throws io.barnabas.common.protocol.ApiException KAFKA_STORAGE_ERROR if the rename fails
+     */
     public void renameDirOfOpenLog(String newName) {
         log.lock.lock();
         try {

@@ -71,7 +71,7 @@ public final class LogLoader {
      * @param hadCleanShutdown true if there is nothing to recover
      */
     public record Checkpoint(long recoveryPoint, long logStartOffset, long highWatermark, boolean hadCleanShutdown) {
-        /** Of a log that is created now. */
+        /** The checkpoint of a new log. */
         public static final Checkpoint NEW = new Checkpoint(0L, 0L, 0L, true);
     }
 
@@ -79,7 +79,11 @@ public final class LogLoader {
         this(context, directory, config, checkpoint, () -> false);
     }
 
-    /** @param cancelled asked now and then: whether to give up with {@link LoadCancelledException} */
+    /**
+     * Creates a loader that can be cancelled.
+     *
+     * @param cancelled asked now and then: whether to give up with {@link LoadCancelledException}
+     */
     public LogLoader(
             LogContext context, Path directory, LogConfig config, Checkpoint checkpoint, BooleanSupplier cancelled) {
         this.cancelled = cancelled;
@@ -90,7 +94,12 @@ public final class LogLoader {
         this.ident = ident(context);
     }
 
-    /** The log, ready for appends. Its directory must be there. */
+    /**
+     * Loads the log and returns it, ready for appends. Its directory must be there.
+     *
+     * @throws KeyUnavailableException if the log's key is missing or wrong
+     * @throws LoadCancelledException if the loading was cancelled
+     */
     public UnifiedLog load() throws IOException {
         begin();
         return finish();
@@ -133,7 +142,9 @@ public final class LogLoader {
         recovery.begin();
     }
 
-    /** The checkpoint has no checksum, and its log start deletes records. The leader epochs were cut there before it was written. */
+    /**
+     * Lowers the checkpoint's log start offset if the leader epochs contradict it. The checkpoint has no checksum, and its log start deletes records. The leader epochs were cut there before it was written.
+     */
     private void confirmLogStart() {
         List<EpochEntry> known = epochs.epochEntries();
         long start = known.isEmpty() ? Long.MAX_VALUE : known.get(0).startOffset();
@@ -272,7 +283,7 @@ public final class LogLoader {
         return unindexed;
     }
 
-    /** Null if the file is not encrypted. */
+    /** Reads the key of a segment's file. Returns null if the file is not encrypted. */
     private SegmentKey keyOf(Path file) throws IOException {
         SegmentKey found = context.logDir().keys().isMarked(context.logDir()) ? SegmentKey.read(file, key) : null;
         long baseOffset = LogFileNames.offset(file.getFileName().toString());
@@ -305,7 +316,9 @@ public final class LogLoader {
                 .toList();
     }
 
-    /** An index between flushed segments shows that its own segment was removed while the broker was down. */
+    /**
+     * Marks the gaps of missing segments. An index between flushed segments shows that its own segment was removed while the broker was down.
+     */
     private void markGaps(Set<Long> indexed, TreeSet<Long> baseOffsets) throws IOException {
         for (long offset : indexed) {
             Long next = baseOffsets.ceiling(offset);

@@ -16,7 +16,7 @@ final class LogOffsets {
     private volatile long logStartOffset;
     private final AtomicReference<LogOffsetMetadata> highWatermark;
 
-    /** Holds null while no transaction holds back {@code read_committed}. */
+    /** The first unstable offset; null while no transaction holds back {@code read_committed}. */
     private final AtomicReference<LogOffsetMetadata> firstUnstableOffset = new AtomicReference<>();
 
     /** The time at which the first unstable offset became the present one, ms since the epoch. */
@@ -86,7 +86,7 @@ final class LogOffsets {
         }
     }
 
-    /** The next read looks up again where the limits are on disk. */
+    /** Forgets the positions of the read limits on disk, so that the next read looks them up again. */
     void forgetPositions() {
         highWatermark.set(new LogOffsetMetadata(highWatermark.get().messageOffset()));
         LogOffsetMetadata unstable = firstUnstableOffset.get();

@@ -13,7 +13,7 @@ final class LogProducers {
         this.log = log;
     }
 
-    /** See {@link PartitionLog#activeProducers}. */
+    /** Returns the current state of all known producers. */
     List<ProducerStateEntry> active() {
         log.lock.lock();
         try {
@@ -32,7 +32,7 @@ final class LogProducers {
         }
     }
 
-    /** See {@link UnifiedLog#lastRecordsOfActiveProducers}. */
+    /** Returns the last record of every active producer, by producer id. */
     Map<Long, LastRecord> lastRecords() {
         log.lock.lock();
         try {
@@ -42,7 +42,7 @@ final class LogProducers {
         }
     }
 
-    /** See {@link UnifiedLog#removeExpiredProducers}. */
+    /** Forgets producers that have been idle for {@code producer.id.expiration.ms}. */
     void removeExpired() {
         log.lock.lock();
         try {

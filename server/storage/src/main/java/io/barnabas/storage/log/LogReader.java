@@ -89,7 +89,7 @@ final class LogReader {
         return end;
     }
 
-    /** See {@link UnifiedLog#offsetForTimestamp}. */
+    /** Finds the offset for a time stamp, or for a special value of {@link OffsetQuery}. */
     TimestampAndOffset search(long timestamp, long start, LeaderEpochFileCache epochs) throws IOException {
         if (timestamp == OffsetQuery.EARLIEST || timestamp == OffsetQuery.EARLIEST_LOCAL) {
             // A consumer that gets a start which is about to move would be out of range, and may jump to the end.
@@ -130,7 +130,7 @@ final class LogReader {
         }
     }
 
-    /** See {@link UnifiedLog#boundariesBefore}. */
+    /** Returns the segment boundaries before a time stamp, as {@link PartitionLog#boundariesBefore} describes. */
     List<Long> boundariesBefore(long timestamp, long start) throws IOException {
         if (timestamp == OffsetQuery.EARLIEST) {
             return List.of(start);

@@ -36,7 +36,9 @@ final class LogRecovery {
     private final ProducerState producers;
     private final BooleanSupplier cancelled;
 
-    /** Null if the segment with the recovery point has to be read from its start. */
+    /**
+     * The end of the part that recovery need not read; null if the segment with the recovery point has to be read from its start.
+     */
     private TrustedPart.End trusted;
 
     private long unflushedBytes;
@@ -77,17 +79,21 @@ final class LogRecovery {
         return unflushedBytes;
     }
 
-    /** Whether it has read any. A power failure may have lost their mark. */
+    /** Whether the recovery has read a batch that an erasure has emptied. A power failure may have lost their mark. */
     boolean hasErasedBatches() {
         return hasErasedBatches;
     }
 
-    /** Returns where the log ends. */
+    /** Recovers the log as far as necessary, and returns its end offset. */
     long recover() throws IOException {
         return checkpoint.hadCleanShutdown() ? endOfCleanLog() : recover(checkpoint.recoveryPoint());
     }
 
-    /** @throws CorruptRecordException if {@link #rebuildIndexes} would cut a hole into the log */
+    /**
+     * Checks a segment for damage before its indexes are rebuilt.
+     *
+     * @throws CorruptRecordException if {@link #rebuildIndexes} would cut a hole into the log
+     */
     void throwIfNotIndexable(LogSegment segment) throws IOException {
         if (!isRecovered(segment) && segment != segments.last()) {
             new SegmentScan(segment).throwIfDamaged();
@@ -120,7 +126,9 @@ final class LogRecovery {
         }
     }
 
-    /** Checks the batches only if the end of the last segment does not look like that of a clean shutdown. */
+    /**
+     * Returns the end offset after a clean shutdown. It checks the batches only if the end of the last segment looks damaged.
+     */
     private long endOfCleanLog() throws IOException {
         LogSegment active = segments.last();
         try {

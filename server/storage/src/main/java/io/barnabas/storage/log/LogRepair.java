@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 public final class LogRepair {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
 
-    /** A program that removes several files has normally finished by then. */
+    /** The delay before a scheduled check. A program that removes several files has normally finished by then. */
     private static final long DELAY_MS = 100;
 
     private final LogState log;
@@ -98,12 +98,16 @@ public final class LogRepair {
         return first > log.logStartOffset() && !log.isInternal() ? first - 1 : -1;
     }
 
-    /** Has the controller send the role again within a second, and then after growing pauses. */
+    /** Requests the role from the controller again within a second, and then with a growing backoff. */
     public void askForRole() {
         log.logDir().onGap();
     }
 
-    /** Moves the log start past the oldest segments if they are missing. Not for a coordinator, which needs all its records. */
+    /**
+     * Moves the log start past the oldest segments if they are missing. Not for a coordinator, which needs all its records.
+     *
+     * @throws ApiException KAFKA_STORAGE_ERROR if the disk fails or is full
+     */
     public void skipMissingStart() {
         log.lock.lock();
         try {
@@ -138,7 +142,11 @@ public final class LogRepair {
         incompleteBelow = -1;
     }
 
-    /** This empty log replaces a damaged one that ended at the offset. */
+    /**
+     * Marks this empty log as the replacement of a damaged one that ended at the offset.
+     *
+     * @throws ApiException KAFKA_STORAGE_ERROR if the mark cannot be written
+     */
     public void markIncomplete(long endOffset) {
         incompleteBelow = endOffset;
         try {
@@ -153,7 +161,7 @@ public final class LogRepair {
         return erasureMark;
     }
 
-    /** Returns when the new mark is on the device. Changes run one at a time. */
+    /** Changes the erasure mark, and forces it to the device. Changes run one at a time. */
     public void updateErasureMark(UnaryOperator<ErasureMark> change) throws IOException {
         synchronized (local.directoryLock()) {
             ErasureMark next = change.apply(erasureMark);
@@ -170,7 +178,7 @@ public final class LogRepair {
         return withheld;
     }
 
-    /** While it is withheld, the controller is asked for the role again and again. */
+    /** Sets whether the log is withheld. While it is, its role is requested from the controller again and again. */
     public void setWithheld(boolean isWithheld) {
         boolean begins = isWithheld && !withheld;
         withheld = isWithheld;
@@ -180,7 +188,9 @@ public final class LogRepair {
         }
     }
 
-    /** Its role was refused because the mark could not be written. The role is asked for again, and a full disk may have room by then. */
+    /**
+     * Records that the role was refused because the erasure mark could not be written. The role is requested again, and a full disk may have space by then.
+     */
     public void onMarkFailed() {
         if (!markFailed) {
             markFailed = true;
@@ -276,7 +286,9 @@ public final class LogRepair {
         return lacks(names, segment.txnIndex().file()) && segment.txnIndex().entries() > 0;
     }
 
-    /** Copies without the lock, because appends need it. A segment for which there is no room becomes a gap. */
+    /**
+     * Writes rolled segments again whose files are removed but still open. It copies without the lock, because appends need it. A segment for which there is no space becomes a gap.
+     */
     private void restoreRolledSegments() throws IOException {
         log.lock.lock();
         try {
@@ -303,7 +315,7 @@ public final class LogRepair {
         }
     }
 
-    /** Returns false if the files were only being renamed, or the log is out of use. */
+    /** Repairs the log under its lock. Returns false if the files were only being renamed, or the log is out of use. */
     private boolean repair() throws IOException {
         log.lock.lock();
         try {

@@ -26,7 +26,7 @@ final class LogRetention {
         this.deleter = deleter;
     }
 
-    /** See {@link UnifiedLog#maybeIncrementLogStartOffset}. */
+    /** Raises the log start offset, at most to the high watermark. */
     void maybeIncrementLogStartOffset(long newStartOffset) {
         log.lock.lock();
         try {
@@ -80,7 +80,9 @@ final class LogRetention {
                 reason);
     }
 
-    /** Asks the last batch, because the time index has no checksum. A file that is old enough itself is not opened. */
+    /**
+     * Whether the segment's last batch has a record from this time or later. It reads the batch, because the time index has no checksum. A file that is old enough itself is not opened.
+     */
     private boolean hasRecordSince(LogSegment segment, long timestamp) {
         try {
             RecordBatch last =

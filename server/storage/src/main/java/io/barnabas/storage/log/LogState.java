@@ -22,7 +22,7 @@ final class LogState {
     final LogOffsets offsets;
     private volatile boolean closed;
     private volatile Runnable missingFileListener = () -> {};
-    /** Odd while a segment is replaced. */
+    /** The version of the segments' layout, which is odd while a segment is replaced. */
     private volatile int layout;
 
     LogState(LocalLog local, LeaderEpochFileCache epochs, ProducerState producers, long logStartOffset) {
@@ -78,12 +78,14 @@ final class LogState {
         }
     }
 
-    /** A read without the lock is valid if this number is even before it, and the same after it. */
+    /**
+     * Returns the version of the segments' layout. A read without the lock is valid if this number is even before it, and the same after it.
+     */
     int layout() {
         return layout;
     }
 
-    /** Nothing is appended any more, and failures of the disk no longer count. */
+    /** Marks the log as closed. Nothing is appended any more, and failures of the disk no longer count. */
     void close() {
         closed = true;
     }

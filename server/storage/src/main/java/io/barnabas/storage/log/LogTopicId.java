@@ -69,14 +69,16 @@ final class LogTopicId {
         }
     }
 
-    /** Returns false if the file is older than the mark that was found beside it. Without the file, nothing speaks against the mark. */
+    /**
+     * Whether the erasure mark beside the file counts: false if the file is older than the mark. Without the file, nothing speaks against the mark.
+     */
     synchronized boolean confirmErasureMark() throws IOException {
         hasErasureMark = id == null || file.namesErasureMark();
         return hasErasureMark;
     }
 
     /**
-     * Call before a mark is written.
+     * Records in the file that the log has an erasure mark. Call it before a mark is written.
      *
      * @param directory the log's present one, which {@link #updateParent} may not have brought yet
      */

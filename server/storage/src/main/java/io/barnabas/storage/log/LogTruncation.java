@@ -29,7 +29,7 @@ final class LogTruncation {
     private final AtomicInteger truncations = new AtomicInteger();
     private long lowestOffset = Long.MAX_VALUE;
 
-    /** The records below this offset may have been acknowledged, whatever the high watermark says. */
+    /** The offset below which records may have been acknowledged, whatever the high watermark says. */
     private final AtomicLong doubtedEnd = new AtomicLong();
 
     LogTruncation(LogState log, SegmentDeleter deleter, SegmentReplacements replacements) {
@@ -43,12 +43,12 @@ final class LogTruncation {
         checkpointer = action;
     }
 
-    /** See {@link PartitionLog#doubtTail}. */
+    /** Treats all present records as possibly acknowledged. See {@link PartitionLog#doubtTail}. */
     void doubtTail() {
         doubtedEnd.set(log.logEndOffset());
     }
 
-    /** See {@link PartitionLog#setAsideFrom}. */
+    /** Moves possibly acknowledged records into a stray directory. See {@link PartitionLog#setAsideFrom}. */
     void setAsideFrom(long offset, Optional<Uuid> topicId) {
         log.lock.lock();
         try {
@@ -87,12 +87,16 @@ final class LogTruncation {
         }
     }
 
-    /** See {@link UnifiedLog#truncateTo}. */
+    /** Deletes the records from an offset on. */
     void truncateTo(long targetOffset) {
         truncateTo(targetOffset, null);
     }
 
-    /** @param tail takes the whole segments; null if they are deleted */
+    /**
+     * Removes the records from an offset on.
+     *
+     * @param tail takes the whole segments; null if they are deleted
+     */
     private void truncateTo(long offset, StrayTail tail) {
         long targetOffset = local.gaps().truncationPoint(offset);
         log.lock.lock();
@@ -133,7 +137,7 @@ final class LogTruncation {
         }
     }
 
-    /** See {@link UnifiedLog#truncateFullyAndStartAt}. */
+    /** Deletes all records. The log continues at this offset. */
     void truncateFullyAndStartAt(long newOffset) {
         log.lock.lock();
         try {
@@ -148,7 +152,7 @@ final class LogTruncation {
         }
     }
 
-    /** See {@link UnifiedLog#takeTruncation}. */
+    /** Returns the lowest offset of a truncation since the last call. See {@link UnifiedLog#takeTruncation}. */
     long takeLowestOffset() {
         log.lock.lock();
         try {
@@ -164,7 +168,9 @@ final class LogTruncation {
         return truncations.get();
     }
 
-    /** Comes first, so that recovery checks everything that a crash may leave half done. */
+    /**
+     * Lowers the recovery point and checkpoints it. This comes first, so that recovery checks everything that a crash may leave half done.
+     */
     private void lowerRecoveryPoint(long offset) throws IOException {
         local.updateRecoveryPoint(Math.min(local.recoveryPoint(), offset));
         checkpointer.run();
@@ -176,13 +182,15 @@ final class LogTruncation {
         }
     }
 
-    /** A truncation that has begun cannot wait for file descriptors: segments, indexes and producers no longer match. */
+    /**
+     * Returns the exception for a failed truncation, in which a lack of file descriptors counts as a disk failure. A truncation that has begun cannot wait: segments, indexes and producers no longer match.
+     */
     private ApiException failed(String what, IOException cause) {
         return log.failed(
                 what, NoSpace.lacksDescriptors(cause) ? new ForceFailedException(cause.toString(), cause) : cause);
     }
 
-    /** A truncation works from the end backwards, so that a crash leaves no hole in the log. */
+    /** Removes the segments above the offset, from the end backwards, so that a crash leaves no hole in the log. */
     private void removeSegmentsAbove(long offset, StrayTail tail) throws ForceFailedException {
         try {
             List<LogSegment> gone = local.removeSegmentsAbove(offset);

@@ -55,7 +55,9 @@ final class LostEpochs {
         }
     }
 
-    /** Damaged data ends the search. Readers of the log will report it. */
+    /**
+     * Collects the starts of the segment's leader epochs below {@code end}. Damaged data ends the search. Readers of the log will report it.
+     */
     private static void find(LogSegment segment, long end, List<EpochEntry> found) throws IOException {
         FileBatchCursor batches = segment.batches(0);
         long next = segment.baseOffset();

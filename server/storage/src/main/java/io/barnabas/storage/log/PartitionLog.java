@@ -23,7 +23,7 @@ import java.util.concurrent.Executor;
  * switch a protection off.
  */
 public interface PartitionLog {
-    /** As {@link #appendAsLeader(MemoryRecords, int, AppendContext)}, for a producer's batches. */
+    /** Appends a producer's batches, like {@link #appendAsLeader(MemoryRecords, int, AppendContext)}. */
     default LogAppendInfo appendAsLeader(MemoryRecords records, int leaderEpoch) {
         return appendAsLeader(records, leaderEpoch, AppendContext.CLIENT);
     }
@@ -56,12 +56,18 @@ public interface PartitionLog {
         }
     }
 
-    /** Appends batches as a leader sent them, offsets and epochs included. */
+    /**
+     * Appends batches as a leader sent them, offsets and epochs included.
+     *
+     * @throws io.barnabas.common.protocol.ApiException CORRUPT_MESSAGE if a batch is damaged or its offsets are out of order
+     */
     LogAppendInfo appendAsFollower(MemoryRecords records);
 
     /**
      * Deletes the records from an offset on, with their producer state and leader epochs. Always deletes leader epochs
      * without records.
+     *
+     * @throws IllegalArgumentException if the offset is negative
      */
     void truncateTo(long offset);
 
@@ -81,7 +87,7 @@ public interface PartitionLog {
     void truncateFullyAndStartAt(long offset);
 
     /**
-     * Batches from an offset on. The byte limit may cut the last one, and without {@code minOneMessage} even the first.
+     * Reads batches from an offset on. The byte limit may cut the last one, and without {@code minOneMessage} even the first.
      *
      * @param maxBytes limit in bytes
      * @param minOneMessage whether the first batch is returned even when larger than the limit
@@ -128,13 +134,17 @@ public interface PartitionLog {
     /** The leader epoch in which the record at this offset was written, -1 when unknown. */
     int epochForOffset(long offset);
 
-    /** Deletes all records below this offset. Lower offsets are ignored. */
+    /**
+     * Deletes all records below this offset. Lower offsets are ignored.
+     *
+     * @throws io.barnabas.common.protocol.ApiException OFFSET_OUT_OF_RANGE if the offset is above the high watermark
+     */
     void maybeIncrementLogStartOffset(long offset);
 
     /** Sets the listener that runs after retention has moved the log start offset, on any thread. It must not block. */
     void setRetentionListener(Runnable listener);
 
-    /** min.insync.replicas of the topic. */
+    /** The topic's min.insync.replicas: the smallest ISR that accepts a write with acks=all. */
     int minInSyncReplicas();
 
     /** Whether cleanup.policy allows records to be deleted by offset. */
@@ -152,7 +162,9 @@ public interface PartitionLog {
     /** max.message.bytes of the topic. */
     int maxMessageBytes();
 
-    /** The producer's batch with this sequence number was refused for the moment. Later ones must not be written before it. */
+    /**
+     * Records that the producer's batch with this sequence number was refused for the moment. Later ones must not be written before it.
+     */
     void awaitRetry(long producerId, short producerEpoch, int sequence);
 
     /** Bytes in all segments. */
@@ -173,7 +185,7 @@ public interface PartitionLog {
     /** Number of known idempotent and transactional producers. Takes no lock. */
     int producerCount();
 
-    /** Like {@link #producerCount}, with the producers that are being verified or whose retry is awaited. */
+    /** The number of producers, including those that are being verified or whose retry is awaited. */
     int producerEntries();
 
     /** Whether the log has the state of this producer. */

@@ -83,7 +83,7 @@ final class ProducerState {
         }
     }
 
-    /** The same for a batch whose transaction is in the index already. */
+    /** Applies a batch whose transaction is in the index already. */
     private void replayIndexed(RecordBatch batch) {
         manager.replay(batch).ifPresent(manager::completeTxn);
     }

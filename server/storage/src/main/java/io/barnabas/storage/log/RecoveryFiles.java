@@ -38,7 +38,7 @@ final class RecoveryFiles {
     /** Reads the keys of segments. */
     @FunctionalInterface
     interface Keys {
-        /** Null if the file is not encrypted. */
+        /** Reads the key of a segment's file. Returns null if the file is not encrypted. */
         SegmentKey of(Path file) throws IOException;
     }
 
@@ -89,7 +89,9 @@ final class RecoveryFiles {
         return LogFileNames.list(directory);
     }
 
-    /** A swapped-in log covers the offsets from its own up to the next one that is swapped in, or to its end. */
+    /**
+     * Deletes the segments that each {@code .swap} file covers, from its base offset to its last batch, and renames the file.
+     */
     private void completeSwaps() throws IOException {
         TreeMap<Long, Path> swaps = new TreeMap<>();
         for (String name : names) {

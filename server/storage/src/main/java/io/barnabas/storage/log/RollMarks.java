@@ -21,7 +21,11 @@ import java.util.TreeSet;
 final class RollMarks {
     private final NavigableSet<Long> ends = new TreeSet<>();
 
-    /** @param names of the files in the log's directory */
+    /**
+     * Finds the marks among the files of a log.
+     *
+     * @param names of the files in the log's directory
+     */
     RollMarks(List<String> names) {
         for (String name : names) {
             if (name.endsWith(LogFileNames.UNFLUSHED) && LogFileNames.offset(name) >= 0) {
@@ -42,12 +46,12 @@ final class RollMarks {
         return end != null && end <= upTo;
     }
 
-    /** The log is flushed below this offset. */
+    /** Removes the marks up to this offset, below which the log is flushed. */
     void removeUpTo(Path directory, long offset) throws IOException {
         remove(directory, ends.headSet(offset, true));
     }
 
-    /** The log has no segments above this offset any more. */
+    /** Removes the marks above this offset, where the log has no segments any more. */
     void removeAbove(Path directory, long offset) throws IOException {
         remove(directory, ends.tailSet(offset, false));
     }

@@ -45,14 +45,22 @@ public final class SegmentReplacement implements AutoCloseable {
         this.afterStep = afterStep;
     }
 
-    /** @throws ReplacementAbortedException if the log has changed in another way, so that continuing is useless */
+    /**
+     * Checks that the cleaning may continue.
+     *
+     * @throws ReplacementAbortedException if the log has changed in another way, so that continuing is useless
+     */
     public void throwIfAborted() {
         if (aborted) {
             throw new ReplacementAbortedException("The cleaning of " + log.topicPartition() + " was aborted");
         }
     }
 
-    /** Runs the action under the log's lock, or throws if the cleaning was aborted. */
+    /**
+     * Runs the action under the log's lock.
+     *
+     * @throws ReplacementAbortedException if the cleaning was aborted; the action has not run
+     */
     public void ifNotAborted(Runnable action) {
         log.lock.lock();
         try {
@@ -63,7 +71,11 @@ public final class SegmentReplacement implements AutoCloseable {
         }
     }
 
-    /** Ends the appends to a segment that has records, so that it can be replaced. */
+    /**
+     * Ends the appends to a segment that has records, so that it can be replaced.
+     *
+     * @throws ReplacementAbortedException if the cleaning was aborted
+     */
     public void rollIfActive(LogSegment segment) throws IOException {
         log.lock.lock();
         try {
@@ -76,7 +88,11 @@ public final class SegmentReplacement implements AutoCloseable {
         }
     }
 
-    /** Tells the log that its batches may be empty, before any is written so. See {@link EmptyBatches}. */
+    /**
+     * Marks the log as having empty batches, before any is written. See {@link EmptyBatches}.
+     *
+     * @throws ReplacementAbortedException if the cleaning was aborted
+     */
     public void expectEmptyBatches() throws IOException {
         log.lock.lock();
         try {
@@ -90,7 +106,11 @@ public final class SegmentReplacement implements AutoCloseable {
         }
     }
 
-    /** Removes the files of replaced and deleted segments from the directory now. Running reads continue. */
+    /**
+     * Removes the files of replaced and deleted segments from the directory now. Running reads continue.
+     *
+     * @throws ReplacementAbortedException if the cleaning was aborted
+     */
     public void unlinkDeleted() throws IOException {
         log.lock.lock();
         try {
@@ -102,7 +122,12 @@ public final class SegmentReplacement implements AutoCloseable {
         PlatformFiles.flushDirectory(local.directory());
     }
 
-    /** A new segment, empty, its files {@code .cleaned}; one at a time. */
+    /**
+     * Creates an empty segment whose files end with {@code .cleaned}. There is one at a time.
+     *
+     * @throws ReplacementAbortedException if the cleaning was aborted
+     * @throws DiskFullException if the log is encrypted and has no key yet
+     */
     public LogSegment create(long baseOffset) throws IOException {
         log.lock.lock();
         try {
@@ -146,8 +171,7 @@ public final class SegmentReplacement implements AutoCloseable {
     }
 
     /**
-     * Without the lock: after a crash of the machine, the remaining steps are repeated, or the replacement has not
-     * begun.
+     * Flushes the directory and writes the checksums, without the lock. After a crash of the machine, the remaining steps are repeated, or the replacement has not begun.
      */
     private void makeDurable() {
         Path directory = local.directory();
@@ -161,7 +185,9 @@ public final class SegmentReplacement implements AutoCloseable {
         }
     }
 
-    /** Either all files get their new names, or all keep their old ones: a volume may be too full for a rename. */
+    /**
+     * Renames the files of the new and the old segments. Either all files get their new names, or all keep their old ones: a volume may be too full for a rename.
+     */
     private void exchangeFiles(LogSegment cleaned, List<LogSegment> replaced) throws IOException {
         Deque<Rename> done = new ArrayDeque<>();
         try {

@@ -29,7 +29,11 @@ public final class SegmentReplacements {
         return begin(() -> {});
     }
 
-    /** @param afterStep runs after each step that changes the directory, so that a test can crash there */
+    /**
+     * Begins a cleaning with a hook for tests.
+     *
+     * @param afterStep runs after each step that changes the directory, so that a test can crash there
+     */
     SegmentReplacement begin(Runnable afterStep) {
         log.lock.lock();
         try {

@@ -20,7 +20,7 @@ public final class StrayDirs {
     private final Map<Path, StrayDir> known = new ConcurrentSkipListMap<>();
     private final Set<Path> inUse = ConcurrentHashMap.newKeySet();
 
-    /** Does not access the disk. */
+    /** Returns the known stray directories without accessing the disk. */
     public List<StrayDir> all() {
         return List.copyOf(known.values());
     }

@@ -23,10 +23,12 @@ final class StrayTail {
     private final Optional<Uuid> topicId;
     private final long offset;
     private final Path directory;
-    /** Null if the log has none. A rotation does not wait for the log's lock. */
+    /** The log's key when this object was created, or null. A rotation does not wait for the log's lock. */
     private final TopicKey key;
 
-    /** The name follows from the records and their key, so that an attempt after a crash replaces the copy of the one before. */
+    /**
+     * Chooses the directory without creating it. Its name follows from the records and their key, so that an attempt after a crash replaces the copy of the one before.
+     */
     StrayTail(LogState log, Optional<Uuid> topicId, long offset) throws IOException {
         this.local = log.local;
         this.topicId = topicId;

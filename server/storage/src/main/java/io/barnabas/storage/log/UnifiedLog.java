@@ -60,7 +60,7 @@ public final class UnifiedLog implements PartitionLog {
     private final LogRepair repair;
     private volatile Runnable retentionListener = () -> {};
 
-    /** Put together by {@link LogLoader}. */
+    /** Assembles a log from the parts that {@link LogLoader} has loaded. */
     UnifiedLog(
             LocalLog local,
             LogTopicId topicId,
@@ -147,7 +147,7 @@ public final class UnifiedLog implements PartitionLog {
         return config().messageDownconversionEnable();
     }
 
-    /** Takes effect with the next append, roll, or retention run. */
+    /** Replaces the configuration, which takes effect with the next append, roll, or retention run. */
     public void updateConfig(LogConfig newConfig) {
         LogConfig old = config();
         local.updateConfig(newConfig);
@@ -161,7 +161,11 @@ public final class UnifiedLog implements PartitionLog {
         return topicId.id();
     }
 
-    /** Notes the topic's id in {@code partition.metadata}; throws if another id is there. */
+    /**
+     * Writes the topic's id to {@code partition.metadata}, unless it is there already.
+     *
+     * @throws ApiException INCONSISTENT_TOPIC_ID if the log has another id
+     */
     public void assignTopicId(Uuid id) {
         try {
             topicId.assign(id);
@@ -184,19 +188,19 @@ public final class UnifiedLog implements PartitionLog {
         return local.logEndOffset().messageOffset();
     }
 
-    /** Consumers may read below this. */
+    /** The offset below which consumers may read. */
     @Override
     public long highWatermark() {
         return state.highWatermark();
     }
 
-    /** Consumers with {@code read_committed} may read below this. */
+    /** The offset below which consumers with {@code read_committed} may read. */
     @Override
     public long lastStableOffset() {
         return state.offsets.lastStableOffset();
     }
 
-    /** Everything below is on the device. */
+    /** The offset below which everything is on the device. */
     public long recoveryPoint() {
         return local.recoveryPoint();
     }
@@ -257,7 +261,9 @@ public final class UnifiedLog implements PartitionLog {
         return last == null || last.lastOffset() < logStartOffset() ? null : last;
     }
 
-    /** Answers the special time stamps of {@link OffsetQuery}, too. */
+    /**
+     * Finds the first record at or after a time stamp (ms), or the offset for a special value of {@link OffsetQuery}.
+     */
     @Override
     public TimestampAndOffset offsetForTimestamp(long timestamp) {
         return readFiles(
@@ -415,7 +421,7 @@ public final class UnifiedLog implements PartitionLog {
         return local.segments().all();
     }
 
-    /** Where the next segment begins, or else the log ends. */
+    /** The base offset of the next segment, or else the log end offset. */
     public long segmentEndOffset(LogSegment segment) {
         return local.endOf(segment);
     }
@@ -560,7 +566,7 @@ public final class UnifiedLog implements PartitionLog {
         truncation.setCheckpointer(action);
     }
 
-    /** Renames and deletes the log. */
+    /** The interface that renames and deletes the log. */
     public LogLifecycle lifecycle() {
         return lifecycle;
     }

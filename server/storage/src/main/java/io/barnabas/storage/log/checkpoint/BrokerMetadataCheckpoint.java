@@ -16,12 +16,14 @@ public final class BrokerMetadataCheckpoint {
     public static final String NAME = "meta.properties";
 
     private static final String PLAIN = "0";
-    /** Apache Kafka refuses to start with it. Otherwise it would take encrypted segments for damaged ones, and cut them to zero bytes. */
+    /**
+     * The version that marks a directory with encrypted logs. Apache Kafka refuses to start with it. Otherwise it would take encrypted segments for damaged ones, and cut them to zero bytes.
+     */
     private static final String ENCRYPTED = "100";
 
     private static final Pattern VERSION_LINE = Pattern.compile("(?m)^[ \\t]*version[ \\t]*[=: ][ \\t]*(\\d+).*\\R?");
 
-    /** The directory belongs to a KRaft cluster. */
+    /** Thrown when the directory belongs to a KRaft cluster. */
     public static final class KRaftException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -87,7 +89,7 @@ public final class BrokerMetadataCheckpoint {
         return version.find() && version.group(1).equals(ENCRYPTED);
     }
 
-    /** Sets or removes that mark, forced to the device. The other lines stay. */
+    /** Sets or removes the mark for encrypted logs, forced to the device. The other lines stay. */
     public void mark(boolean encrypted) throws IOException {
         String others = VERSION_LINE
                 .matcher(Objects.requireNonNullElse(file.read(), ""))

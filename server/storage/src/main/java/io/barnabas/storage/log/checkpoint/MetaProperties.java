@@ -11,7 +11,7 @@ import java.util.OptionalInt;
  * @param directoryId an id of the directory, as later Kafka versions write it; kept, never needed
  */
 public record MetaProperties(OptionalInt brokerId, Optional<String> clusterId, Optional<String> directoryId) {
-    /** As a ZooKeeper-mode broker writes it. */
+    /** Creates the content that a broker in ZooKeeper mode writes. */
     public static MetaProperties of(int brokerId, String clusterId) {
         return new MetaProperties(OptionalInt.of(brokerId), Optional.of(clusterId), Optional.empty());
     }

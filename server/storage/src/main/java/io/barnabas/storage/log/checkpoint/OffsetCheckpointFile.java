@@ -30,7 +30,11 @@ public final class OffsetCheckpointFile {
         return file.file();
     }
 
-    /** The offsets; none if there is no file. Throws if the file cannot be understood. */
+    /**
+     * Reads the offsets; none if there is no file.
+     *
+     * @throws IOException if the file is unreadable or malformed
+     */
     public Map<TopicPartition, Long> read() throws IOException {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         for (String line : CheckpointLines.parse(file(), file.read())) {

@@ -11,7 +11,7 @@ public final class PartitionMetadataFile {
 
     private static final String VERSION_KEY = "version: ";
     private static final String TOPIC_ID_KEY = "topic_id: ";
-    /** Apache Kafka reads only the two lines before it. */
+    /** The line that says that the log has an erasure mark. Apache Kafka reads only the two lines before it. */
     private static final String ERASURE_MARK_LINE = "\nerasure_mark: true";
 
     private volatile AtomicFile file;

@@ -85,7 +85,7 @@ record CleanableLog(
         return cleanBytes + cleanableBytes;
     }
 
-    /** Which part of what may be cleaned is dirty, 0 to 1. */
+    /** The dirty share of the bytes that may be cleaned, 0 to 1. */
     double cleanableRatio() {
         return totalBytes() == 0 ? 0 : (double) cleanableBytes / totalBytes();
     }

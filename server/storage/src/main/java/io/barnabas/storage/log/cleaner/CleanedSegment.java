@@ -14,7 +14,11 @@ final class CleanedSegment {
     private final ByteBuffer buffer;
     private final CleaningGuard guard;
 
-    /** @param buffer of this thread, to gather in */
+    /**
+     * Creates the writer of an empty segment.
+     *
+     * @param buffer of this thread, to gather in
+     */
     CleanedSegment(LogSegment segment, ByteBuffer buffer, CleaningGuard guard) {
         this.segment = segment;
         this.buffer = buffer.clear();

@@ -43,7 +43,7 @@ final class CleanerCheckpoints {
         }
     }
 
-    /** Where the log's dirty part begins, if it was cleaned before. */
+    /** The first dirty offset of the log, if it was cleaned before. */
     synchronized OptionalLong get(LogDir dir, TopicPartition tp) {
         Long offset = directory(dir).offsets.get(tp);
         return offset == null ? OptionalLong.empty() : OptionalLong.of(offset);

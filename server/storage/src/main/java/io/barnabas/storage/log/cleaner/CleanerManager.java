@@ -26,7 +26,7 @@ final class CleanerManager {
     private final CleanerCheckpoints checkpoints;
     private final Time time;
     private final Set<UnifiedLog> inProgress = new HashSet<>();
-    /** Changed under the lock. Metrics read it without. */
+    /** The logs whose cleaning has failed. The set is changed under the lock, and metrics read it without. */
     private final Set<UnifiedLog> uncleanable = ConcurrentHashMap.newKeySet();
 
     private volatile double dirtiestRatio;
@@ -52,12 +52,14 @@ final class CleanerManager {
         this.lastRunMs = time.milliseconds();
     }
 
-    /** How dirty the dirtiest log was when the last one was chosen, 0 to 1. Thread-safe. */
+    /** The dirty ratio of the dirtiest log when the cleaner last looked for work, 0 to 1. Thread-safe. */
     double dirtiestRatio() {
         return dirtiestRatio;
     }
 
-    /** By how much a log exceeded {@code max.compaction.lag.ms} then, at most. Thread-safe. */
+    /**
+     * The most by which a log exceeded {@code max.compaction.lag.ms} when the cleaner last looked for work. Thread-safe.
+     */
     long maxCompactionDelayMs() {
         return maxCompactionDelayMs;
     }
@@ -104,8 +106,7 @@ final class CleanerManager {
     }
 
     /**
-     * A cleaned segment needs additional space until the old ones are deleted. The coordinators need the remaining
-     * space more.
+     * Whether the volume has space for a cleaned segment, which is needed until the old ones are deleted. The coordinators need the remaining space more.
      */
     private static boolean hasRoomFor(UnifiedLog log) {
         long bytes = Math.min(log.size(), log.config().segmentBytes());
@@ -170,17 +171,17 @@ final class CleanerManager {
         return false;
     }
 
-    /** The log is free again. */
+    /** Marks the log as no longer in progress. */
     synchronized void done(UnifiedLog log) {
         inProgress.remove(log);
     }
 
-    /** The log is clean below this offset. */
+    /** Checkpoints that the log is clean below this offset. */
     void cleaned(UnifiedLog log, long endOffset) {
         checkpoints.put(log.logDir(), log.topicPartition(), endOffset);
     }
 
-    /** The log is left alone from now on, until the next start. */
+    /** Excludes the log from cleaning until the next start. */
     synchronized void markUncleanable(UnifiedLog log, Exception reason) {
         LOG.warn(
                 "Unexpected exception thrown when cleaning log {}. Marking its partition ({}) as uncleanable",
@@ -229,7 +230,7 @@ final class CleanerManager {
         return start;
     }
 
-    /** Records above this offset are dirty. */
+    /** Lowers the first dirty offset of a truncated log to the start of its active segment, if it is above that. */
     void onTruncated(UnifiedLog log) {
         long active = log.logSegments().get(log.numberOfSegments() - 1).baseOffset();
         OptionalLong known = checkpoints.get(log.logDir(), log.topicPartition());
@@ -242,7 +243,9 @@ final class CleanerManager {
         checkpoints.remove(dir, tp);
     }
 
-    /** The copy inherits the cleaned offset, because the original was not cleaned during the move. */
+    /**
+     * Passes the cleaned offset to the copy of a moved log. It still holds, because the original was not cleaned during the move.
+     */
     void onMoved(UnifiedLog from, UnifiedLog to) {
         OptionalLong known = checkpoints.get(from.logDir(), from.topicPartition());
         checkpoints.remove(from.logDir(), from.topicPartition());

@@ -19,7 +19,11 @@ final class CleanerMetrics {
     private final CleanerManager manager;
     private final Collection<CleanerThread> threads;
 
-    /** @param threads the threads as they are now */
+    /**
+     * Creates the metrics without registering them.
+     *
+     * @param threads the threads as they are now
+     */
     CleanerMetrics(Metrics metrics, CleanerManager manager, Collection<CleanerThread> threads) {
         this.metrics = metrics;
         this.manager = manager;
@@ -74,7 +78,7 @@ final class CleanerMetrics {
         return lastResults().stream().mapToDouble(value).max().orElse(0);
     }
 
-    /** Which part of the read bytes the last cleanings had to write again. */
+    /** The percentage of the read bytes that the last cleanings had to write again. */
     private int recopyPercent() {
         List<Cleaning.Result> results = lastResults();
         long read =

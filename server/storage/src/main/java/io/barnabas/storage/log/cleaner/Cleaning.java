@@ -78,7 +78,7 @@ final class Cleaning {
     }
 
     /**
-     * Cleans.
+     * Builds the offset map and rewrites the segments below its end.
      *
      * @throws io.barnabas.storage.log.ReplacementAbortedException if the cleaning was aborted. Completed groups of segments stay
      *     cleaned
@@ -112,7 +112,9 @@ final class Cleaning {
         return new Result(end, stats, utilization, mapped - start, time.milliseconds() - start);
     }
 
-    /** Recovery takes a gap at the end of an unflushed segment for lost records. */
+    /**
+     * Flushes the cleanable range, or aborts the cleaning. Recovery takes a gap at the end of an unflushed segment for lost records.
+     */
     private void flushCleanable() {
         if (log.recoveryPoint() < cleanable.firstUncleanableOffset()) {
             log.flush();
@@ -234,7 +236,9 @@ final class Cleaning {
         return segments(0, offset);
     }
 
-    /** Tombstones of the old formats have no delete horizon. Theirs is derived from the age of the log's clean part. */
+    /**
+     * Derives a delete horizon from the age of the log's clean part, for tombstones of the old formats, which have none.
+     */
     private long legacyDeleteHorizonMs() throws IOException {
         List<LogSegment> clean = segmentsBelow(cleanable.firstDirtyOffset());
         return clean.isEmpty()
