@@ -77,7 +77,7 @@ final class DuplicateLogs {
         return better;
     }
 
-    /** Null if the directory is offline. */
+    /** Reads what the files show of a log. Returns null if its directory is offline. */
     private static Copy read(LogDirLoader loader, TopicPartition tp) {
         try {
             return loader.dir().isOffline() ? null : read(loader.dir().path().resolve(LogFileNames.directoryName(tp)));

@@ -65,7 +65,7 @@ final class FutureLogs {
         return preferred.remove(tp);
     }
 
-    /** An empty log that begins where the present one does. */
+    /** Creates an empty future log that begins where the present one does. */
     UnifiedLog create(UnifiedLog present, LogDir dir) {
         TopicPartition tp = present.topicPartition();
         Path directory = dir.path().resolve(LogFileNames.futureDirectoryName(tp, unique()));

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** A stray directory with a {@link ReplacedLog} whose new copy has not reached its end. It stands for the replica in elections. */
 public record KeptLog(TopicPartition partition, StrayDir stray, ReplacedLog note) {
-    /** Empty if the directory is no such log for this copy. */
+    /** Reads the kept log in a stray directory. Returns empty if the directory is no such log for this copy. */
     static Optional<KeptLog> read(StrayDir stray, UnifiedLog copy) throws IOException {
         return ReplacedLog.read(stray.path(), copy.topicId().orElse(Uuid.ZERO_UUID))
                 .filter(note -> note.endOffset() >= copy.repair().incompleteBelow())

@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 
 /** Work that a log needs after it is loaded and before it is served. It runs on the thread that loads the log. */
 public interface LoadHook {
-    /** No log needs any. */
+    /** The hook that has no work for any log. */
     LoadHook NONE = new LoadHook() {
         @Override
         public boolean hasWork(TopicPartition partition) {
@@ -18,7 +18,7 @@ public interface LoadHook {
         public void prepare(UnifiedLog log, BooleanSupplier cancelled) {}
     };
 
-    /** Such a log is loaded after those that have less to read. */
+    /** Whether the partition's log needs work. Such a log is loaded after those that have less to read. */
     boolean hasWork(TopicPartition partition);
 
     /** Whether a log of this topic that was no replica for some time may have records that the replicas have erased. */
@@ -31,6 +31,6 @@ public interface LoadHook {
         return false;
     }
 
-    /** If it throws, the log stays offline until a later attempt succeeds. */
+    /** Does the work on a loaded log. If it throws, the log stays offline until a later attempt succeeds. */
     void prepare(UnifiedLog log, BooleanSupplier cancelled) throws IOException;
 }

@@ -42,7 +42,7 @@ final class LoadJob {
     private final LoaderFactory loaders;
     private final LoadHook hook;
 
-    /** Change only while the job is in no queue. */
+    /** Whether the log is requested. It may change only while the job is in no queue. */
     private boolean wanted;
 
     private boolean hasWork;
@@ -70,7 +70,7 @@ final class LoadJob {
         return InternalTopics.contains(topicPartition.topic());
     }
 
-    /** The log is requested. */
+    /** Marks the log as requested, which gives it priority. */
     void want() {
         wanted = true;
     }

@@ -128,12 +128,12 @@ final class LogCheckpoints {
         recoveryPoints.lower(log.topicPartition(), log.recoveryPoint());
     }
 
-    /** These logs are not loaded yet, so their offsets are unknown. Their old checkpoints stay. */
+    /** Keeps the old checkpoints of these logs, whose offsets are unknown until they are loaded or replaced. */
     void await(Collection<TopicPartition> partitions) {
         unsettled.addAll(partitions);
     }
 
-    /** The partition's log is loaded and is now written with the others, or it was deleted. */
+    /** Stops keeping the old checkpoints of a log that is loaded or deleted. */
     void settle(TopicPartition tp) {
         unsettled.remove(tp);
     }
@@ -142,7 +142,7 @@ final class LogCheckpoints {
         recoveryPoints.write(Set.copyOf(unsettled), () -> offsets(logs.get(), UnifiedLog::recoveryPoint));
     }
 
-    /** Only start offsets that differ from the first segment's name are written. */
+    /** Writes the log start offsets that are above the base offset of their first segment. */
     void writeLogStartOffsets(Supplier<Collection<UnifiedLog>> logs) throws IOException {
         logStartOffsets.write(Set.copyOf(unsettled), () -> {
             Map<TopicPartition, Long> starts = new HashMap<>();
@@ -157,7 +157,7 @@ final class LogCheckpoints {
         });
     }
 
-    /** The next start accepts a log start offset only if the leader epochs begin there too. */
+    /** Flushes the leader epochs, because the next start accepts a log start offset only if they begin there too. */
     private static void flushEpochs(UnifiedLog log) {
         try {
             log.leaderEpochCache().flush();

@@ -9,7 +9,7 @@ import io.barnabas.storage.log.UnifiedLog;
  * that must not continue has already been aborted.
  */
 public interface LogCleaning {
-    /** There is no log cleaner. */
+    /** The implementation for a broker without a log cleaner. */
     LogCleaning NONE = new LogCleaning() {
         @Override
         public boolean isEnabled() {
@@ -29,12 +29,14 @@ public interface LogCleaning {
     /** Whether the cleaner is enabled. It also applies the retention of compacted logs. */
     boolean isEnabled();
 
-    /** A log became shorter at its end: what is appended next has not been compacted. Under the log's lock. */
+    /**
+     * Reports that a log was truncated, so that what is appended next counts as dirty. It is called under the log's lock.
+     */
     void onTruncated(UnifiedLog log);
 
-    /** A log was deleted, or one of this name is about to be created. It must not inherit the old state. */
+    /** Forgets a log that was deleted or is about to be created, so that a new log does not inherit the old state. */
     void forget(TopicPartition topicPartition, LogDir dir);
 
-    /** A log takes the place of another one, in another log directory. */
+    /** Reports that a log takes the place of one in another log directory. */
     void onMoved(UnifiedLog from, UnifiedLog to);
 }

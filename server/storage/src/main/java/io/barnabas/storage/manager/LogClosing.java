@@ -24,7 +24,11 @@ final class LogClosing {
     private final int threadsPerDirectory;
     private final LogEnvironment.Pools pools;
 
-    /** @param loading which has been stopped */
+    /**
+     * Creates the closing of the logs, after their loading has been stopped.
+     *
+     * @param loading which has been stopped
+     */
     LogClosing(LogDirs dirs, LogLoading loading, int threadsPerDirectory, LogEnvironment.Pools pools) {
         this.pools = pools;
         this.dirs = dirs;
@@ -32,7 +36,11 @@ final class LogClosing {
         this.threadsPerDirectory = threadsPerDirectory;
     }
 
-    /** @param logsIn the open logs of a directory */
+    /**
+     * Closes the logs of all online directories in parallel, and writes their checkpoints.
+     *
+     * @param logsIn the open logs of a directory
+     */
     void close(Function<LogDir, Collection<UnifiedLog>> logsIn, long brokerEpoch) {
         List<Callable<Void>> closings = new ArrayList<>();
         for (LogDirLoader directory : loading.directories()) {

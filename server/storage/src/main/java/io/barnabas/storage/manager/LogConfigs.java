@@ -15,13 +15,21 @@ final class LogConfigs {
     private volatile LogConfig defaults;
     private volatile Function<String, Map<String, String>> overrides = topic -> Map.of();
 
-    /** @param views of the logs that follow changes */
+    /**
+     * Creates the configuration without any overrides yet.
+     *
+     * @param views of the logs that follow changes
+     */
     LogConfigs(LogConfig defaults, List<Collection<UnifiedLog>> views) {
         this.defaults = defaults;
         this.views = views;
     }
 
-    /** @param source the overrides of a topic, by its name */
+    /**
+     * Sets the source of the topics' overrides.
+     *
+     * @param source the overrides of a topic, by its name
+     */
     void useOverrides(Function<String, Map<String, String>> source) {
         overrides = source;
     }
@@ -41,7 +49,9 @@ final class LogConfigs {
                 .orElse(defaults);
     }
 
-    /** For a log that has just been added. The lock keeps it from overwriting a later change. */
+    /**
+     * Gives a log that has just been added its current configuration. The lock keeps it from overwriting a later change.
+     */
     synchronized void update(UnifiedLog log) {
         log.updateConfig(of(log.topicPartition().topic()));
     }

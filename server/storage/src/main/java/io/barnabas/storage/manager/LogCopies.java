@@ -30,7 +30,11 @@ public final class LogCopies {
     private final LogLoading loading;
     private final SetAsideLogs strays;
 
-    /** @param creationLock the monitor under which logs are created and deleted */
+    /**
+     * Creates the port over the parts of the log manager.
+     *
+     * @param creationLock the monitor under which logs are created and deleted
+     */
     LogCopies(LogDirs dirs, FutureLogs futureLogs, Object creationLock, LogLoading loading, SetAsideLogs strays) {
         this.dirs = dirs;
         this.futureLogs = futureLogs;
@@ -80,7 +84,7 @@ public final class LogCopies {
         }
     }
 
-    /** Opens a stray directory as a log whose settings ask for no encryption. */
+    /** Opens a stray directory as a log whose settings require no encryption. */
     public void openAsPlain(StrayDir stray, SetAsideLogs.Work work) throws IOException {
         strays.open(strays.dirOf(stray), stray.path(), stray.partition().topic(), false, work);
     }

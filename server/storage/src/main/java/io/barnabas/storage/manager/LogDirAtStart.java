@@ -5,7 +5,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a log directory was like when the broker started.
+ * The state of a log directory when the broker started.
  *
  * @param path absolute
  * @param mayHaveLost whether it was not shut down cleanly, is new, or lacks logs that it had then

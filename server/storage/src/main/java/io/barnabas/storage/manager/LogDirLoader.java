@@ -45,7 +45,7 @@ final class LogDirLoader {
         return clean;
     }
 
-    /** See {@link LogDirAtStart#mayHaveLost}. */
+    /** Whether the directory was not shut down cleanly, is new, or lacks logs that it had. */
     boolean mayHaveLost() {
         return !clean || lacksLogs;
     }
@@ -74,7 +74,7 @@ final class LogDirLoader {
         return checkpoints.checkpoint(tp, clean);
     }
 
-    /** The log of the partition is loaded or deleted, so its values from the broker's start are obsolete. */
+    /** Drops the checkpointed values from the broker's start, because the partition's log is loaded or deleted. */
     void onSettled(TopicPartition tp) {
         checkpoints.settle(tp);
     }

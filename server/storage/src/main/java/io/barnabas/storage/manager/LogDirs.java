@@ -35,7 +35,11 @@ final class LogDirs {
     private final KeyFiles keys = new KeyFiles(dirs.keySet());
     private boolean locked;
 
-    /** @param onFailure receives each directory that fails */
+    /**
+     * Creates the directories' objects without accessing the disk.
+     *
+     * @param onFailure receives each directory that fails
+     */
     LogDirs(LogManagerSettings settings, Time time, Consumer<LogDir> onFailure) {
         long reserve = settings.limits().reservedBytes();
         for (Path path : settings.logDirs()) {
@@ -106,7 +110,7 @@ final class LogDirs {
         return online().isEmpty();
     }
 
-    /** See {@link LogManager#lockLogDirs}. */
+    /** Creates the missing directories and takes their locks. See {@link LogManager#lockLogDirs}. */
     void lock() throws IOException {
         if (locked) {
             return;
@@ -129,7 +133,11 @@ final class LogDirs {
         locked = true;
     }
 
-    /** @throws IOException the failure, when it leaves no directory to serve from */
+    /**
+     * Takes a directory offline that fails during the start.
+     *
+     * @throws IOException the failure, when it leaves no directory to serve from
+     */
     void failAtStart(LogDir dir, IOException failure) throws IOException {
         // Also if it is only full: its lock is not taken, or its logs are not known.
         dir.takeOffline("Failed to create or validate data directory", failure);
@@ -161,7 +169,7 @@ final class LogDirs {
         return found;
     }
 
-    /** A damaged log can end below its checkpointed recovery point. */
+    /** Lowers the checkpointed recovery point of a loaded log if necessary. A damaged log can end below it. */
     void onLoaded(UnifiedLog log) {
         try {
             checkpoints(log.logDir()).lowerRecoveryPoint(log);
@@ -171,7 +179,7 @@ final class LogDirs {
     }
 
     /**
-     * A damaged log stays in the checkpoints until a new one {@link #onCreated replaces} it. So a start in between reports the
+     * Keeps a damaged log that is set aside in the checkpoints, until a new one {@link #onCreated replaces} it. So a start in between reports the
      * loss, also after a clean stop. Otherwise the replica could stay eligible with an empty log.
      */
     void onSetAside(UnifiedLog log) {
@@ -195,7 +203,7 @@ final class LogDirs {
         locked = false;
     }
 
-    /** Asks all volumes how much room is left, and which stray directories still take some. */
+    /** Checks the free space of all volumes, and which stray directories still take some. */
     void lookForRoom() {
         for (LogDir dir : online()) {
             dir.space().look();
@@ -203,7 +211,7 @@ final class LogDirs {
         }
     }
 
-    /** Asks the controller for the roles while some of these logs lack records. Call it once a second. */
+    /** Requests the roles from the controller while some of these logs await one. Call it once a second. */
     void reportGaps(Collection<UnifiedLog> logs, Runnable askForRoles) {
         for (LogDir dir : online()) {
             if (dir.isGapReportDue(() -> logs.stream().map(UnifiedLog::repair).anyMatch(LogRepair::awaitsRole))) {

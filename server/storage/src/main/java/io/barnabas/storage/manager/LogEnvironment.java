@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * @param ids make the names of deleted directories unique
  */
 public record LogEnvironment(Pools pools, FileDescriptors descriptors, Supplier<Uuid> ids) {
-    /** Of a real broker. */
+    /** The environment of a real broker. */
     public static final LogEnvironment SYSTEM = new LogEnvironment(
             (name, threads) -> DaemonThreads.pool(name, threads, Integer.MAX_VALUE, 1),
             FileDescriptors.PROCESS,

@@ -28,7 +28,11 @@ final class LogFlusher {
     private volatile boolean busy;
     private volatile boolean stopped;
 
-    /** @param maxUnflushedBytes of one log directory */
+    /**
+     * Creates a flusher with this limit.
+     *
+     * @param maxUnflushedBytes of one log directory
+     */
     LogFlusher(long maxUnflushedBytes, LogEnvironment.Pools pools) {
         this.thread = pools.create("log-flusher", 1);
         this.maxUnflushedBytes = maxUnflushedBytes;

@@ -41,7 +41,7 @@ public final class LogKeys {
         files.use(ring);
     }
 
-    /** Whether the settings of a topic ask for encryption, also if it has no open log. */
+    /** Whether the settings of a topic require encryption, also if it has no open log. */
     public boolean encrypts(String topic) {
         return configs.of(topic).encrypted();
     }
@@ -77,14 +77,16 @@ public final class LogKeys {
         }
     }
 
-    /** Gives a stray directory the key that a rotation asks for. */
+    /** Gives a stray directory its new key after a rotation. */
     public void renew(StrayDir stray) throws IOException {
         LogDir dir = strays.dirOf(stray);
         SetAsideLogs.change(
                 dir, stray.path(), () -> files.renew(dir, stray.partition().topic(), stray.path()));
     }
 
-    /** Call when a topic was deleted. Its stray directories stay, so a rotation may still need their keys from memory. */
+    /**
+     * Makes the keyring forget a deleted topic. Its stray directories stay, so a rotation may still need their keys from memory.
+     */
     public void forget(String topic) {
         boolean hasStrays = strays.all().stream()
                 .anyMatch(stray ->

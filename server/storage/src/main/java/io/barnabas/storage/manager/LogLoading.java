@@ -41,21 +41,21 @@ import org.slf4j.LoggerFactory;
 public final class LogLoading {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
-    /** Read in some milliseconds. */
+    /** The most bytes of a log that the first pass reads, which takes some milliseconds. */
     private static final long LONG_BYTES = 2 * 1024 * 1024;
 
     /** Receives the results on the loading threads. It must not block. */
     interface Listener {
-        /** A log is ready. */
+        /** Receives a log that is loaded. */
         void onLoaded(UnifiedLog log);
 
-        /** It is not being loaded any more. */
+        /** Reports that the partition's log is not being loaded any more. */
         void onSettled(TopicPartition tp);
 
-        /** One log cannot be loaded for a reason that is not the disk's. */
+        /** Reports a log that cannot be loaded, although its disk has not failed. */
         void onFailed(TopicPartition tp);
 
-        /** The disk failed before these logs were loaded. */
+        /** Reports that the disk failed before these logs were loaded. */
         void onFailed(LogDir dir, List<TopicPartition> unloaded, IOException failure);
     }
 
@@ -110,7 +110,11 @@ public final class LogLoading {
     private volatile boolean hasDamagedLogs;
     private long startMs;
 
-    /** @param askForRoles called when a postponed log has become available */
+    /**
+     * Creates a loading that has not started.
+     *
+     * @param askForRoles called when a postponed log has become available
+     */
     LogLoading(Listener listener, Runnable askForRoles, Time time) {
         this.listener = listener;
         this.askForRoles = askForRoles;
@@ -171,7 +175,7 @@ public final class LogLoading {
         return jobs.containsKey(tp);
     }
 
-    /** This log is requested: load it before others. */
+    /** Gives a requested log priority over the others that wait. */
     public void want(TopicPartition tp) {
         LoadJob job = jobs.get(tp);
         if (job != null) {
@@ -210,12 +214,14 @@ public final class LogLoading {
         return complete || directory.hadCleanShutdown();
     }
 
-    /** While this is false, no log directory gets the marker of a clean shutdown. */
+    /** Sets whether log directories may get the marker of a clean shutdown. */
     public void allowCleanShutdown(boolean allowed) {
         cleanShutdownAllowed = allowed;
     }
 
-    /** An offline directory says nothing: its replicas cannot lead. */
+    /**
+     * Returns the state of a directory at the start. An offline directory reports no loss, because its replicas cannot lead.
+     */
     LogDirAtStart atStart(LogDir dir) {
         return directories.stream()
                 .filter(directory -> directory.dir() == dir)
@@ -224,7 +230,7 @@ public final class LogLoading {
                 .orElse(new LogDirAtStart(dir.toString(), false, -1, Set.of(), null));
     }
 
-    /** Directories that may have lost records will not count as {@link #isSettled settled}. */
+    /** Keeps the directories that may have lost records from counting as {@link #isSettled settled}. */
     void keepUnclean() {
         directories.stream().filter(LogDirLoader::mayHaveLost).forEach(unclean -> incomplete.add(unclean.dir()));
     }
@@ -307,7 +313,9 @@ public final class LogLoading {
         }
     }
 
-    /** A full volume is no failure of the directory, so the other logs are still loaded. */
+    /**
+     * Handles a log whose loading lacked disk space or file descriptors. A full volume is no failure of the directory, so the other logs are still loaded.
+     */
     private void onNoSpace(LoadJob job, IOException failure) throws IOException {
         Path directory = job.directory().dir().path().resolve(LogFileNames.directoryName(job.topicPartition()));
         if (LogFileNames.list(directory).isEmpty()) {
@@ -348,7 +356,7 @@ public final class LogLoading {
                 .orElse("");
     }
 
-    /** The name in the key file of a postponed log; empty if it has none. */
+    /** The name of the master key in the key file of a postponed log; empty if it has none. */
     public String masterKeyOfPostponed(TopicPartition tp) {
         Postponed later = postponed.get(tp);
         return later == null ? "" : later.masterKey();
@@ -358,14 +366,14 @@ public final class LogLoading {
         return postponed.containsKey(tp);
     }
 
-    /** Why logs are offline that may yet be loaded. */
+    /** The postponed logs, each with the reason why it is offline. */
     public SortedMap<TopicPartition, String> postponed() {
         SortedMap<TopicPartition, String> reasons = new TreeMap<>();
         postponed.forEach((tp, later) -> reasons.put(tp, later.reason()));
         return reasons;
     }
 
-    /** Tries to load these logs on the caller's thread, which may wait for the disk and the master key. */
+    /** Tries to load the postponed logs on the caller's thread, which may wait for the disk and the master key. */
     public void retryPostponed() {
         boolean any = false;
         for (TopicPartition tp : postponed().keySet()) {

@@ -179,12 +179,14 @@ public final class LogManager implements AutoCloseable {
         tasks.start(this);
     }
 
-    /** Call after {@link #startLoading}. */
+    /** Returns the state of each log directory at the start. Call it after {@link #startLoading}. */
     public List<LogDirAtStart> atStart() {
         return dirs.all().stream().map(loading::atStart).toList();
     }
 
-    /** The controller has not been told of this start. So directories that were not shut down cleanly must stay so. */
+    /**
+     * Keeps the directories that may have lost records from being marked as cleanly shut down. Call it if the controller has not been notified of this start.
+     */
     public void keepUncleanDirs() {
         loading.keepUnclean();
     }
@@ -284,13 +286,14 @@ public final class LogManager implements AutoCloseable {
     }
 
     /**
-     * The log of a partition, created if it is missing, in the log directory that has the fewest.
+     * Returns the log of a partition, and creates a missing one in the preferred log directory or in the one with the fewest logs.
      *
      * @param topicId noted in {@code partition.metadata} if it is given
      * @param isNew whether the replica is new to this broker. One that is not, and has no log, may have it in a
      *     directory that is offline
      * @throws ApiException INCONSISTENT_TOPIC_ID if the directory belongs to another topic of this name, or the disk
      *     failed
+     * @throws DiskFullException if disk space or file descriptors are lacking
      */
     public synchronized UnifiedLog getOrCreateLog(TopicPartition tp, Optional<Uuid> topicId, boolean isNew) {
         UnifiedLog log = logs.get(tp);
@@ -335,12 +338,12 @@ public final class LogManager implements AutoCloseable {
         roomListener = listener;
     }
 
-    /** Calls that listener, which has the controller send all roles again. */
+    /** Has the controller send all roles again, through the listener for free space. */
     public void askForRoles() {
         roomListener.run();
     }
 
-    /** Asks the volumes how much room is left, and counts the file descriptors. */
+    /** Checks the free space of the volumes, and counts the file descriptors. */
     public void lookForRoom() {
         environment.descriptors().count();
         if (logsWaitForDescriptors && environment.descriptors().hasRoomForLogs()) {
@@ -413,7 +416,11 @@ public final class LogManager implements AutoCloseable {
         return Optional.ofNullable(log);
     }
 
-    /** Takes a loaded log out of service, and keeps it as a stray directory. Returns that directory. */
+    /**
+     * Takes a loaded log out of service, and keeps it as a stray directory. Returns that directory.
+     *
+     * @throws ApiException KAFKA_STORAGE_ERROR if that fails; the log directory is offline then
+     */
     public synchronized Path setAside(UnifiedLog log) {
         futureLogs.abandon(log.topicPartition());
         Path stray = deleter.setAside(log);
@@ -428,7 +435,7 @@ public final class LogManager implements AutoCloseable {
         return dirs.at(path);
     }
 
-    /** Sets the directory in which a future log of the partition will be created. */
+    /** Sets the directory in which the partition's log will be created, if it does not exist yet. */
     public void preferLogDir(TopicPartition tp, LogDir dir) {
         futureLogs.prefer(tp, dir);
     }
@@ -484,12 +491,12 @@ public final class LogManager implements AutoCloseable {
         futureLogs.abandon(tp);
     }
 
-    /** A topic's overrides changed; its logs follow. */
+    /** Applies a topic's changed overrides to its logs. */
     public void updateTopicConfig(String topic, Map<String, String> overrides) {
         configs.onTopic(topic, overrides);
     }
 
-    /** The broker's defaults changed; all logs follow, each with its own overrides. */
+    /** Applies the broker's changed defaults to all logs, each with its own overrides. */
     public void reconfigureDefaultLogConfig(LogConfig newDefault) {
         configs.onDefaults(newDefault);
     }

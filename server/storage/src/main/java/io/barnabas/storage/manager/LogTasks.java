@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 final class LogTasks {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
-    /** A volume is asked how much room is left, and the file descriptors are counted. */
+    /** The interval at which the free space is checked and the file descriptors are counted. */
     private static final long LOOK_FOR_ROOM_MS = 1_000;
 
     private final LogManagerSettings settings;
@@ -26,7 +26,7 @@ final class LogTasks {
     private final List<Future<?>> running = new ArrayList<>();
 
     /**
-     * Work that has not started.
+     * Creates the tasks without starting them.
      *
      * @param scheduler must repeat a periodic task after a failure, like {@link io.barnabas.common.GuardedScheduler}
      * @param logs the broker's logs: a view, not a copy

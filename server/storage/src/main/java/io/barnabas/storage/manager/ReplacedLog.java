@@ -23,7 +23,7 @@ public record ReplacedLog(long startOffset, long endOffset, int lastEpoch) {
                 .write(owner(stray, topicId) + " " + startOffset + " " + endOffset + " " + lastEpoch, true);
     }
 
-    /** Empty if the directory has no valid note for this topic. */
+    /** Reads the note. Returns empty if the directory has no valid one for this topic. */
     static Optional<ReplacedLog> read(Path stray, Uuid topicId) throws IOException {
         return Optional.ofNullable(new AtomicFile(stray.resolve(NAME)).read())
                 .map(CONTENT::matcher)

@@ -6,9 +6,9 @@ import java.util.TreeMap;
 
 /** The transactions of a partition by the offset they begin at: open ones, and ended ones not yet replicated. */
 final class OngoingTransactions {
-    /** First offset to producer id. */
+    /** The producer ids of the open transactions, by first offset. */
     private final TreeMap<Long, Long> open = new TreeMap<>();
-    /** First offset to the marker's offset. */
+    /** The marker offsets of the ended transactions that are not replicated yet, by first offset. */
     private final TreeMap<Long, Long> unreplicated = new TreeMap<>();
 
     void begin(long producerId, long firstOffset) {

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * when the log ended at offset 42. Not for use by two threads at a time.
  */
 public final class ProducerSnapshots {
-    /** What the names of snapshot files end with. */
+    /** The suffix of snapshot files. */
     public static final String SUFFIX = ".snapshot";
 
     private static final Logger LOG = LoggerFactory.getLogger(ProducerSnapshots.class);
@@ -34,7 +34,11 @@ public final class ProducerSnapshots {
     /** The offset of the snapshot that is not at a segment's base offset. There is at most one. */
     private long withinSegment = NONE;
 
-    /** @param offsets of the snapshots that are in the directory */
+    /**
+     * Creates the list of a directory's snapshots without reading them.
+     *
+     * @param offsets of the snapshots that are in the directory
+     */
     public ProducerSnapshots(Path directory, Collection<Long> offsets) {
         this.directory = directory;
         for (long offset : offsets) {
@@ -161,7 +165,7 @@ public final class ProducerSnapshots {
         return files.isEmpty() ? OptionalLong.empty() : OptionalLong.of(files.lastKey());
     }
 
-    /** The partition's directory was renamed. */
+    /** Follows a rename of the partition's directory that has already happened. */
     public void updateDirectory(Path newDirectory) {
         directory = newDirectory;
         files.replaceAll((offset, file) -> newDirectory.resolve(file.getFileName()));

@@ -8,10 +8,10 @@ import java.util.OptionalLong;
 
 /** The state of one producer in a partition: its epoch, its last five batches and its open transaction. */
 public final class ProducerStateEntry {
-    /** As many as a producer may have in flight on one connection. */
+    /** The number of batches that are kept: as many as a producer may have in flight on one connection. */
     public static final int NUM_BATCHES_TO_RETAIN = 5;
 
-    /** No coordinator has written a marker for this producer. */
+    /** The coordinator epoch of a producer for which no marker was written. */
     public static final int NO_COORDINATOR_EPOCH = -1;
 
     private static final long NO_OFFSET = -1L;
@@ -34,6 +34,8 @@ public final class ProducerStateEntry {
     }
 
     /**
+     * Creates an entry without batches.
+     *
      * @param lastTimestamp in ms
      * @param currentTxnFirstOffset where the open transaction begins, or -1
      */
@@ -62,7 +64,7 @@ public final class ProducerStateEntry {
         return producerId;
     }
 
-    /** -1 while it is unknown. */
+    /** The producer's epoch; -1 while it is unknown. */
     public short producerEpoch() {
         return producerEpoch;
     }
@@ -81,7 +83,7 @@ public final class ProducerStateEntry {
         lastTimestamp = timestamp;
     }
 
-    /** Where the open transaction begins. */
+    /** The first offset of the open transaction, if there is one. */
     public OptionalLong currentTxnFirstOffset() {
         return hasOngoingTransaction() ? OptionalLong.of(currentTxnFirstOffset) : OptionalLong.empty();
     }

@@ -38,6 +38,8 @@ public final class ProducerStateManager {
     private long mapEndOffset;
 
     /**
+     * Creates a state without producers.
+     *
      * @param producerIdExpirationMs producer.id.expiration.ms: after how long without a batch a producer is forgotten
      */
     public ProducerStateManager(TopicPartition topicPartition, IntSupplier producerIdExpirationMs) {
@@ -46,8 +48,7 @@ public final class ProducerStateManager {
     }
 
     /**
-     * The batch already in the log that has the same producer, epoch and sequence numbers, among the last five. Its
-     * first offset and timestamp are the answer a duplicate gets. For batches of clients only.
+     * Finds a batch with the same producer, epoch and sequence numbers among the last five in the log. The response to a duplicate has its first offset and timestamp. For batches of clients only.
      */
     public Optional<BatchMetadata> findDuplicate(RecordBatch batch) {
         if (!batch.hasProducerId()) {
@@ -213,17 +214,17 @@ public final class ProducerStateManager {
         transactions.complete(completed);
     }
 
-    /** Where the first transaction begins that is open, or whose marker is not below the high watermark. */
+    /** The first offset of the first transaction that is open, or whose marker is not below the high watermark. */
     public OptionalLong firstUnstableOffset() {
         return transactions.firstUnstableOffset();
     }
 
-    /** Where the first transaction begins that has no marker yet. */
+    /** The first offset of the first transaction that has no marker yet. */
     public OptionalLong firstUndecidedOffset() {
         return transactions.firstUndecidedOffset();
     }
 
-    /** Transactions whose markers are below it are stable from now on. */
+    /** Makes the transactions stable whose markers are below the high watermark. */
     public void onHighWatermarkUpdated(long highWatermark) {
         transactions.forgetCompletedBelow(highWatermark);
     }
@@ -287,7 +288,7 @@ public final class ProducerStateManager {
         return producers.size();
     }
 
-    /** The known producers, and those that are being verified or whose retry is awaited. */
+    /** The number of known producers, plus those that are being verified or whose retry is awaited. */
     public int entryCount() {
         return producers.size() + verifications.size() + retries.size();
     }

@@ -6,7 +6,9 @@ package io.barnabas.storage.producer;
  * started before an abort cannot open a transaction after it.
  */
 public final class VerificationGuard {
-    /** Begins no transaction. For a batch that was not verified because its transaction was open: it must still be. */
+    /**
+     * The guard that begins no transaction. It is for a batch that was not verified because its transaction was open, which it must still be.
+     */
     public static final VerificationGuard ALREADY_OPEN = new VerificationGuard();
 
     VerificationGuard() {}

@@ -65,7 +65,7 @@ final class Verifications {
         return distance != 0 && distance < HALF_OF_SEQUENCES;
     }
 
-    /** The transaction has begun or ended. */
+    /** Ends the producer's verification, because its transaction has begun or ended. */
     void end(long producerId) {
         if (!byProducer.isEmpty()) {
             byProducer.remove(producerId);

@@ -18,10 +18,7 @@ public final class DiskSpace {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
     private static final long MIB = 1024 * 1024;
 
-    /**
-     * The pause before the next try after an error that the volume's own figures do not explain, such as an exceeded
-     * quota.
-     */
+    /** The backoff after an error that the volume's own figures do not explain, such as an exceeded quota. */
     private static final long BLIND_PAUSE_MS = 10_000;
 
     private final String directory;
@@ -37,6 +34,8 @@ public final class DiskSpace {
     private volatile Runnable onRoom = () -> {};
 
     /**
+     * Creates the tracker without checking the volume.
+     *
      * @param directory for the log
      * @param reserve free bytes to keep; 0 to continue until the volume is full
      */
@@ -59,11 +58,11 @@ public final class DiskSpace {
      * @param usableBytes what this process may still write
      */
     public record Room(long usableBytes, long totalBytes) {
-        /** Before the first look, or after a failed one. */
+        /** The value before the first check, or after a failed one. */
         public static final Room UNKNOWN = new Room(-1, -1);
     }
 
-    /** The room at the last {@link #look}. It does not ask the volume, which could block. */
+    /** The space at the last check. It does not access the volume, which could block. */
     public Room lastRoom() {
         return room;
     }
@@ -134,7 +133,7 @@ public final class DiskSpace {
         }
     }
 
-    /** A write failed because the volume is full, although it was granted. */
+    /** Marks the volume as full, because a write that was granted has failed for lack of space. */
     public synchronized void onNoSpace() {
         long usable = 0;
         long total = 0;

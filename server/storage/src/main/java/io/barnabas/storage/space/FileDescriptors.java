@@ -22,7 +22,9 @@ import org.slf4j.LoggerFactory;
  * the estimate, and must be called periodically. Thread-safe.
  */
 public final class FileDescriptors {
-    /** Of this process. All of its brokers share the limit. It is only known on Linux: elsewhere nothing is refused. */
+    /**
+     * The file descriptors of this process. All of its brokers share the limit. It is only known on Linux: elsewhere nothing is refused.
+     */
     public static final FileDescriptors PROCESS = new FileDescriptors(FileDescriptors::readUsage);
 
     public static final String ADVICE = "Raise the limit of open files to 100000 or more (ulimit -n, LimitNOFILE)";
@@ -33,10 +35,12 @@ public final class FileDescriptors {
 
     /** The uses that can be refused, in the order in which they are. */
     public enum Use {
-        /** Refused first. Otherwise one large topic would lock out all clients, also the one that deletes it. */
+        /**
+         * A new log, which is refused first. Otherwise one large topic would lock out all clients, also the one that deletes it.
+         */
         LOG(2),
         CLIENT_CONNECTION(1),
-        /** On a listener that only brokers use. */
+        /** A connection on a listener that only brokers use. */
         BROKER_CONNECTION(0.5);
 
         private final double reserves;
@@ -64,7 +68,7 @@ public final class FileDescriptors {
         this.source = source;
     }
 
-    /** For logs whose files need no descriptors. */
+    /** Returns an instance that refuses nothing, for logs whose files need no descriptors. */
     public static FileDescriptors unlimited() {
         return new FileDescriptors(() -> new Usage(0, Long.MAX_VALUE));
     }
@@ -80,7 +84,9 @@ public final class FileDescriptors {
         return false;
     }
 
-    /** A descriptor of {@link #tryTake} is closed. Without this call, the next {@link #count} notices it. */
+    /**
+     * Reports that a descriptor of {@link #tryTake} is closed. Without this call, the next {@link #count} notices it.
+     */
     public void release() {
         open.decrementAndGet();
     }
@@ -105,7 +111,9 @@ public final class FileDescriptors {
         return limit < LOW_LIMIT;
     }
 
-    /** Asks the operating system for the limit and the open descriptors. Not for event loops: it may list a directory. */
+    /**
+     * Reads the limit and the number of open descriptors from the operating system. Not for event loops: it may list a directory.
+     */
     public synchronized void count() {
         long before = open.get();
         try {
@@ -156,7 +164,9 @@ public final class FileDescriptors {
         return use.name().toLowerCase(Locale.ROOT);
     }
 
-    /** The JDK's MXBean has both numbers too, but it always lists the directory, and its classes slow down the start. */
+    /**
+     * Reads the open descriptors and their limit from {@code /proc}. The JDK's MXBean has both numbers too, but it always lists the directory, and its classes slow down the start.
+     */
     private static Usage readUsage() throws IOException {
         Path directory = Path.of("/proc/self/fd");
         if (!Files.isDirectory(directory)) {

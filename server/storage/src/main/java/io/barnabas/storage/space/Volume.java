@@ -10,10 +10,10 @@ public interface Volume {
     /** Bytes that this process may still write. */
     long usableBytes() throws IOException;
 
-    /** Bytes that it has. */
+    /** The size of the volume, in bytes. */
     long totalBytes() throws IOException;
 
-    /** The volume of a directory that is there. One system call per question. */
+    /** The volume of an existing directory. Each query is one system call. */
     static Volume of(Path directory) {
         return new Volume() {
             private volatile FileStore store;

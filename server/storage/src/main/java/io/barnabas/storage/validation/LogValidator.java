@@ -31,6 +31,8 @@ public final class LogValidator {
     private final BufferSupplier buffers;
 
     /**
+     * Creates the validator of one partition.
+     *
      * @param buffers where decompression takes its arrays from; may be shared by all partitions
      */
     public LogValidator(TopicPartition topicPartition, BufferSupplier buffers) {
@@ -85,7 +87,7 @@ public final class LogValidator {
         }
     }
 
-    /** Control batches stay unchanged unless they are compressed. */
+    /** Whether this is an uncompressed control batch, which keeps its form whatever the topic's codec is. */
     private static boolean leftUncompressed(RecordBatch batch) {
         return batch.isControlBatch() && !batch.isCompressed();
     }

@@ -13,7 +13,7 @@ import java.util.Iterator;
 public final class ProduceRequestRecords {
     private static final short FIRST_VERSION_OF_BATCHES = 3;
     private static final short FIRST_VERSION_WITH_ZSTD = 7;
-    /** Of a record of magic 0 without key and value. */
+    /** The size of a record of magic 0 without key and value. */
     private static final int MIN_RECORD_BYTES = 14;
 
     private ProduceRequestRecords() {}

@@ -11,7 +11,7 @@ import java.util.List;
 
 /** The checks of the single records of one batch, in one loop that allocates nothing as long as records are good. */
 final class RecordChecks {
-    /** How many refused records are listed; a batch that unpacks to millions of them is refused all the same. */
+    /** The most refused records that are listed. A batch that unpacks to millions of them is refused all the same. */
     static final int MAX_RECORD_ERRORS = 1000;
 
     private final TopicPartition topicPartition;

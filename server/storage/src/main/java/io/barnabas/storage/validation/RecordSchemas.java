@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
  * deserializers, the header wins. A missing key or value has no schema.
  */
 public final class RecordSchemas {
-    /** Different unknown ids of one batch that are looked up. Normal batches have one or two. */
+    /** The most unknown ids of one batch that are looked up. Normal batches have one or two. */
     private static final int MAX_IDS = 100;
 
     private static final int MAX_ERRORS = RecordChecks.MAX_RECORD_ERRORS;
@@ -103,7 +103,7 @@ public final class RecordSchemas {
         private final String name;
         private final String headerName;
         private final ByteBuffer header;
-        /** Null if it is missing or not validated. */
+        /** The first bytes of the field; null if it is missing or not validated. */
         private ByteBuffer start;
 
         private boolean hasHeader;
@@ -119,7 +119,9 @@ public final class RecordSchemas {
             hasHeader = false;
         }
 
-        /** Every header of that name is checked, because some deserializers read the first and others the last. */
+        /**
+         * Checks a header if it names the field's schema. Every such header is checked, because some deserializers read the first and others the last.
+         */
         void onHeader(ByteBuffer found, ByteBuffer value) {
             if (start != null && found.equals(header)) {
                 hasHeader = true;
@@ -176,7 +178,7 @@ public final class RecordSchemas {
     }
 
     /**
-     * Decides about the batch, after questions to the registry if there are ids that are not known yet.
+     * Decides about the batch, after requests to the registry if there are ids that are not known yet.
      *
      * @return completes with null if all ids exist, else with the error for the producer; never fails
      */
@@ -208,7 +210,9 @@ public final class RecordSchemas {
                 inOrder);
     }
 
-    /** All producers retry after this error, and none refreshes its metadata because of it. */
+    /**
+     * Creates the error for ids that could not be checked. All producers retry after this error, and none refreshes its metadata because of it.
+     */
     private static RecordValidationException noAnswer() {
         return new RecordValidationException(
                 Errors.NOT_ENOUGH_REPLICAS,

@@ -13,7 +13,7 @@ import java.util.UUID;
 public record SchemaId(int id, UUID guid) {
     /** The record header that names the key's schema in place of the key's first bytes. */
     public static final String KEY_HEADER = "__key_schema_id";
-    /** The same for the value. */
+    /** The record header that names the value's schema in place of the value's first bytes. */
     public static final String VALUE_HEADER = "__value_schema_id";
 
     public static SchemaId of(int id) {

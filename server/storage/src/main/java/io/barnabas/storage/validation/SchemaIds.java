@@ -2,17 +2,17 @@ package io.barnabas.storage.validation;
 
 import java.util.concurrent.CompletableFuture;
 
-/** Tells which schema ids exist in a schema registry. Thread-safe. */
+/** Looks up which schema ids exist in a schema registry. Thread-safe. */
 public interface SchemaIds {
-    /** The result of a question. */
+    /** The result of a lookup. */
     enum Answer {
         EXISTS,
         UNKNOWN,
-        /** The registry did not answer, or with an error. */
+        /** The registry did not respond, or responded with an error. */
         NONE
     }
 
-    /** For brokers without a schema registry. */
+    /** The implementation for brokers without a schema registry, whose lookups have no result. */
     SchemaIds UNAVAILABLE = new SchemaIds() {
         @Override
         public boolean isKnown(SchemaId id) {
@@ -25,11 +25,11 @@ public interface SchemaIds {
         }
     };
 
-    /** Whether the id is known to exist, without a question to the registry. */
+    /** Whether the id is known to exist, without a request to the registry. */
     boolean isKnown(SchemaId id);
 
     /**
-     * Asks the registry. Never blocks.
+     * Looks the id up in the registry. Never blocks.
      *
      * @return completes within some seconds, on any thread; never fails
      */

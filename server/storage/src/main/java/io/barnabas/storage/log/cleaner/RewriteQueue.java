@@ -14,12 +14,12 @@ final class RewriteQueue {
 
     private final Queue<Task> waiting = new ArrayDeque<>();
     private volatile Runnable urgentWork = () -> {};
-    /** The rewriter's thread while it works. Logs that are being loaded are erased on other threads. */
+    /** The rewriter's thread while it works, or null. Logs that are being loaded are erased on other threads. */
     private volatile Thread worker;
 
     private boolean givesWay;
 
-    /** Thread-safe. */
+    /** Queues work on a log of this size in bytes. Thread-safe. */
     synchronized void add(long bytes, Runnable work) {
         waiting.add(new Task(bytes, work));
     }
@@ -28,7 +28,7 @@ final class RewriteQueue {
         urgentWork = work;
     }
 
-    /** Does nothing if all tasks have run within others. */
+    /** Runs the oldest task. Does nothing if all tasks have run within others. */
     void runOldest() {
         Task task = takeOldest();
         if (task != null) {
@@ -36,7 +36,11 @@ final class RewriteQueue {
         }
     }
 
-    /** @param mayGiveWay false if only the urgent work may interrupt it */
+    /**
+     * Runs work on the calling thread, which counts as the rewriter's thread meanwhile.
+     *
+     * @param mayGiveWay false if only the urgent work may interrupt it
+     */
     void run(Runnable work, boolean mayGiveWay) {
         worker = Thread.currentThread();
         givesWay = mayGiveWay;
@@ -47,7 +51,9 @@ final class RewriteQueue {
         }
     }
 
-    /** Called before each read of a log with this size, without its lock. */
+    /**
+     * Runs the urgent work and the tasks on logs of at most half this size. It is called before each read of a log, without its lock.
+     */
     void giveWay(long bytes) {
         if (worker != Thread.currentThread()) {
             return;

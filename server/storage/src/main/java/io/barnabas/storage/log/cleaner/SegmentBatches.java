@@ -23,11 +23,19 @@ final class SegmentBatches {
     /** Processes one batch, which is valid during the call only. */
     @FunctionalInterface
     interface Visitor {
-        /** @return false to stop */
+        /**
+         * Processes the next batch.
+         *
+         * @return false to stop
+         */
         boolean visit(RecordBatch batch) throws IOException;
     }
 
-    /** @param guard checked before each read and notified of the bytes read */
+    /**
+     * Creates a reader with a buffer of this size in bytes.
+     *
+     * @param guard checked before each read and notified of the bytes read
+     */
     SegmentBatches(int bufferSize, CleaningGuard guard) {
         this(bufferSize, guard, () -> {});
     }
@@ -73,7 +81,7 @@ final class SegmentBatches {
         return true;
     }
 
-    /** At least one whole batch. */
+    /** Reads at least one whole batch from the position. */
     private MemoryRecords read(LogSegment segment, FileRecords records, int position) throws IOException {
         MemoryRecords read = fill(records, position);
         int size = read.firstBatchSize();

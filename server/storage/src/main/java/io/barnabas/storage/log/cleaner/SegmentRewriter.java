@@ -38,7 +38,7 @@ public final class SegmentRewriter implements AutoCloseable {
     private final Throttler throttler;
 
     /**
-     * What a log has after an erasure.
+     * The result of an erasure in one log.
      *
      * @param readBytes in which no key was found when they were read last
      * @param movesEnd see {@link BatchEraser#movesEnd}
@@ -47,7 +47,7 @@ public final class SegmentRewriter implements AutoCloseable {
     public record Erased(long readBytes, boolean movesEnd, BatchEraser.Left left) {}
 
     /**
-     * What a part of a log has.
+     * The result of a search for keys in a part of a log.
      *
      * @param nextOffset where the next part begins; -1 at the end of the log
      */
@@ -61,7 +61,7 @@ public final class SegmentRewriter implements AutoCloseable {
         return queue;
     }
 
-    /** Follows {@code log.cleaner.io.max.bytes.per.second}. */
+    /** Sets the rate limit to a new value of {@code log.cleaner.io.max.bytes.per.second}. */
     public void updateRate(double bytesPerSecond) {
         throttler.updateRate(bytesPerSecond);
     }
@@ -72,6 +72,8 @@ public final class SegmentRewriter implements AutoCloseable {
      * The exception is {@link Erased#left}: a batch that cannot be rewritten stays, and so does a segment whose structure is damaged.
      *
      * @param onRemoved gets the number of records for each segment that is replaced
+     * @throws ReplacementAbortedException if the log is being cleaned, truncated or closed, or the work is cancelled
+     * @throws IOException if the disk fails, or has no space for the copy of a segment
      */
     public Erased erase(
             UnifiedLog log, KeyHashes keys, long endOffset, BooleanSupplier cancelled, LongConsumer onRemoved)
@@ -92,7 +94,12 @@ public final class SegmentRewriter implements AutoCloseable {
         }
     }
 
-    /** Takes one step towards the encryption that the log's settings ask for. Returns false when there is none left. */
+    /**
+     * Takes one step towards the encryption that the log's settings require. Returns false when there is none left.
+     *
+     * @throws ReplacementAbortedException if the log is being cleaned, truncated or closed
+     * @throws IOException if the disk fails, or has no space for the copy of a segment
+     */
     public boolean recode(UnifiedLog log) throws IOException {
         log.encryption().updateKey();
         try (SegmentReplacement replacement = log.replacements().begin()) {
@@ -160,7 +167,7 @@ public final class SegmentRewriter implements AutoCloseable {
         private final SegmentReplacement replacement;
         private final CleaningGuard guard;
         private final SegmentBatches batches;
-        /** Behind the last batch that was read. */
+        /** The offset after the last batch that was read. */
         private long nextOffset;
 
         Pass(UnifiedLog log, SegmentReplacement replacement, BooleanSupplier cancelled) {
@@ -172,7 +179,7 @@ public final class SegmentRewriter implements AutoCloseable {
             this.batches = new SegmentBatches(IO_BYTES, guard, () -> queue.giveWay(logBytes));
         }
 
-        /** Returns the bytes in which it has found no key. */
+        /** Erases the keys from one segment. Returns the bytes in which it has found no key. */
         long erase(LogSegment listed, BatchEraser eraser, long endOffset, LongConsumer onRemoved) throws IOException {
             try {
                 NeededBatches needed = new NeededBatches(Math.min(endOffset, log.lastStableOffset()));
@@ -198,7 +205,7 @@ public final class SegmentRewriter implements AutoCloseable {
             }
         }
 
-        /** Reads to the end in any case, to count the batches. */
+        /** Whether the segment has one of the keys. It reads to the end in any case, to count the batches. */
         private boolean hasKeys(LogSegment segment, BatchEraser eraser, NeededBatches needed) throws IOException {
             boolean[] found = {false};
             visit(segment, batch -> {
@@ -250,7 +257,11 @@ public final class SegmentRewriter implements AutoCloseable {
             });
         }
 
-        /** @param change returns null to leave a batch out */
+        /**
+         * Replaces a segment with a copy of its changed batches, and returns the copy.
+         *
+         * @param change returns null to leave a batch out
+         */
         LogSegment rewrite(LogSegment segment, UnaryOperator<RecordBatch> change) throws IOException {
             if (!log.logDir().space().hasRoomFor(segment.size())) {
                 throw new IOException("Log directory " + log.logDir() + " has no room for a copy of a segment");

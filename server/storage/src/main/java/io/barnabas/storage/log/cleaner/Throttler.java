@@ -16,7 +16,11 @@ final class Throttler {
     private long periodStartNs;
     private double observed;
 
-    /** @param pause waits for so many nanoseconds, or less when there is nothing to wait for any more */
+    /**
+     * Creates a throttler with this rate limit.
+     *
+     * @param pause waits for so many nanoseconds, or less when there is nothing to wait for any more
+     */
     Throttler(double bytesPerSecond, Time time, LongConsumer pause) {
         this.bytesPerSecond = bytesPerSecond;
         this.time = time;

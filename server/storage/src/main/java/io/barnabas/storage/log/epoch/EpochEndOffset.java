@@ -7,6 +7,6 @@ package io.barnabas.storage.log.epoch;
  * @param endOffset the first offset after it, or -1
  */
 public record EpochEndOffset(int epoch, long endOffset) {
-    /** The log does not know it. */
+    /** The result for an epoch that the log does not know. */
     public static final EpochEndOffset UNDEFINED = new EpochEndOffset(-1, -1L);
 }

@@ -27,7 +27,7 @@ public final class LeaderEpochFileCache {
     private volatile List<EpochEntry> epochs;
     private volatile boolean dirty;
 
-    /** The file holds entries that are not in force any more. */
+    /** Whether the file differs from the entries in memory. */
     private boolean stale;
 
     /** Reads the checkpoint file. Entries that contradict later ones are dropped. */
@@ -43,7 +43,11 @@ public final class LeaderEpochFileCache {
         epochs = List.copyOf(read);
     }
 
-    /** Notes that {@code epoch} starts at {@code startOffset}; does nothing if that epoch is already the latest. */
+    /**
+     * Notes that {@code epoch} starts at {@code startOffset}; does nothing if that epoch is already the latest.
+     *
+     * @throws IllegalArgumentException if the epoch or the offset is negative
+     */
     public synchronized void assign(int epoch, long startOffset) throws IOException {
         if (epoch < 0 || startOffset < 0) {
             throw new IllegalArgumentException(
@@ -96,7 +100,7 @@ public final class LeaderEpochFileCache {
     }
 
     /**
-     * Where {@code requestedEpoch} ends.
+     * Finds the end offset of {@code requestedEpoch}.
      *
      * <ul>
      *   <li>It is the latest epoch: it ends at the end of the log.

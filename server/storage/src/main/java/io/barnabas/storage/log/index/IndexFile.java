@@ -39,7 +39,9 @@ abstract class IndexFile {
     private final int entrySize;
     private volatile Path file;
 
-    /** -1 until the file has been checked. Written after the entries that it counts, so that readers see them. */
+    /**
+     * The number of entries; -1 until the file has been checked. Written after the entries that it counts, so that readers see them.
+     */
     private volatile int entries = -1;
 
     private volatile Run tail;
@@ -49,7 +51,7 @@ abstract class IndexFile {
     /** How many entries the file holds; touched by the writer only. */
     private int written;
 
-    /** The file may be longer than its entries: preallocated, or cut in memory only. */
+    /** Whether the file may be longer than its entries: preallocated, or cut in memory only. */
     private boolean oversized;
 
     private boolean synced = true;
@@ -119,7 +121,9 @@ abstract class IndexFile {
         return (int) (offset - baseOffset);
     }
 
-    /** Where the next entry goes; {@link #appended} publishes it. The caller holds this object's monitor. */
+    /**
+     * Returns the buffer for the next entry, which {@link #appended} publishes. The caller holds this object's monitor.
+     */
     final ByteBuffer nextSlot() throws IOException {
         int count = entries();
         Run run = tail;
@@ -169,7 +173,7 @@ abstract class IndexFile {
         oversized = false;
     }
 
-    /** As {@link #trimToValidSize}, but leaves everything as it is where there is no room for it. */
+    /** Cuts the file to its entries like {@link #trimToValidSize}, unless there is no space to write them. */
     public final synchronized void maybeTrimToValidSize() throws IOException {
         if (entries >= 0 && writeTailIfThereIsRoom()) {
             trimToValidSize();
@@ -330,7 +334,9 @@ abstract class IndexFile {
         return count;
     }
 
-    /** An index that was never cut to size, as after a crash, ends in zeros: these are not entries. */
+    /**
+     * Counts the entries of the file. An index that was never cut to size, as after a crash, ends in zeros, which are not entries.
+     */
     private int validEntries(FileChannel channel) throws IOException {
         int count = (int) (Math.min(channel.size(), Integer.MAX_VALUE - entrySize) / entrySize);
         if (count == 0 || key(read(channel, count - 1, 1), 0) != 0) {
@@ -356,7 +362,9 @@ abstract class IndexFile {
         entries = count;
     }
 
-    /** If the disk is full, the entries stay in memory. The log refuses appends long before they become many. */
+    /**
+     * Writes the entries that the file lacks, or returns false and keeps them in memory if the disk is full. The log refuses appends long before they become many.
+     */
     private boolean writeTailIfThereIsRoom() throws IOException {
         try {
             writeTail();

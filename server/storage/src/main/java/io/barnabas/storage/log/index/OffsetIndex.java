@@ -52,7 +52,11 @@ public final class OffsetIndex extends IndexFile {
         return bound == null ? null : parse(bound);
     }
 
-    /** Adds an entry. {@code offset} must be greater than the last one. */
+    /**
+     * Adds an entry.
+     *
+     * @throws IllegalArgumentException if the offset is not greater than the last one, or too far from the base offset
+     */
     public synchronized void append(long offset, int position) throws IOException {
         int relative = relativeOffset(offset);
         OffsetPosition last = lastEntry();

@@ -44,6 +44,7 @@ public final class TimeIndex extends IndexFile {
      * Adds an entry if {@code timestamp} is greater than the last one.
      *
      * @param useLastSlot true when the segment is rolled
+     * @throws IllegalArgumentException if the index is full, or the offset is too far from the base offset
      */
     public synchronized void maybeAppend(TimeIndexEntry next, boolean useLastSlot) throws IOException {
         if (next.timestamp() <= lastEntry().timestamp()) {

@@ -24,7 +24,7 @@ public final class TransactionIndex {
 
     private volatile Path file;
 
-    /** -1 until the file has been checked. */
+    /** The number of entries in the file; -1 until it has been checked. */
     private volatile int entries = -1;
 
     /** The newest entries, which are not written yet because the disk was full. */
@@ -74,7 +74,7 @@ public final class TransactionIndex {
         }
     }
 
-    /** That of all entries, as they were loaded or appended. */
+    /** The checksum of all entries, as they were loaded or appended. */
     public Checksum checksum() {
         return checksum;
     }
@@ -158,7 +158,7 @@ public final class TransactionIndex {
         // Read these before the count, so that a concurrently written entry is seen twice instead of missed.
         private final List<AbortedTxn> waiting = new ArrayList<>(unwritten);
         private final int count;
-        /** Null without written entries. */
+        /** The open file; null without written entries. */
         private final FileChannel channel;
 
         private ByteBuffer block;
@@ -169,7 +169,7 @@ public final class TransactionIndex {
             channel = count == 0 ? null : FileChannel.open(file, StandardOpenOption.READ);
         }
 
-        /** Returns null at the end. */
+        /** Returns the next entry, or null at the end. */
         AbortedTxn next() throws IOException {
             if (read == count) {
                 return waiting.isEmpty() ? null : waiting.remove(0);
@@ -248,8 +248,9 @@ public final class TransactionIndex {
     }
 
     /**
-     * Throws {@link CorruptIndexException} if the entries are not in the order in which they were appended, or do not
-     * fit the segment that starts at {@code baseOffset}.
+     * Checks the file for damage.
+     *
+     * @throws CorruptIndexException if an entry is incomplete, out of order, or below {@code baseOffset}
      */
     public void sanityCheck(long baseOffset) throws IOException {
         if (!Files.exists(file)) {

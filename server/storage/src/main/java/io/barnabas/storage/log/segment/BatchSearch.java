@@ -24,7 +24,7 @@ final class BatchSearch {
         this.timeIndex = timeIndex;
     }
 
-    /** See {@link LogSegment#batches}. */
+    /** Returns a cursor over the batches from a position on. */
     FileBatchCursor batches(int position) throws IOException {
         int size = log.size();
         if (position < 0) {
@@ -33,7 +33,7 @@ final class BatchSearch {
         return log.slice(0, size).batches(Math.min(position, size));
     }
 
-    /** See {@link LogSegment#translateOffset}. */
+    /** Finds the batch that holds the offset, or the first one after it; null if there is none. */
     FileBatchCursor find(long offset) throws IOException {
         // An entry below the offset, so that the wanted batch can be compared with the one before it.
         OffsetPosition entry = offsetIndex.lookup(offset - 1);
@@ -67,7 +67,7 @@ final class BatchSearch {
     }
 
     /**
-     * Like {@link #find(long)}, for a reader that goes on behind the result. It also checks what follows.
+     * Finds a batch like {@link #find(long)}, for a reader that goes on behind the result. It also checks what follows.
      *
      * @param endOffset the first offset above the segment
      */
@@ -100,7 +100,7 @@ final class BatchSearch {
                 && cursor.header().lastOffset() <= entry.offset();
     }
 
-    /** See {@link LogSegment#readNextOffset}. */
+    /** Returns the offset after the last batch; -1 if the end of the segment is damaged. */
     long nextOffset() throws IOException {
         if (log.size() == 0) {
             return offsetIndex.baseOffset();

@@ -29,7 +29,7 @@ final class LogFile {
     private volatile FileChannel file;
     /** The file, or its plaintext. */
     private volatile FileChannel channel;
-    /** Null if it is not encrypted. */
+    /** The key of the file; null if it is not encrypted. */
     private volatile SegmentKey key;
 
     private volatile int size;
@@ -235,7 +235,7 @@ final class LogFile {
         return channel != null && !closed;
     }
 
-    /** See {@link LogSegment#restore}. */
+    /** Writes the file again after another program has removed it. See {@link LogSegment#restore}. */
     void restore(Lock logLock, Runnable beforeSwitch) throws IOException {
         if (channel == null && size == 0) {
             use(create(path, 0).file, null);

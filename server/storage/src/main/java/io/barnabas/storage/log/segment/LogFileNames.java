@@ -31,22 +31,22 @@ public final class LogFileNames {
     /** The whole name of an empty file in a log in which an erasure has left empty batches. Apache Kafka ignores it. */
     public static final String EMPTY_BATCHES = "empty-batches";
 
-    /** A file that a later step removes from disk. */
+    /** The suffix of a file that a later step removes from disk. */
     public static final String DELETED = ".deleted";
 
-    /** A file that a cleaner was still writing. */
+    /** The suffix of a file that a cleaner is still writing. */
     public static final String CLEANED = ".cleaned";
 
-    /** A complete replacement that was about to be swapped in. */
+    /** The suffix of a complete replacement that is about to be swapped in. */
     public static final String SWAP = ".swap";
 
-    /** The directory of a partition that is being deleted. */
+    /** The suffix of the directory of a partition that is being deleted. */
     public static final String DELETE_DIR = "-delete";
 
-    /** A replica that is being moved into this log directory. */
+    /** The suffix of the directory of a replica that is being moved into this log directory. */
     public static final String FUTURE_DIR = "-future";
 
-    /** A log, or the tail of one, that is set aside for the operator. */
+    /** The suffix of the directory of a log, or the tail of one, that is set aside for the operator. */
     public static final String STRAY_DIR = "-stray";
 
     public static final int MAX_DIR_NAME = 255;
@@ -55,13 +55,13 @@ public final class LogFileNames {
 
     private LogFileNames() {}
 
-    /** 20 digits, so that names sort as their offsets do. */
+    /** Formats an offset with 20 digits, so that names sort as their offsets do. */
     public static String prefix(long offset) {
         String digits = Long.toString(offset);
         return "0".repeat(DIGITS - digits.length()) + digits;
     }
 
-    /** {@code directory/<20 digits><suffix>}. */
+    /** The path of a segment's file: {@code directory/<20 digits><suffix>}. */
     public static Path file(Path directory, long baseOffset, String suffix) {
         return directory.resolve(prefix(baseOffset) + suffix);
     }
@@ -103,25 +103,24 @@ public final class LogFileNames {
                 || suffix.equals(UNFLUSHED);
     }
 
-    /** {@code topic-partition}. */
+    /** The name of a partition's directory: {@code topic-partition}. */
     public static String directoryName(TopicPartition tp) {
         return tp.topic() + "-" + tp.partition();
     }
 
     /**
-     * {@code topic-partition.<unique id>-delete}, with the topic cut if the name would grow too long for a file
-     * system.
+     * The directory name of a deleted log: {@code topic-partition.<unique id>-delete}. A long topic name is shortened.
      */
     public static String deleteDirectoryName(TopicPartition tp, String uniqueId) {
         return markedDirectoryName(tp, uniqueId, DELETE_DIR);
     }
 
-    /** Of a log that is to take the place of one in another log directory; shortened where the topic's name is long. */
+    /** The directory name of a log that is to replace one in another log directory. A long topic name is shortened. */
     public static String futureDirectoryName(TopicPartition tp, String uniqueId) {
         return markedDirectoryName(tp, uniqueId, FUTURE_DIR);
     }
 
-    /** Of a log, or the tail of one, that is set aside; shortened where the topic's name is long. */
+    /** The directory name of a log, or the tail of one, that is set aside. A long topic name is shortened. */
     public static String strayDirectoryName(TopicPartition tp, String uniqueId) {
         return markedDirectoryName(tp, uniqueId, STRAY_DIR);
     }

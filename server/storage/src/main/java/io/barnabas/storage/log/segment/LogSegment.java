@@ -44,10 +44,10 @@ public final class LogSegment {
     /** The largest time stamp of the first batch. -1 if there is none, -2 until it has been looked up. */
     private long rollingBasedTimestamp = -2L;
 
-    /** Null while nothing is appended. */
+    /** The positions of the newest batches; null while nothing is appended. */
     private volatile RecentBatches recentBatches;
 
-    /** Null until it has been read from the time index. */
+    /** The largest time stamp with its offset; null until it has been read from the time index. */
     private volatile TimeIndexEntry maxTimestampSoFar;
 
     private LogSegment(Path directory, long baseOffset, SegmentConfig config, LogFile log, String mark) {
@@ -120,7 +120,7 @@ public final class LogSegment {
         return key() != null;
     }
 
-    /** Null if it is not encrypted. */
+    /** The key of the segment; null if it is not encrypted. */
     public SegmentKey key() {
         return log.key();
     }
@@ -133,7 +133,11 @@ public final class LogSegment {
         return log.takesAppends(topicKey);
     }
 
-    /** Call before the first append to an empty segment. It gets a new key, or none if {@code topicKey} is null. */
+    /**
+     * Prepares an empty segment for its first append. It gets a new key, or none if {@code topicKey} is null.
+     *
+     * @throws IllegalStateException if the segment has records
+     */
     public void begin(TopicKey topicKey) throws IOException {
         log.begin(topicKey);
     }
@@ -288,13 +292,14 @@ public final class LogSegment {
     }
 
     /**
-     * The batches from the one that holds {@code startOffset} on.
+     * Reads the batches from the one that holds {@code startOffset} on.
      *
      * @param endOffset the first offset above this segment
      * @param maxSize a limit in bytes
      * @param maxPosition where reading must stop in the file
      * @param minOneMessage true to return the first batch even if it is larger than {@code maxSize}
      * @return null if all offsets of this segment are below {@code startOffset}
+     * @throws CorruptRecordException if damage hides the first batch
      */
     public SegmentSlice read(long startOffset, long endOffset, int maxSize, int maxPosition, boolean minOneMessage)
             throws IOException {
@@ -474,7 +479,7 @@ public final class LogSegment {
         return "LogSegment(baseOffset=" + baseOffset + ", size=" + size() + ")";
     }
 
-    /** The state of the scan after a recovery. */
+    /** Sets the bytes since the last index entry, after a recovery. */
     void recovered(int bytesSinceLastEntry) {
         bytesSinceLastIndexEntry = bytesSinceLastEntry;
     }
@@ -487,7 +492,7 @@ public final class LogSegment {
         return config.indexIntervalBytes();
     }
 
-    /** The largest time stamp of the part that is not read again. */
+    /** Sets the largest time stamp to that of the part which recovery does not read again. */
     void resumeMaxTimestamp(TimeIndexEntry max) {
         maxTimestampSoFar = max;
     }

@@ -21,7 +21,7 @@ final class RecentBatches {
      */
     record Place(long offset, int position, int sizeInBytes) {}
 
-    /** The batch is in the file. */
+    /** Records a batch that is in the file, in place of the oldest entry. */
     void add(Place place) {
         places.set(next, place);
         next = (next + 1) % CAPACITY;

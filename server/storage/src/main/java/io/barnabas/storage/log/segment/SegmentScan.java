@@ -93,7 +93,12 @@ public final class SegmentScan {
         throwIfDamaged(false);
     }
 
-    /** @param mayBePreallocated whether zeros instead of a batch are the end of the segment */
+    /**
+     * Checks every batch, and changes nothing.
+     *
+     * @param mayBePreallocated whether zeros instead of a batch are the end of the segment
+     * @throws CorruptRecordException if a batch is damaged or out of order
+     */
     public void throwIfDamaged(boolean mayBePreallocated) throws IOException {
         BatchReader reader = new BatchReader(segment.log());
         long nextOffset = segment.baseOffset();
@@ -140,7 +145,7 @@ public final class SegmentScan {
     }
 
     /**
-     * Call before memory is allocated for the batch at a position. One flipped bit in its length could exhaust the heap.
+     * Verifies a large batch before memory is allocated for it. One flipped bit in its length could exhaust the heap.
      *
      * @throws CorruptRecordException if the batch is large, and its checksum does not fit
      */
@@ -180,7 +185,9 @@ public final class SegmentScan {
         return indexed != null ? indexed : searchMaxTimestamp(startOffset);
     }
 
-    /** The indexed record may have been deleted or compacted. */
+    /**
+     * Searches the batches for the largest time stamp, because the indexed record may have been deleted or compacted.
+     */
     private TimestampAndOffset searchMaxTimestamp(long startOffset) throws IOException {
         TimestampAndOffset max = null;
         FileBatchCursor cursor = segment.translateOffset(startOffset);
@@ -211,7 +218,9 @@ public final class SegmentScan {
         return firstMatch(batch, record -> record.timestamp() >= timestamp && record.offset() >= startingOffset);
     }
 
-    /** Skips keys, values and headers, because they can unpack to more than the heap holds. Returns null if no record matches. */
+    /**
+     * Returns the first record that passes the test, or null. It skips keys, values and headers, because they can unpack to more than the heap holds.
+     */
     private static TimestampAndOffset firstMatch(RecordBatch batch, Predicate<TimestampAndOffset> test) {
         int epoch = batch.partitionLeaderEpoch();
         if (batch.magic() < RecordBatch.MAGIC_VALUE_V2) {

@@ -8,6 +8,6 @@ package io.barnabas.storage.log.segment;
  * @param leaderEpoch the leader epoch of its batch; -1 if unknown
  */
 public record TimestampAndOffset(long timestamp, long offset, int leaderEpoch) {
-    /** There is no such record. */
+    /** The result if there is no such record. */
     public static final TimestampAndOffset NOT_FOUND = new TimestampAndOffset(-1, -1, -1);
 }
