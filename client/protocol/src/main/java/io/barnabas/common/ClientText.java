@@ -2,14 +2,16 @@ package io.barnabas.common;
 
 /** Bounds the names that clients choose, where the broker keeps them after the request. */
 public final class ClientText {
-    /** More than the longest name of a topic. The protocol allows 32,767 characters. */
+    /** The longest name that is kept, which is more than that of any topic. The protocol allows 32,767 characters. */
     public static final int MAX_CHARS = 256;
 
     private static final int KEPT_CHARS = 240;
 
     private ClientText() {}
 
-    /** Returns at most {@link #MAX_CHARS}. A longer name ends with its hash code, so that it still differs from others. Null stays. */
+    /**
+     * Shortens a name to at most {@link #MAX_CHARS} characters. A longer name ends with its hash code, so that it still differs from others. Null stays.
+     */
     public static String shorten(String name) {
         return name == null || name.length() <= MAX_CHARS
                 ? name

@@ -6,7 +6,9 @@ public final class Durations {
 
     private Durations() {}
 
-    /** At most a century, so that neither the sum with a time nor the conversion to nanoseconds overflows. */
+    /**
+     * Limits a duration to a century, so that neither the sum with a time nor the conversion to nanoseconds overflows.
+     */
     public static long bounded(long durationMs) {
         return Math.min(durationMs, CENTURY_MS);
     }

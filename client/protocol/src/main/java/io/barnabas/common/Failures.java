@@ -19,7 +19,7 @@ public final class Failures {
 
     private Failures() {}
 
-    /** From now on a fatal error on any thread ends the process at once, with exit code 1. */
+    /** Makes a fatal error on any thread end the process at once, with exit code 1. */
     public static void haltOnFatalErrors() {
         Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> {
             boolean isFatal = isFatal(thrown);

@@ -9,14 +9,18 @@ import java.util.concurrent.TimeUnit;
  * runs again after a failure. Delayed and periodic tasks are dropped at the shutdown.
  */
 public final class GuardedScheduler extends ScheduledThreadPoolExecutor {
-    /** @param name of its threads, which start on demand */
+    /**
+     * Creates a scheduler with this many threads.
+     *
+     * @param name of its threads, which start on demand
+     */
     public GuardedScheduler(String name, int threads) {
         super(threads, DaemonThreads.named(name));
         setRemoveOnCancelPolicy(true);
         setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
-    /** {@link #execute} calls this, too. */
+    /** Schedules a task whose failure is reported. {@link #execute} calls this, too. */
     @Override
     public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
         return super.schedule(Failures.guarded(task), delay, unit);

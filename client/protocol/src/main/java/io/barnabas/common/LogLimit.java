@@ -2,7 +2,7 @@ package io.barnabas.common;
 
 /** Limits the lines of one kind in the log, so that a client cannot fill the disk with them. Thread-safe. */
 public final class LogLimit {
-    /** Lines in one window of time. */
+    /** The most lines in one window of time. */
     public static final int MAX_LINES = 10;
     /** The length of a window. */
     public static final long WINDOW_NS = 10_000_000_000L;
@@ -18,7 +18,7 @@ public final class LogLimit {
     }
 
     /**
-     * Asks whether to write a line.
+     * Decides whether a line may be written.
      *
      * @return null to omit the line; otherwise a suffix that says how many lines were omitted before it
      */

@@ -19,7 +19,7 @@ public record Node(int id, String host, int port, String rack) {
         return Integer.toString(id);
     }
 
-    /** As Apache Kafka prints it: {@code host:port (id: 0 rack: null)}. */
+    /** Formats the node as Apache Kafka does: {@code host:port (id: 0 rack: null)}. */
     @Override
     public String toString() {
         return host + ":" + port + " (id: " + idString() + " rack: " + rack + ")";

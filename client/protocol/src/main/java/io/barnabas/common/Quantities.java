@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Writes numbers, sizes and lengths of time for people, in the same way in the console and in commands. */
 public final class Quantities {
-    /** Decimal, like the sizes of disks. */
+    /** The units of sizes, which are decimal like those of disks. */
     private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB", "PB", "EB"};
 
     private static final int UNIT = 1000;
@@ -58,7 +58,7 @@ public final class Quantities {
         return count(days) + " days";
     }
 
-    /** One decimal place for numbers below ten only. */
+    /** Formats a number, with one decimal place only for fractions below ten. */
     private static String decimal(double number) {
         return Math.abs(number) < 9.95 && number != Math.rint(number)
                 ? String.format(Locale.ROOT, "%.1f", number)

@@ -8,7 +8,7 @@ package io.barnabas.common;
  */
 public record TopicPartition(String topic, int partition) implements Comparable<TopicPartition> {
 
-    /** By topic name, then by partition number. */
+    /** Compares by topic name, then by partition number. */
     @Override
     public int compareTo(TopicPartition other) {
         int byTopic = topic.compareTo(other.topic);

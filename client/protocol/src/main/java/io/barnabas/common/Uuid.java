@@ -55,7 +55,7 @@ public record Uuid(long mostSignificantBits, long leastSignificantBits) implemen
         return new Uuid(buffer.getLong(), buffer.getLong());
     }
 
-    /** By the first half, then by the second, each as a signed number: Kafka's order. */
+    /** Compares in Kafka's order: by the first half, then by the second, each as a signed number. */
     @Override
     public int compareTo(Uuid other) {
         int first = Long.compare(mostSignificantBits, other.mostSignificantBits);

@@ -22,6 +22,8 @@ public interface Body {
         return true;
     }
 
-    /** Called once when no more parts are needed, also if the client has left early. */
+    /**
+     * Releases the body's resources. It is called once when no more parts are needed, also if the client has left early.
+     */
     default void close() {}
 }

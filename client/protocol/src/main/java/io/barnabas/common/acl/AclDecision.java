@@ -22,7 +22,11 @@ public record AclDecision(Outcome outcome, AclBinding acl) {
     static final AclDecision NOT_ALLOWED = new AclDecision(Outcome.NOT_ALLOWED, null);
     static final AclDecision NO_ACLS = new AclDecision(Outcome.NO_ACLS, null);
 
-    /** @param withoutAcls the answer for a resource without ACLs */
+    /**
+     * Whether the operation is allowed.
+     *
+     * @param withoutAcls the answer for a resource without ACLs
+     */
     public boolean isAllowed(boolean withoutAcls) {
         return outcome == Outcome.ALLOWED || outcome == Outcome.NO_ACLS && withoutAcls;
     }

@@ -43,7 +43,7 @@ public enum AclOperation {
         return UNKNOWN;
     }
 
-    /** {@code DescribeConfigs}, as in ZooKeeper, logs and commands. */
+    /** The name in ZooKeeper, logs and commands, such as {@code DescribeConfigs}. */
     public String title() {
         return title;
     }

@@ -4,7 +4,7 @@ package io.barnabas.common.acl;
 public enum AclPermissionType {
     /** A number that this release does not know. */
     UNKNOWN,
-    /** Both, in filters. */
+    /** Matches both types, in filters. */
     ANY,
     DENY,
     ALLOW;
@@ -16,7 +16,7 @@ public enum AclPermissionType {
         return (byte) ordinal();
     }
 
-    /** {@code Allow}, as in ZooKeeper. */
+    /** The name in ZooKeeper, such as {@code Allow}. */
     public String title() {
         return title;
     }

@@ -19,7 +19,11 @@ final class PrefixTable {
     private final PatternAcls[] patterns;
     private final int[] parents;
 
-    /** @param sorted by name */
+    /**
+     * Builds the table and links each prefix to its parent.
+     *
+     * @param sorted by name
+     */
     private PrefixTable(List<PatternAcls> sorted) {
         patterns = sorted.toArray(PatternAcls[]::new);
         parents = new int[patterns.length];

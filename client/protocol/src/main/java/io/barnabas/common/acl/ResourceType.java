@@ -56,7 +56,7 @@ public enum ResourceType {
         return UNKNOWN;
     }
 
-    /** {@code TransactionalId}, as in ZooKeeper and logs. */
+    /** The name in ZooKeeper and logs, such as {@code TransactionalId}. */
     public String title() {
         return title;
     }

@@ -52,7 +52,7 @@ final class SharingMap<V> {
         return new SharingMap<>(changed);
     }
 
-    /** Uses other bits of the hash than the bucket's own table. */
+    /** Returns the bucket of a key, from other bits of the hash than the bucket's own table uses. */
     private static int bucketOf(String key) {
         return (key.hashCode() * 0x9E3779B9) >>> (Integer.SIZE - Integer.numberOfTrailingZeros(BUCKETS));
     }

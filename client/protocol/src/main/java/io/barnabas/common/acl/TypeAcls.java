@@ -23,7 +23,11 @@ final class TypeAcls {
         this.byPrincipal = byPrincipal;
     }
 
-    /** @param changes new entries of patterns of this type; none for a pattern that has no ACLs any more */
+    /**
+     * Returns a copy with these changes.
+     *
+     * @param changes new entries of patterns of this type; none for a pattern that has no ACLs any more
+     */
     TypeAcls with(Map<ResourcePattern, Set<AccessControlEntry>> changes) {
         Map<String, PatternAcls> newLiterals = new HashMap<>();
         Map<String, PatternAcls> newPrefixes = new HashMap<>();
@@ -83,7 +87,7 @@ final class TypeAcls {
         return applying;
     }
 
-    /** See {@link Acls#allowSome}. */
+    /** Whether the client may do this with at least one resource of the type. See {@link Acls#allowSome}. */
     boolean allowSome(AclClient client, AclOperation operation, boolean withoutAcls) {
         PatternAcls all = literals.get(ResourcePattern.WILDCARD);
         if (all != null && all.has(AclPermissionType.DENY, client, operation)) {

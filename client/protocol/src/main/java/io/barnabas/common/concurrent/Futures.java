@@ -30,7 +30,7 @@ public final class Futures {
         return all(futures).handle((nothing, failure) -> null);
     }
 
-    /** Returns the values of all futures, in their order. */
+    /** Returns the values of all futures, in their order. The result fails if one of them has failed. */
     public static <T> CompletableFuture<List<T>> values(List<CompletableFuture<T>> futures) {
         return all(futures)
                 .thenApply(

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class Loop implements Executor {
     private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
 
-    /** The store repeats reads for as long as it has no connection. */
+    /** The time-out for a future of the store, which repeats reads for as long as it has no connection. */
     private static final long TIMEOUT_MS = 15_000;
 
     private final ScheduledExecutorService executor;
@@ -33,7 +33,11 @@ public final class Loop implements Executor {
     private final AtomicInteger generation = new AtomicInteger();
     private volatile boolean closed;
 
-    /** @param executor runs one task at a time, and reports their failures. Its owner shuts it down */
+    /**
+     * Creates a loop on an executor.
+     *
+     * @param executor runs one task at a time, and reports their failures. Its owner shuts it down
+     */
     public Loop(ScheduledExecutorService executor, Time time) {
         this.executor = executor;
         this.time = time;
@@ -62,7 +66,7 @@ public final class Loop implements Executor {
         }
     }
 
-    /** Monotonic, from any origin. */
+    /** The monotonic time in milliseconds, from any origin. */
     public long nowMs() {
         return TimeUnit.NANOSECONDS.toMillis(time.nanoseconds());
     }
@@ -134,12 +138,18 @@ public final class Loop implements Executor {
         return over;
     }
 
-    /** The result of a future of the store. It fails if that takes too long. */
+    /**
+     * Returns a future that completes on the loop with the result of a future of the store. It fails with a {@link TimeoutException} after 15 seconds.
+     */
     public <T> CompletableFuture<T> adopt(CompletableFuture<T> future) {
         return adopt(future, TIMEOUT_MS, "ZooKeeper");
     }
 
-    /** @param source who does not answer if the time passes */
+    /**
+     * Returns a future that completes on the loop like the given one. It fails with a {@link TimeoutException} if the time passes first.
+     *
+     * @param source who does not answer if the time passes
+     */
     public <T> CompletableFuture<T> adopt(CompletableFuture<T> future, long timeoutMs, String source) {
         CompletableFuture<T> adopted = new CompletableFuture<>();
         Future<?> limit = schedule(
@@ -157,7 +167,7 @@ public final class Loop implements Executor {
         return adopted;
     }
 
-    /** No further task starts. */
+    /** Keeps any further task from starting. */
     public void close() {
         closed = true;
     }

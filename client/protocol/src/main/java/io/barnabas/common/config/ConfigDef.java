@@ -16,7 +16,11 @@ public final class ConfigDef {
         this.keys = Collections.unmodifiableMap(keys);
     }
 
-    /** @throws IllegalArgumentException when two keys have the same name */
+    /**
+     * Creates a definition from these keys.
+     *
+     * @throws IllegalArgumentException when two keys have the same name
+     */
     public static ConfigDef of(Collection<ConfigKey<?>> keys) {
         Map<String, ConfigKey<?>> byName = new TreeMap<>();
         for (ConfigKey<?> key : keys) {

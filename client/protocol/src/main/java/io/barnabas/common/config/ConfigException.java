@@ -24,7 +24,7 @@ public final class ConfigException extends RuntimeException {
         this.allowed = allowed;
     }
 
-    /** "Invalid value V for configuration K: why". The value must not be a secret. */
+    /** Creates the exception "Invalid value V for configuration K: why". The value must not be a secret. */
     public static ConfigException invalidValue(String name, Object value, String reason) {
         String shown = UrlSecrets.hideInSetting(name, String.valueOf(value));
         return new ConfigException("Invalid value " + shown + " for configuration " + name + ": " + reason);

@@ -49,12 +49,20 @@ public record ConfigKey<T>(
         return key(name, ConfigType.BOOLEAN, defaultValue, importance, doc);
     }
 
-    /** @param defaultValue may be null */
+    /**
+     * Defines a setting of type string.
+     *
+     * @param defaultValue may be null
+     */
     public static ConfigKey<String> string(String name, String defaultValue, Importance importance, String doc) {
         return key(name, ConfigType.STRING, defaultValue, importance, doc);
     }
 
-    /** @param defaultValue may be null */
+    /**
+     * Defines a setting of type int.
+     *
+     * @param defaultValue may be null
+     */
     public static ConfigKey<Integer> int32(String name, Integer defaultValue, Importance importance, String doc) {
         return key(name, ConfigType.INT, defaultValue, importance, doc);
     }
@@ -63,7 +71,11 @@ public record ConfigKey<T>(
         return key(name, ConfigType.SHORT, (short) defaultValue, importance, doc);
     }
 
-    /** @param defaultValue may be null */
+    /**
+     * Defines a setting of type long.
+     *
+     * @param defaultValue may be null
+     */
     public static ConfigKey<Long> int64(String name, Long defaultValue, Importance importance, String doc) {
         return key(name, ConfigType.LONG, defaultValue, importance, doc);
     }
@@ -72,18 +84,22 @@ public record ConfigKey<T>(
         return key(name, ConfigType.DOUBLE, defaultValue, importance, doc);
     }
 
-    /** @param defaultValue may be null */
+    /**
+     * Defines a setting whose value is a comma-separated list.
+     *
+     * @param defaultValue may be null
+     */
     public static ConfigKey<List<String>> list(
             String name, List<String> defaultValue, Importance importance, String doc) {
         return key(name, ConfigType.LIST, defaultValue, importance, doc);
     }
 
-    /** The name of a class, which is not loaded. The default value may be null. */
+    /** Defines a setting whose value is the name of a class, which is not loaded. The default value may be null. */
     public static ConfigKey<String> className(String name, String defaultValue, Importance importance, String doc) {
         return key(name, ConfigType.CLASS, defaultValue, importance, doc);
     }
 
-    /** A secret without a default. */
+    /** Defines a secret setting without a default. */
     public static ConfigKey<Password> password(String name, Importance importance, String doc) {
         return key(name, ConfigType.PASSWORD, null, importance, doc);
     }
@@ -105,7 +121,7 @@ public record ConfigKey<T>(
         return validatedBy(Validators.oneOf(values));
     }
 
-    /** Every element of the list is one of these. */
+    /** Returns a copy that accepts only lists of these values. */
     public ConfigKey<T> eachOneOf(String... values) {
         return validatedBy(Validators.eachOneOf(values));
     }

@@ -46,13 +46,17 @@ public final class ConfigProviders {
          */
         Map<String, String> get(String path, Set<String> keys);
 
-        /** Does not throw. */
+        /** Releases the provider's resources. It must not throw. */
         default void close() {}
     }
 
     /** Creates and configures third-party providers. */
     public interface Loader {
-        /** @throws ConfigException if the class cannot be used, or if it fails */
+        /**
+         * Creates a provider of this class and configures it.
+         *
+         * @throws ConfigException if the class cannot be used, or if it fails
+         */
         Provider load(String setting, String className, Map<String, String> parameters);
     }
 
@@ -95,7 +99,9 @@ public final class ConfigProviders {
         return resolved;
     }
 
-    /** Asks once for all keys of a path, because a vault may create a new user and password for each request. */
+    /**
+     * Reads a provider's variables with one request for all keys of a path, because a vault may create a new user and password for each request.
+     */
     private static void read(Provider provider, String name, List<MatchResult> variables, Map<String, String> values) {
         variables.stream()
                 .filter(variable -> variable.group(1).equals(name))

@@ -7,7 +7,7 @@ import java.util.ServiceLoader;
  * jars are the component {@code plugins}, which the scripts add to the class path if a plugin may need it.
  */
 public final class PluginAdapters {
-    /** One file of each part. Looking for them loads no class. */
+    /** One class file of each part of the component. Looking for them loads no class. */
     private static final String[] PARTS = {
         "io/barnabas/plugins/PluginLoader.class", "org/apache/kafka/common/Configurable.class"
     };

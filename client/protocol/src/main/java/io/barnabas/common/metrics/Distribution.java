@@ -7,6 +7,8 @@ public final class Distribution {
     private final long total;
 
     /**
+     * Creates a distribution from values and their counts.
+     *
      * @param values in ascending order
      * @param counts how often there was each value
      */

@@ -14,11 +14,15 @@ public final class Histogram implements Metric {
     private static final int SUB_BUCKETS = 1 << SUB_BITS;
     private static final long MAX_VALUE = (1L << 40) - 1;
     private static final int BUCKETS = bucketOf(MAX_VALUE) + 1;
-    /** Two and a half minutes, so that results are from the last two and a half to five. */
+    /**
+     * The ticks after which a new set of buckets begins: two and a half minutes, so that results are from the last two and a half to five.
+     */
     private static final int TICKS_PER_SET = 30;
 
     private final double scale;
-    /** Created with the first value, because most histograms of an idle broker stay empty. */
+    /**
+     * The buckets that take new values. They are created with the first value, because most histograms of an idle broker stay empty.
+     */
     private volatile AtomicIntegerArray current;
 
     private volatile AtomicIntegerArray previous;
@@ -28,7 +32,11 @@ public final class Histogram implements Metric {
     private double droppedTotal;
     private int ticks;
 
-    /** @param scale factor from recorded values to shown ones: 0.001 to record microseconds and show milliseconds */
+    /**
+     * Creates an empty histogram.
+     *
+     * @param scale factor from recorded values to shown ones: 0.001 to record microseconds and show milliseconds
+     */
     public Histogram(double scale) {
         this.scale = scale;
     }

@@ -26,12 +26,18 @@ public final class Meter implements Metric {
     private volatile double rate15;
     private volatile double meanRate;
 
-    /** @param unit what is counted, in the plural: {@code bytes} */
+    /**
+     * Creates a meter with rates per second.
+     *
+     * @param unit what is counted, in the plural: {@code bytes}
+     */
     public Meter(String unit) {
         this(unit, TimeUnit.SECONDS);
     }
 
     /**
+     * Creates a meter with rates per this unit of time.
+     *
      * @param rateUnit the time that rates refer to. With nanoseconds, and a meter that counts nanoseconds, they are the part of
      *     the time from 0 to 1
      */
@@ -60,7 +66,7 @@ public final class Meter implements Metric {
         return count.sum();
     }
 
-    /** What is counted. */
+    /** The name of what is counted, in the plural. */
     public String unit() {
         return unit;
     }
@@ -79,6 +85,7 @@ public final class Meter implements Metric {
      * Events per second in the last minutes.
      *
      * @param minutes 1, 5 or 15
+     * @throws IllegalArgumentException for other numbers of minutes
      */
     public double rate(int minutes) {
         return switch (minutes) {

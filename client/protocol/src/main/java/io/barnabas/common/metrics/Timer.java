@@ -18,7 +18,7 @@ public final class Timer implements Metric {
         return calls;
     }
 
-    /** Their durations in milliseconds. */
+    /** The durations of the calls in milliseconds. */
     public Histogram durations() {
         return durations;
     }

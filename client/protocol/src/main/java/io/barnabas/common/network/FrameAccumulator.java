@@ -15,7 +15,7 @@ import io.netty.buffer.ByteBufAllocator;
  * refused, {@link #isWaiting()} is true, and the caller must not read until {@link #maybeGrow()} has succeeded.
  */
 public final class FrameAccumulator {
-    /** Frames up to this size are buffered without a reservation, so they never wait for larger ones. */
+    /** The largest frame that is buffered without a reservation, so that it never waits for larger ones. */
     public static final int FREE_BYTES = 64 * 1024;
     /**
      * The bytes of a larger frame that are buffered without a reservation. They are enough to decide whether to read the rest.
@@ -88,8 +88,7 @@ public final class FrameAccumulator {
     }
 
     /**
-     * A frame of up to this size, including its length field, gets a buffer of its whole size as soon as its length is
-     * known. Its bytes are then not copied while it grows. Only for trusted peers.
+     * Lets frames of up to this size, including the length field, get a buffer of their whole size as soon as their length is known. Its bytes are then not copied while it grows. Only for trusted peers.
      */
     public void believe(int bytes) {
         believedBytes = Math.max(believedBytes, bytes);

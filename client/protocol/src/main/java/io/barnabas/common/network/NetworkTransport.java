@@ -36,7 +36,7 @@ public record NetworkTransport(
     private static final int SMALL_CACHE_SIZE = 64;
     private static final int NORMAL_CACHE_SIZE = 8;
 
-    /** Epoll if it can be loaded. */
+    /** Returns native epoll if it can be loaded, otherwise the JDK's selector. */
     public static NetworkTransport best() {
         return Epoll.isAvailable() ? epoll() : nio();
     }
@@ -58,7 +58,11 @@ public record NetworkTransport(
         return newGroup(threads, threadName, io);
     }
 
-    /** @param measuredIo creates the I/O of this transport */
+    /**
+     * Creates event loops with this I/O, whose threads start when they are needed.
+     *
+     * @param measuredIo creates the I/O of this transport
+     */
     public static EventLoopGroup newGroup(int threads, String threadName, IoHandlerFactory measuredIo) {
         return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(threadName, true), measuredIo);
     }

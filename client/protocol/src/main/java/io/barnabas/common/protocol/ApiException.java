@@ -6,17 +6,17 @@ public class ApiException extends RuntimeException {
 
     private final Errors error;
 
-    /** With the error's default text. */
+    /** Creates an exception with the error's default text. */
     public ApiException(Errors error) {
         this(error, error.message());
     }
 
-    /** With a text of its own, which is sent where the response has room for one. */
+    /** Creates an exception with a text of its own, which is sent where the response has a field for one. */
     public ApiException(Errors error, String message) {
         this(error, message, null);
     }
 
-    /** With the failure behind it. */
+    /** Creates an exception with a text and the failure behind it. */
     public ApiException(Errors error, String message, Throwable cause) {
         super(message, cause, false, false);
         this.error = error;

@@ -108,7 +108,9 @@ public enum ApiKeys {
     /** The name by which our own clients introduce themselves in ApiVersions (KIP-511). */
     public static final String OWN_CLIENT_SOFTWARE = "barnabas-java";
 
-    /** Far above Apache's numbers, and above those from 10,000 on that Confluent uses. */
+    /**
+     * The first API key of Barnabas's own APIs. It is far above Apache's numbers, and above those from 10,000 on that Confluent uses.
+     */
     private static final int FIRST_PRIVATE_ID = 30_000;
 
     private static final ApiKeys[] BY_ID = byId();
@@ -146,7 +148,11 @@ public enum ApiKeys {
         return id >= 0 && id < BY_ID.length && BY_ID[id] != null;
     }
 
-    /** The API of a number; throws {@link IllegalArgumentException} unless {@link #hasId}. */
+    /**
+     * Returns the API with this number.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
     public static ApiKeys forId(int id) {
         if (!hasId(id)) {
             throw new IllegalArgumentException("Unexpected API key " + id);

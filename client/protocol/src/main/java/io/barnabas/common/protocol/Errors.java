@@ -454,7 +454,11 @@ public enum Errors {
         return exception(null);
     }
 
-    /** An exception with the given text, or with the default one when that is null. */
+    /**
+     * An exception with the given text, or with the default one when that is null.
+     *
+     * @throws IllegalStateException if this is {@link #NONE}
+     */
     public ApiException exception(String text) {
         if (this == NONE) {
             throw new IllegalStateException("No exception stands for the absence of an error");

@@ -104,47 +104,47 @@ public final class MessageReader {
         }
     }
 
-    /** One byte; anything but 0 is true. */
+    /** Reads one byte; anything but 0 is true. */
     public boolean readBoolean(String field) {
         return readByte(field) != 0;
     }
 
-    /** An int8. */
+    /** Reads an int8. */
     public byte readByte(String field) {
         require(Byte.BYTES, field);
         return buffer.readByte();
     }
 
-    /** An int16, high byte first. */
+    /** Reads an int16, high byte first. */
     public short readShort(String field) {
         require(Short.BYTES, field);
         return buffer.readShort();
     }
 
-    /** A uint16, high byte first. */
+    /** Reads a uint16, high byte first. */
     public int readUnsignedShort(String field) {
         require(Short.BYTES, field);
         return buffer.readUnsignedShort();
     }
 
-    /** An int32, high byte first. */
+    /** Reads an int32, high byte first. */
     public int readInt(String field) {
         require(Integer.BYTES, field);
         return buffer.readInt();
     }
 
-    /** An int64, high byte first. */
+    /** Reads an int64, high byte first. */
     public long readLong(String field) {
         require(Long.BYTES, field);
         return buffer.readLong();
     }
 
-    /** A float64, IEEE 754, high byte first. */
+    /** Reads a float64, IEEE 754, high byte first. */
     public double readDouble(String field) {
         return Double.longBitsToDouble(readLong(field));
     }
 
-    /** Sixteen bytes. */
+    /** Reads a UUID of sixteen bytes. */
     public Uuid readUuid(String field) {
         require(UUID_SIZE, field);
         long most = buffer.readLong();
@@ -212,7 +212,7 @@ public final class MessageReader {
         return text;
     }
 
-    /** Bytes, copied, or null. */
+    /** Reads bytes into a new array, or returns null. */
     public byte[] readBytes(String field, boolean flexible, boolean nullable) {
         int length = readLength(field, flexible, nullable, 1);
         return length < 0 ? null : copy(field, length);
@@ -394,7 +394,7 @@ public final class MessageReader {
         end = outer;
     }
 
-    /** Thrown by generated code for a known tag in a version that does not have it. */
+    /** Creates the exception that generated code throws for a known tag in a version that does not have it. */
     public static SchemaException invalidTag(String field, int tag, short version) {
         return new SchemaException("Tag " + tag + " (" + field + ") is not valid for version " + version);
     }
@@ -410,7 +410,7 @@ public final class MessageReader {
         return fields;
     }
 
-    /** One tagged field, added to {@code fields}, which may be null. */
+    /** Reads one tagged field and adds it to {@code fields}, which may be null. Returns the list. */
     public List<RawTaggedField> readUnknownTaggedField(List<RawTaggedField> fields, int tag, int size) {
         unknownTaggedFields++;
         if (unknownTaggedFields > MAX_TAGGED_FIELDS) {

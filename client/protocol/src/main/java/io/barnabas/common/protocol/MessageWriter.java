@@ -38,7 +38,7 @@ public class MessageWriter {
         return ByteBufUtil.getBytes(bytes);
     }
 
-    /** Bytes that are encoded already, without a length. */
+    /** Writes bytes that are encoded already, without a length. */
     public final void writeEncoded(byte[] bytes) {
         buffer.writeBytes(bytes);
     }
@@ -58,48 +58,48 @@ public class MessageWriter {
         this.buffer = next;
     }
 
-    /** One byte, 0 or 1. */
+    /** Writes one byte, 0 or 1. */
     public final void writeBoolean(boolean value) {
         buffer.writeByte(value ? 1 : 0);
     }
 
-    /** An int8. */
+    /** Writes an int8. */
     public final void writeByte(byte value) {
         buffer.writeByte(value);
     }
 
-    /** An int16, high byte first. */
+    /** Writes an int16, high byte first. */
     public final void writeShort(short value) {
         buffer.writeShort(value);
     }
 
-    /** A uint16, high byte first; the caller has checked the range. */
+    /** Writes a uint16, high byte first; the caller has checked the range. */
     public final void writeUnsignedShort(int value) {
         buffer.writeShort(value);
     }
 
-    /** An int32, high byte first. */
+    /** Writes an int32, high byte first. */
     public final void writeInt(int value) {
         buffer.writeInt(value);
     }
 
-    /** An int64, high byte first. */
+    /** Writes an int64, high byte first. */
     public final void writeLong(long value) {
         buffer.writeLong(value);
     }
 
-    /** A float64, IEEE 754, high byte first. */
+    /** Writes a float64, IEEE 754, high byte first. */
     public final void writeDouble(double value) {
         buffer.writeDouble(value);
     }
 
-    /** Sixteen bytes. */
+    /** Writes a UUID as sixteen bytes. */
     public final void writeUuid(Uuid value) {
         buffer.writeLong(value.mostSignificantBits());
         buffer.writeLong(value.leastSignificantBits());
     }
 
-    /** An unsigned 32-bit number in one to five bytes, seven bits each, low bits first. */
+    /** Writes an unsigned 32-bit number in one to five bytes, seven bits each, low bits first. */
     public final void writeUnsignedVarint(int value) {
         int rest = value;
         while ((rest & ~0x7f) != 0) {
@@ -109,7 +109,7 @@ public class MessageWriter {
         buffer.writeByte(rest);
     }
 
-    /** A length, or -1 for null. */
+    /** Writes a length, or -1 for null. */
     private void writeLength(int length, boolean flexible) {
         if (flexible) {
             writeUnsignedVarint(length + 1);
@@ -128,7 +128,11 @@ public class MessageWriter {
         return true;
     }
 
-    /** UTF-8 text; more than 32,767 bytes cannot be written. */
+    /**
+     * Writes UTF-8 text after its length.
+     *
+     * @throws IllegalArgumentException if it has more than 32,767 bytes
+     */
     public final void writeString(String field, String value, boolean flexible, boolean nullable) {
         boolean isNull = isNull(field, value, nullable);
         byte[] bytes = isNull ? null : value.getBytes(StandardCharsets.UTF_8);
@@ -147,7 +151,7 @@ public class MessageWriter {
         }
     }
 
-    /** Bytes. */
+    /** Writes bytes after their length. */
     public final void writeBytes(String field, byte[] value, boolean flexible, boolean nullable) {
         boolean isNull = isNull(field, value, nullable);
         writeLength(isNull ? -1 : value.length, flexible);
@@ -156,7 +160,7 @@ public class MessageWriter {
         }
     }
 
-    /** The bytes between position and limit, copied; the position stays. */
+    /** Writes the bytes between position and limit after their length. The position stays. */
     public final void writeByteBuffer(String field, ByteBuffer value, boolean flexible, boolean nullable) {
         boolean isNull = isNull(field, value, nullable);
         writeLength(isNull ? -1 : value.remaining(), flexible);
@@ -165,7 +169,7 @@ public class MessageWriter {
         }
     }
 
-    /** The length of the records, then {@link #appendRecords}. */
+    /** Writes the length of the records, then calls {@link #appendRecords}. */
     public final void writeRecords(String field, Records value, boolean flexible, boolean nullable) {
         boolean isNull = isNull(field, value, nullable);
         writeLength(isNull ? -1 : value.sizeInBytes(), flexible);
@@ -187,21 +191,21 @@ public class MessageWriter {
         buffer.writeBytes(memory.buffer().duplicate());
     }
 
-    /** Whether a struct that may be null is there; if true, the struct follows. */
+    /** Writes whether a struct that may be null is there. Returns true if the struct must follow. */
     public final boolean writePresence(String field, Object value, boolean nullable) {
         boolean isNull = isNull(field, value, nullable);
         buffer.writeByte(isNull ? -1 : 1);
         return !isNull;
     }
 
-    /** The same in the form tagged fields use. */
+    /** Writes whether a struct is there, in the form that tagged fields use. Returns true if the struct must follow. */
     public final boolean writeTaggedPresence(String field, Object value, boolean nullable) {
         boolean isNull = isNull(field, value, nullable);
         writeUnsignedVarint(isNull ? 0 : 1);
         return !isNull;
     }
 
-    /** The number of elements; if true, the elements follow. */
+    /** Writes the number of elements. Returns true if the elements must follow. */
     public final boolean writeArrayCount(String field, List<?> value, boolean flexible, boolean nullable) {
         boolean isNull = isNull(field, value, nullable);
         writeLength(isNull ? -1 : value.size(), flexible);
@@ -209,7 +213,7 @@ public class MessageWriter {
         return !isNull;
     }
 
-    /** An array of int8. */
+    /** Writes an array of int8. */
     public final void writeByteList(String field, List<Byte> value, boolean flexible, boolean nullable) {
         if (writeArrayCount(field, value, flexible, nullable)) {
             for (byte element : value) {
@@ -218,7 +222,7 @@ public class MessageWriter {
         }
     }
 
-    /** An array of int32. */
+    /** Writes an array of int32. */
     public final void writeIntList(String field, List<Integer> value, boolean flexible, boolean nullable) {
         if (writeArrayCount(field, value, flexible, nullable)) {
             for (int element : value) {
@@ -227,7 +231,7 @@ public class MessageWriter {
         }
     }
 
-    /** An array of int64. */
+    /** Writes an array of int64. */
     public final void writeLongList(String field, List<Long> value, boolean flexible, boolean nullable) {
         if (writeArrayCount(field, value, flexible, nullable)) {
             for (long element : value) {
@@ -236,7 +240,7 @@ public class MessageWriter {
         }
     }
 
-    /** An array of uuids. */
+    /** Writes an array of UUIDs. */
     public final void writeUuidList(String field, List<Uuid> value, boolean flexible, boolean nullable) {
         if (writeArrayCount(field, value, flexible, nullable)) {
             for (Uuid element : value) {
@@ -245,7 +249,7 @@ public class MessageWriter {
         }
     }
 
-    /** An array of strings. */
+    /** Writes an array of strings. */
     public final void writeStringList(String field, List<String> value, boolean flexible, boolean nullable) {
         if (writeArrayCount(field, value, flexible, nullable)) {
             for (String element : value) {
@@ -313,7 +317,11 @@ public class MessageWriter {
         buffer.writeBytes(content);
     }
 
-    /** A version without tagged fields cannot carry any. */
+    /**
+     * Checks that a struct has no tagged fields, for a version that cannot carry any.
+     *
+     * @throws UnsupportedVersionException if it has some
+     */
     public static void throwIfTagged(String struct, List<RawTaggedField> unknown, short version) {
         if (unknown != null && !unknown.isEmpty()) {
             throw new UnsupportedVersionException(

@@ -11,7 +11,7 @@ package io.barnabas.common.protocol;
 public record RequestHeader(short apiKey, short apiVersion, int correlationId, String clientId) {
     private static final String NAME = "RequestHeader";
 
-    /** For a request about to be sent. */
+    /** Creates the header of a request that is about to be sent. */
     public RequestHeader(ApiKeys api, short apiVersion, int correlationId, String clientId) {
         this(api.id, apiVersion, correlationId, clientId);
     }
@@ -60,7 +60,11 @@ public record RequestHeader(short apiKey, short apiVersion, int correlationId, S
         return ApiKeys.hasId(apiKey);
     }
 
-    /** The API; throws {@link IllegalArgumentException} unless {@link #isKnown()}. */
+    /**
+     * Returns the API of the request.
+     *
+     * @throws IllegalArgumentException if the API is unknown
+     */
     public ApiKeys api() {
         return ApiKeys.forId(apiKey);
     }

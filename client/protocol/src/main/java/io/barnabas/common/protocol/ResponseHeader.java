@@ -8,7 +8,11 @@ package io.barnabas.common.protocol;
  */
 public record ResponseHeader(int correlationId, short headerVersion) {
 
-    /** Reads the header and leaves the reader at the body; throws {@link SchemaException} on anything else. */
+    /**
+     * Reads the header and leaves the reader at the body.
+     *
+     * @throws SchemaException when the bytes are not a header
+     */
     public static ResponseHeader read(MessageReader reader, short headerVersion) {
         int correlationId = reader.readInt("ResponseHeader.correlationId");
         if (headerVersion >= 1) {

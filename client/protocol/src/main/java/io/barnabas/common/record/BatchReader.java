@@ -27,7 +27,7 @@ public final class BatchReader implements AutoCloseable {
     private final boolean appendTime;
     private final long maxTimestamp;
     private final int count;
-    /** Null when nothing is compressed. */
+    /** The decompressed records; null when nothing is compressed. */
     private final InputStream in;
 
     private byte[] window;
@@ -47,6 +47,8 @@ public final class BatchReader implements AutoCloseable {
     private int cursor;
 
     /**
+     * Creates a reader that is positioned before the first record.
+     *
      * @throws InvalidRecordException when the header claims a negative count or an unknown codec, or the compressed data
      *     does not begin like one of its codec
      */
@@ -55,7 +57,7 @@ public final class BatchReader implements AutoCloseable {
     }
 
     /**
-     * As {@link #BatchReader(RecordBatch, BufferSupplier)}, with a limit for the memory that a compressed batch takes. {@link
+     * Creates a reader with a limit for the memory that a compressed batch takes. {@link
      * #next} throws at a larger record.
      *
      * @param maxRecordBytes at least {@link BufferSupplier#BUFFER_SIZE}
@@ -278,17 +280,19 @@ public final class BatchReader implements AutoCloseable {
         return offset;
     }
 
-    /** Milliseconds since the epoch; the batch's append time where the broker sets timestamps; -1 for none. */
+    /**
+     * The record's time stamp in milliseconds since the epoch; the batch's append time where the broker sets timestamps; -1 for none.
+     */
     public long timestamp() {
         return timestamp;
     }
 
-    /** Bytes, -1 for no key. */
+    /** The size of the key in bytes, -1 for no key. */
     public int keySize() {
         return Math.max(-1, keySize);
     }
 
-    /** Bytes, -1 for no value. */
+    /** The size of the value in bytes, -1 for no value. */
     public int valueSize() {
         return Math.max(-1, valueSize);
     }

@@ -19,7 +19,7 @@ public final class BatchRewriter implements AutoCloseable {
     private final OutputStream records;
     private final RecordCursor cursor;
 
-    /** The new batch would exceed the limit. */
+    /** Thrown when the new batch would exceed the limit. */
     public static final class BatchTooLargeException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -29,6 +29,8 @@ public final class BatchRewriter implements AutoCloseable {
     }
 
     /**
+     * Begins to rewrite a batch with the target codec.
+     *
      * @param maxSize the largest new batch in bytes, header included
      */
     public BatchRewriter(RecordBatch source, Compression target, int maxSize, BufferSupplier buffers) {

@@ -19,6 +19,8 @@ final class BufferRecordCursor extends RecordCursor {
     private int headersPosition;
 
     /**
+     * Creates a cursor that is positioned before the first record.
+     *
      * @param records exactly the records, from position 0 to the limit
      * @param count how many there should be
      */
@@ -106,7 +108,7 @@ final class BufferRecordCursor extends RecordCursor {
         }
     }
 
-    /** Most have one byte or two; these are read without a loop. */
+    /** Reads a varint. Most have one byte or two, and are read without a loop. */
     private int readVarint() {
         int value = buffer.get(position++);
         if (value < 0) {

@@ -33,6 +33,8 @@ public record Compression(CompressionType type, int level) {
     public static final Compression NONE = new Compression(CompressionType.NONE, 0);
 
     /**
+     * Checks the level.
+     *
      * @throws IllegalArgumentException when the level is outside the codec's range
      */
     public Compression {
@@ -70,7 +72,7 @@ public record Compression(CompressionType type, int level) {
         };
     }
 
-    /** The same for the value of a message of magic 0 or 1. */
+    /** Returns a stream that compresses the value of a message of magic 0 or 1. */
     OutputStream wrapForLegacyOutput(byte magic, OutputStream out) throws IOException {
         return type == CompressionType.LZ4 && magic == RecordBatch.MAGIC_VALUE_V0
                 ? Lz4.compressWithWrongChecksum(out)
@@ -88,7 +90,7 @@ public record Compression(CompressionType type, int level) {
         };
     }
 
-    /** The same for the value of a message of magic 0 or 1. */
+    /** Returns a stream that decompresses the value of a message of magic 0 or 1. */
     static InputStream wrapForLegacyInput(RecordBatch wrapper, ByteBuffer data, BufferSupplier buffers)
             throws IOException {
         CompressionType type = wrapper.compressionType();

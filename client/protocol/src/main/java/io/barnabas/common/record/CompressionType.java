@@ -29,6 +29,8 @@ public enum CompressionType {
     }
 
     /**
+     * Returns the codec with this id.
+     *
      * @throws IllegalArgumentException when the id is not 0 to 4
      */
     public static CompressionType forId(int id) {
@@ -39,6 +41,8 @@ public enum CompressionType {
     }
 
     /**
+     * Returns the codec with this name in configurations.
+     *
      * @throws IllegalArgumentException when no codec has this name
      */
     public static CompressionType forName(String name) {

@@ -17,7 +17,9 @@ public final class EmptiedBatch {
         return of(source, RecordBatch.NO_TIMESTAMP);
     }
 
-    /** The same for an erasure. The base time stamp has no other use without records, so it tells followers where the batch is from. */
+    /**
+     * Returns the batch without its records, marked as erased. The base time stamp has no other use without records, so it carries that mark to followers.
+     */
     public static RecordBatch erased(RecordBatch source) {
         return of(source, ERASED_TIMESTAMP);
     }

@@ -16,8 +16,11 @@ public final class FileRecords implements Records {
     private final int sizeInBytes;
 
     /**
+     * Creates a slice of an open file.
+     *
      * @param position where the slice begins in the file, in bytes
      * @param sizeInBytes its length; the file must be that long when it is read
+     * @throws IllegalArgumentException if the position or the size is negative
      */
     public FileRecords(FileChannel channel, long position, int sizeInBytes) {
         this.channel = Objects.requireNonNull(channel, "channel");

@@ -13,7 +13,7 @@ import javax.crypto.spec.SecretKeySpec;
 public final class KeyHashes {
     /** The length of a secret. */
     public static final int SECRET_BYTES = 32;
-    /** So many hashes fit into one znode, with room to spare. */
+    /** The most keys of one request. So many hashes fit into one znode, with room to spare. */
     public static final int MAX_KEYS = 10_000;
 
     private static final int HASH_BYTES = 16;
@@ -23,6 +23,8 @@ public final class KeyHashes {
     private final byte[] hashes;
 
     /**
+     * Creates the set from hashes that were made with this secret.
+     *
      * @param hashes one after the other
      * @throws IllegalArgumentException if a length is wrong
      */
@@ -39,6 +41,8 @@ public final class KeyHashes {
     }
 
     /**
+     * Hashes these keys with the secret.
+     *
      * @param secret random, and used only once
      * @throws IllegalArgumentException if there are no keys, or too many
      */
@@ -83,7 +87,7 @@ public final class KeyHashes {
             mac.update(part);
         }
 
-        /** Ends the key. */
+        /** Ends the key, and returns whether it is one of the keys. */
         public boolean matches() {
             return known.contains(ByteBuffer.wrap(mac.doFinal(), 0, HASH_BYTES));
         }

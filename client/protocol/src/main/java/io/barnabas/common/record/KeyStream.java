@@ -12,7 +12,11 @@ public final class KeyStream {
     /** Gets each record after the parts of its key. */
     @FunctionalInterface
     public interface Visitor {
-        /** @return false to stop */
+        /**
+         * Processes the record whose key has just been passed on.
+         *
+         * @return false to stop
+         */
         boolean visit(long offset, boolean hasKey, boolean hasValue);
     }
 

@@ -16,7 +16,7 @@ public final class LegacyBatchBuilder {
     private final Compression compression;
     private final TimestampType timestampType;
     private final ByteArrayOutput out = new ByteArrayOutput(512);
-    /** Null when nothing is compressed. */
+    /** The stream that compresses the messages; null when nothing is compressed. */
     private final OutputStream compressed;
 
     private final ByteArrayOutput scratch = new ByteArrayOutput(64);
@@ -26,9 +26,12 @@ public final class LegacyBatchBuilder {
     private long maxTimestamp = RecordBatch.NO_TIMESTAMP;
 
     /**
+     * Creates an empty builder.
+     *
      * @param magic 0 or 1
      * @param compression not zstd, which these formats do not have
      * @param timestampType whose timestamps the records have; magic 0 drops them
+     * @throws IllegalArgumentException for magic 2 or zstd
      */
     public LegacyBatchBuilder(byte magic, Compression compression, TimestampType timestampType) {
         if (magic >= RecordBatch.MAGIC_VALUE_V2 || compression.type() == CompressionType.ZSTD) {

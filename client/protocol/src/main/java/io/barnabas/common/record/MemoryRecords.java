@@ -17,6 +17,8 @@ public final class MemoryRecords implements Records {
     private final int size;
 
     /**
+     * Wraps a buffer without copying it.
+     *
      * @param buffer its remaining bytes are the batches; its position and limit may change afterwards, its bytes
      *     belong to these records
      */
@@ -69,7 +71,11 @@ public final class MemoryRecords implements Records {
         return BatchIterator::new;
     }
 
-    /** The first batch, or null when there is no complete one. Throws as {@link #batches()}. */
+    /**
+     * The first batch, or null when there is no complete one.
+     *
+     * @throws CorruptRecordException at a length or magic that cannot be one of a batch
+     */
     public RecordBatch firstBatch() {
         return batchAt(0);
     }
@@ -98,7 +104,11 @@ public final class MemoryRecords implements Records {
         };
     }
 
-    /** Length in bytes of the complete batches at the front. Throws as {@link #batches()}. */
+    /**
+     * Length in bytes of the complete batches at the front.
+     *
+     * @throws CorruptRecordException at a length or magic that cannot be one of a batch
+     */
     public int validBytes() {
         int bytes = 0;
         for (RecordBatch batch = batchAt(0); batch != null; batch = batchAt(bytes)) {

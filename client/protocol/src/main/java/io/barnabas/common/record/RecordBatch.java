@@ -180,6 +180,8 @@ public final class RecordBatch implements Iterable<Record> {
     }
 
     /**
+     * Verifies the checksum.
+     *
      * @throws CorruptRecordException when the checksum does not fit
      */
     public void ensureValid() {
@@ -198,6 +200,8 @@ public final class RecordBatch implements Iterable<Record> {
     }
 
     /**
+     * Returns the codec of the records.
+     *
      * @throws InvalidRecordException when the attributes name no codec
      */
     public CompressionType compressionType() {
@@ -236,7 +240,7 @@ public final class RecordBatch implements Iterable<Record> {
         return hasDeleteHorizonMs() ? OptionalLong.of(baseTimestamp()) : OptionalLong.empty();
     }
 
-    /** What the records' timestamp deltas are relative to, in ms. */
+    /** The time to which the records' timestamp deltas are relative, in ms. */
     public long baseTimestamp() {
         return magic == MAGIC_VALUE_V2 ? buffer.getLong(start + BASE_TIMESTAMP_OFFSET) : maxTimestamp();
     }

@@ -47,6 +47,8 @@ public final class RecordBatchBuilder {
     }
 
     /**
+     * Creates a builder with a new buffer.
+     *
      * @param initialCapacity bytes to set aside at once, at least 61; more follow as needed
      */
     public RecordBatchBuilder(Compression compression, int initialCapacity) {
@@ -64,7 +66,11 @@ public final class RecordBatchBuilder {
         this.out.skip(RecordBatch.RECORD_BATCH_OVERHEAD);
     }
 
-    /** Offset of the first record, 0 unless set. Before the first record. */
+    /**
+     * Sets the offset of the first record, which is 0 by default.
+     *
+     * @throws IllegalStateException if a record was appended already
+     */
     public RecordBatchBuilder baseOffset(long offset) {
         throwIfStarted();
         this.baseOffset = offset;
@@ -82,7 +88,7 @@ public final class RecordBatchBuilder {
     }
 
     /**
-     * The producer of the batch. It may change until the batch is built, because a producer can restart its sequence
+     * Sets the producer of the batch. It may change until the batch is built, because a producer can restart its sequence
      * numbers.
      */
     public RecordBatchBuilder producerState(long id, short epoch, int firstSequence) {
@@ -181,7 +187,11 @@ public final class RecordBatchBuilder {
         written(offset, timestamp);
     }
 
-    /** Appends a record of a control batch at the next offset. */
+    /**
+     * Appends a record of a control batch at the next offset.
+     *
+     * @throws IllegalArgumentException if this is no control batch
+     */
     public RecordBatchBuilder appendControlRecord(long timestamp, ControlRecordType type, ByteBuffer value) {
         if (!control) {
             throw new IllegalArgumentException("Control records can only be appended to control batches");
@@ -211,6 +221,7 @@ public final class RecordBatchBuilder {
      * records at the end of a batch.
      *
      * @param offset at least that of the last record
+     * @throws IllegalArgumentException if it is below that, or too far from the base offset
      */
     public RecordBatchBuilder lastOffset(long offset) {
         throwIfBuilt();

@@ -5,24 +5,34 @@ package io.barnabas.common.record;
  * batch of 1 MB can unpack to gigabytes, and a header of two bytes becomes objects of about 80.
  */
 public final class RecordLimits {
-    /** A reader such as the down-converter has several copies of a record at a time. */
+    /**
+     * The divisor of the heap that gives the largest record. A reader such as the down-converter has several copies of a record at a time.
+     */
     private static final int HEAP_SHARES = 16;
 
     static final int MAX_BYTES_IN_BROKER =
             (int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / HEAP_SHARES);
     static final int MAX_HEADERS = 1_000_000;
 
-    /** A client may use all of its heap for one record, as Apache's does. This is the size of the largest array. */
+    /**
+     * The largest unpacked record. It starts as the size of the largest array, because a client may use all of its heap for one record, as Apache's does.
+     */
     private static volatile int maxBytes = Integer.MAX_VALUE - 16;
 
     private RecordLimits() {}
 
-    /** From now on, a record may unpack to a sixteenth of the heap in this process. A broker calls it at its start. */
+    /**
+     * Limits an unpacked record to a sixteenth of the heap in this process, and to at most 1 GiB. A broker calls it at its start.
+     */
     public static void protectHeap() {
         maxBytes = MAX_BYTES_IN_BROKER;
     }
 
-    /** @throws InvalidRecordException if this many bytes of one batch must not be on the heap */
+    /**
+     * Checks an unpacked size against the limit.
+     *
+     * @throws InvalidRecordException if this many bytes of one batch must not be on the heap
+     */
     public static void throwIfTooLarge(long unpackedBytes) {
         if (unpackedBytes > maxBytes) {
             throw new InvalidRecordException("Compressed data unpacks to " + unpackedBytes + " bytes. The limit is "

@@ -20,9 +20,9 @@ final class StreamRecordCursor extends RecordCursor {
     private final BufferSupplier buffers;
     private final InputStream in;
     private final OutputStream copy;
-    /** Null for none. */
+    /** The listener for the first bytes of each field, or null. */
     private final StartListener listener;
-    /** For the key, the value, and the name and value of a header. */
+    /** The buffers for the first bytes of the key, the value, and the name and value of a header. */
     private final ByteBuffer[] starts;
 
     private byte[] window;
@@ -49,6 +49,8 @@ final class StreamRecordCursor extends RecordCursor {
     }
 
     /**
+     * Opens the stream of a batch's uncompressed records.
+     *
      * @param maybeLeft whether the stream may be dropped without being closed
      */
     static InputStream open(RecordBatch batch, BufferSupplier buffers, boolean maybeLeft) {

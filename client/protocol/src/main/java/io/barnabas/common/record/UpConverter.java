@@ -8,7 +8,7 @@ import java.util.List;
  * batch, it holds one message at a time.
  */
 public final class UpConverter {
-    /** How many times the largest batch one of its messages may take when it is unpacked. */
+    /** The largest unpacked message, as a multiple of the largest batch. */
     private static final int MAX_EXPANSION = 16;
 
     private final RecordBatch first;
@@ -27,7 +27,7 @@ public final class UpConverter {
     }
 
     /**
-     * The batch, with offsets from 0 on.
+     * Converts the messages to one batch, with offsets from 0 on.
      *
      * @param messages uncompressed ones, or a single compressed one
      * @param target the codec of the batch, or null for that of the messages

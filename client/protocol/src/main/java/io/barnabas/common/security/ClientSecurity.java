@@ -11,7 +11,7 @@ import javax.net.ssl.SSLEngine;
  * event loops stay with their users.
  */
 public final class ClientSecurity {
-    /** Neither encrypted nor authenticated. It loads no class of TLS or SASL. */
+    /** The security of connections that are neither encrypted nor authenticated. It loads no class of TLS or SASL. */
     public static final ClientSecurity PLAINTEXT = new ClientSecurity(SecurityProtocol.PLAINTEXT, null, null);
 
     private final SecurityProtocol protocol;
@@ -19,8 +19,11 @@ public final class ClientSecurity {
     private final SaslLogin login;
 
     /**
+     * Combines a protocol with the parts that it needs.
+     *
      * @param tls null if the protocol has no TLS
      * @param login null if the protocol has no SASL
+     * @throws IllegalArgumentException if the parts do not match the protocol
      */
     public ClientSecurity(SecurityProtocol protocol, TlsContext tls, SaslLogin login) {
         if (protocol.usesTls() != (tls != null) || protocol.usesSasl() != (login != null)) {

@@ -16,10 +16,12 @@ public final class BufferSupplier {
     public static final BufferSupplier NO_CACHING = new BufferSupplier(0);
 
     private final ArrayBlockingQueue<byte[]> idle;
-    /** Null for no limit. */
+    /** The budget for unpacked bytes; null for no limit. */
     private final UnpackBudget budget;
 
     /**
+     * Creates an empty pool.
+     *
      * @param maxIdle how many arrays to keep; 0 for none
      */
     public BufferSupplier(int maxIdle) {
@@ -31,7 +33,9 @@ public final class BufferSupplier {
         this.budget = budget;
     }
 
-    /** The same pool. All that is unpacked with its arrays counts against the budget, with any codec and format. */
+    /**
+     * Returns a view of this pool with a budget. All that is unpacked with its arrays counts against the budget, with any codec and format.
+     */
     public BufferSupplier limitedBy(UnpackBudget newBudget) {
         return new BufferSupplier(idle, newBudget);
     }

@@ -1,6 +1,6 @@
 package io.barnabas.common.record.compression;
 
-/** The native library of a codec cannot be loaded. It says nothing about the records. */
+/** Thrown when the native library of a codec cannot be loaded. It says nothing about the records. */
 public final class CodecUnavailableException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 

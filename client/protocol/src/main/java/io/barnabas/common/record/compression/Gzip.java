@@ -16,6 +16,8 @@ public final class Gzip {
     private Gzip() {}
 
     /**
+     * Returns a stream that compresses into {@code out}.
+     *
      * @param level 1 to 9, or -1 for zlib's own choice
      */
     public static OutputStream compress(OutputStream out, int level) throws IOException {

@@ -17,13 +17,15 @@ public final class Lz4 {
     private Lz4() {}
 
     /**
+     * Returns a stream that compresses into {@code out}.
+     *
      * @param level {@link #FAST}, or 1 to 17 for the high compressor
      */
     public static OutputStream compress(OutputStream out, int level) throws IOException {
         return new Lz4FrameOutput(out, level, false);
     }
 
-    /** For messages of magic 0, whose readers expect a wrong checksum of the frame's header (KAFKA-3160). */
+    /** Compresses for messages of magic 0, whose readers expect a wrong checksum of the frame's header (KAFKA-3160). */
     public static OutputStream compressWithWrongChecksum(OutputStream out) throws IOException {
         return new Lz4FrameOutput(out, FAST, true);
     }
@@ -32,7 +34,7 @@ public final class Lz4 {
         return new Lz4FrameInput(data, buffers);
     }
 
-    /** For messages of magic 0, whose writers got the checksum of the frame's header wrong (KAFKA-3160). */
+    /** Decompresses messages of magic 0, whose writers got the checksum of the frame's header wrong (KAFKA-3160). */
     public static InputStream decompressWithWrongChecksum(ByteBuffer data, BufferSupplier buffers) throws IOException {
         return new Lz4FrameInput(data, buffers, true);
     }

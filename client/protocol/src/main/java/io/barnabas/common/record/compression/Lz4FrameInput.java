@@ -15,7 +15,7 @@ final class Lz4FrameInput extends InputStream {
     private static final int BLOCK_CHECKSUM_FLAG = 0x10;
     private static final int BLOCK_INDEPENDENCE_FLAG = 0x20;
     private static final int RESERVED_FLAGS = 0x03;
-    /** No lz4 block unpacks to more than 255 times its size, but for some bytes at its end. */
+    /** The largest ratio of an lz4 block's unpacked size to its size, but for some bytes at its end. */
     private static final int MAX_RATIO = 255;
 
     private final ByteBuffer data;

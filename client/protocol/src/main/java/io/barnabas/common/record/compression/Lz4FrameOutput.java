@@ -10,11 +10,11 @@ import net.jpountz.xxhash.XXHashFactory;
 
 /** Writes one frame of independent 64 KiB blocks without checksums, as Kafka's producers do. */
 final class Lz4FrameOutput extends OutputStream {
-    /** Version 01, blocks independent, no checksums, no content size. */
+    /** The frame's flags: version 01, blocks independent, no checksums, no content size. */
     private static final byte FLG = 0x60;
-    /** Largest block 64 KiB. */
+    /** The frame's block descriptor: blocks of at most 64 KiB. */
     private static final byte BD = 0x40;
-    /** Magic number 4, FLG, BD, checksum 1. */
+    /** The size of the frame's header: magic number 4, FLG, BD, checksum 1. */
     private static final int HEADER_SIZE = 7;
 
     private final OutputStream out;
@@ -24,7 +24,11 @@ final class Lz4FrameOutput extends OutputStream {
     private int size;
     private boolean closed;
 
-    /** @param wrongChecksum whether the checksum of the header covers the magic number, too, as in magic 0 */
+    /**
+     * Begins a frame and writes its header.
+     *
+     * @param wrongChecksum whether the checksum of the header covers the magic number, too, as in magic 0
+     */
     Lz4FrameOutput(OutputStream out, int level, boolean wrongChecksum) throws IOException {
         this.out = out;
         LZ4Factory factory = LZ4Factory.fastestInstance();

@@ -6,9 +6,11 @@ import java.nio.ByteBuffer;
 
 /** Decompresses snappy block by block. It checks a block's claimed size against the most that its bytes can unpack to. */
 final class SnappyBlockInput extends InputStream {
-    /** A copy element of 3 bytes yields at most 64: no block unpacks to more than 64/3 of its size. */
+    /** The largest ratio of a block's unpacked size to its size. A copy element of 3 bytes yields at most 64. */
     private static final int MAX_RATIO = 22;
-    /** Blocks that unpack to more are decoded piecewise. Those of Kafka's own clients unpack to 32 KiB. */
+    /**
+     * The largest unpacked size of a block that is decoded at once, and not piecewise. Those of Kafka's own clients unpack to 32 KiB.
+     */
     private static final int MAX_WHOLE_BLOCK = 1 << 20;
 
     private final ByteBuffer data;

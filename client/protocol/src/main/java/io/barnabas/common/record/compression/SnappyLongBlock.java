@@ -23,6 +23,8 @@ final class SnappyLongBlock extends InputStream {
     private int literalLeft;
 
     /**
+     * Begins to decode a block.
+     *
      * @param data positioned at the block, which begins with the length it unpacks to
      * @param size length of the block in bytes
      */

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * tells the two apart. Thread-safe.
  */
 public final class UnpackBudget {
-    /** Setting up a codec takes about as long as unpacking this much. */
+    /** The bytes that each stream costs in advance. Setting up a codec takes about as long as unpacking this much. */
     private static final int BYTES_PER_STREAM = 4 * 1024;
 
     private final AtomicLong leftBytes;

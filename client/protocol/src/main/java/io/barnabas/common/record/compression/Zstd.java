@@ -17,7 +17,10 @@ public final class Zstd {
     private Zstd() {}
 
     /**
+     * Returns a stream that compresses into {@code out}.
+     *
      * @param level -131072 to 22
+     * @throws CodecUnavailableException if the native library cannot be loaded
      */
     public static OutputStream compress(OutputStream out, int level) throws IOException {
         try {
@@ -28,7 +31,11 @@ public final class Zstd {
         }
     }
 
-    /** The stream holds native memory until it is closed. */
+    /**
+     * Returns a decompressing stream, which holds native memory until it is closed.
+     *
+     * @throws CodecUnavailableException if the native library cannot be loaded
+     */
     public static InputStream decompress(ByteBuffer data) throws IOException {
         try {
             return new ZstdInputStreamNoFinalizer(new ByteBufferInput(data), RecyclingBufferPool.INSTANCE);
@@ -37,7 +44,11 @@ public final class Zstd {
         }
     }
 
-    /** The stream holds native memory until it is closed or collected. */
+    /**
+     * Returns a decompressing stream, which holds native memory until it is closed or collected.
+     *
+     * @throws CodecUnavailableException if the native library cannot be loaded
+     */
     public static InputStream decompressUntilCollected(ByteBuffer data) throws IOException {
         try {
             return new ZstdInputStream(new ByteBufferInput(data), RecyclingBufferPool.INSTANCE);

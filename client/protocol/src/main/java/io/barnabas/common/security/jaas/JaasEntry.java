@@ -10,7 +10,7 @@ import java.util.Map;
  * @param controlFlag "required", "requisite", "sufficient" or "optional"
  */
 public record JaasEntry(String loginModule, String controlFlag, Map<String, String> options) {
-    /** The options are copied. */
+    /** Copies the options. */
     public JaasEntry {
         options = Map.copyOf(options);
     }
@@ -33,7 +33,7 @@ public record JaasEntry(String loginModule, String controlFlag, Map<String, Stri
         return value;
     }
 
-    /** Without the options, which contain passwords. */
+    /** Formats the entry without its options, which contain passwords. */
     @Override
     public String toString() {
         return loginModule + " " + controlFlag;

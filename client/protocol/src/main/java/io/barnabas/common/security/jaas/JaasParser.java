@@ -42,7 +42,7 @@ final class JaasParser {
         return entries;
     }
 
-    /** The current token is the class name. */
+    /** Reads one entry, whose class name is the current token. */
     private JaasEntry entry() {
         String loginModule = word("the class name of a login module");
         next();

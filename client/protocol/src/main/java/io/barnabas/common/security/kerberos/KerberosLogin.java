@@ -48,7 +48,7 @@ public final class KerberosLogin implements SaslLogin {
     }
 
     /**
-     * From the login entry and the parsed settings {@code sasl.kerberos.*}.
+     * Creates the login from its entry and the parsed settings {@code sasl.kerberos.*}.
      *
      * @throws ConfigException if the name of the brokers' service is missing or ambiguous
      */

@@ -11,7 +11,11 @@ final class TicketCache {
 
     private final String kinit;
 
-    /** @param kinit {@code sasl.kerberos.kinit.cmd}: the path of the command */
+    /**
+     * Creates the cache's renewer.
+     *
+     * @param kinit {@code sasl.kerberos.kinit.cmd}: the path of the command
+     */
     TicketCache(String kinit) {
         this.kinit = kinit;
     }

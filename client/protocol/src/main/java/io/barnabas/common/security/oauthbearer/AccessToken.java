@@ -38,7 +38,7 @@ record AccessToken(String value, long startMs, long expiryMs) {
         throw new IOException("the token has no time of expiry: the claim 'exp' is missing");
     }
 
-    /** Without the secret. */
+    /** Formats the token without the secret. */
     @Override
     public String toString() {
         return "AccessToken[expiryMs=" + expiryMs + "]";

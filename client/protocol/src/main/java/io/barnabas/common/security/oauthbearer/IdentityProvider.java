@@ -18,7 +18,11 @@ public final class IdentityProvider {
 
     private IdentityProvider() {}
 
-    /** @throws ConfigException if the JVM has a list of allowed URLs without this one */
+    /**
+     * Checks a URL against the JVM's list of allowed ones.
+     *
+     * @throws ConfigException if the JVM has a list of allowed URLs without this one
+     */
     public static void throwIfNotAllowed(String setting, String url) {
         String allowed = System.getProperty(ALLOWED_URLS);
         if (allowed != null

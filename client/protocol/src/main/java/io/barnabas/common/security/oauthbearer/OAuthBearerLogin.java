@@ -42,7 +42,7 @@ public final class OAuthBearerLogin implements SaslLogin {
     }
 
     /**
-     * From the login entry and the parsed settings {@code sasl.login.*} and {@code sasl.oauthbearer.*}.
+     * Creates the login from its entry and the parsed settings {@code sasl.login.*} and {@code sasl.oauthbearer.*}.
      *
      * @throws ConfigException if there is no source of tokens, or an option is invalid
      */

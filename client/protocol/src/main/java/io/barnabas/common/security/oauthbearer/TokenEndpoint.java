@@ -39,6 +39,8 @@ final class TokenEndpoint implements TokenSource {
     private final Limits limits;
 
     /**
+     * Creates the client of one token endpoint.
+     *
      * @param authorization the value of the header with the client's credentials
      * @param body the request in the format of a form
      * @param sockets null for the JDK's trusted certificates
@@ -72,7 +74,7 @@ final class TokenEndpoint implements TokenSource {
         }
     }
 
-    /** The server has answered, and another request would get the same answer. */
+    /** Thrown when the server has responded, and a retry would get the same response. */
     private static final class RefusedException extends IOException {
         private static final long serialVersionUID = 1L;
 

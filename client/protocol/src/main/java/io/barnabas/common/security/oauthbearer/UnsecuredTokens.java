@@ -25,7 +25,11 @@ final class UnsecuredTokens implements TokenSource {
     private final long lifetimeSeconds;
     private final Time time;
 
-    /** @throws NumberFormatException if an option is not the number that it should be */
+    /**
+     * Reads the claims and the lifetime from the options.
+     *
+     * @throws NumberFormatException if an option is not the number that it should be
+     */
     UnsecuredTokens(Map<String, String> options, Time time) {
         this.time = time;
         this.lifetimeSeconds = Long.parseLong(options.getOrDefault(LIFETIME, DEFAULT_LIFETIME_SECONDS));
@@ -40,7 +44,7 @@ final class UnsecuredTokens implements TokenSource {
         });
     }
 
-    /** The first character separates the elements: {@code |read|write}. */
+    /** Splits a list whose first character separates the elements: {@code |read|write}. */
     private static List<String> list(String value) {
         return value.isEmpty()
                 ? List.of()

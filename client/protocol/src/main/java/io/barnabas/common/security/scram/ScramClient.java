@@ -11,7 +11,9 @@ import javax.security.sasl.SaslException;
 /** The client's side of a SCRAM exchange. */
 public final class ScramClient extends AbstractSaslClient {
     private static final String GS2_HEADER = "n,,";
-    /** The limit keeps a hostile server from occupying the client's CPU. */
+    /**
+     * The most iterations that a server may demand. The limit keeps a hostile server from occupying the client's CPU.
+     */
     private static final int MAX_ITERATIONS = 1_000_000;
 
     private enum State {
@@ -31,6 +33,8 @@ public final class ScramClient extends AbstractSaslClient {
     private byte[] expectedSignature;
 
     /**
+     * Creates the client of one exchange.
+     *
      * @param user the user name, or the id of a delegation token
      * @param password the password, or the HMAC of the token in base64
      * @param isToken whether the client logs in with a delegation token (KIP-48)

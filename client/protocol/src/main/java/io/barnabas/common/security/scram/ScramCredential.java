@@ -71,7 +71,7 @@ public record ScramCredential(byte[] salt, byte[] storedKey, byte[] serverKey, i
                 + ",server_key=" + base64.encodeToString(serverKey) + ",iterations=" + iterations;
     }
 
-    /** Without the keys. */
+    /** Formats the credential without its keys. */
     @Override
     public String toString() {
         return "ScramCredential[iterations=" + iterations + "]";

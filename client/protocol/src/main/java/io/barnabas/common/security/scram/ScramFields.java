@@ -49,7 +49,11 @@ final class ScramFields {
         return name.replace("=", "=3D").replace(",", "=2C");
     }
 
-    /** @throws SaslException if the name contains an equals sign that is no escape */
+    /**
+     * Restores a user name from its escaped form.
+     *
+     * @throws SaslException if the name contains an equals sign that is no escape
+     */
     static String unescape(String escaped) throws SaslException {
         String name = escaped.replace("=2C", ",").replace("=3D", "\0");
         if (name.indexOf('=') >= 0 || escaped.indexOf('\0') >= 0) {

@@ -7,10 +7,10 @@ public enum ScramMechanism {
     SCRAM_SHA_256(1, "SCRAM-SHA-256", "SHA-256", "HmacSHA256"),
     SCRAM_SHA_512(2, "SCRAM-SHA-512", "SHA-512", "HmacSHA512");
 
-    /** Fewer iterations are refused. */
+    /** The fewest iterations that are accepted. */
     public static final int MIN_ITERATIONS = 4096;
 
-    /** More iterations are refused: a client would have to compute them for each login. */
+    /** The most iterations that are accepted, because a client has to compute them for each login. */
     public static final int MAX_ITERATIONS = 16384;
 
     private final byte type;

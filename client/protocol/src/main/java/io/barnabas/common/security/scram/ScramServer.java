@@ -15,13 +15,15 @@ public final class ScramServer extends AbstractSaslServer {
     /** The name of the extension by which a client says that it logs in with a delegation token. */
     private static final String TOKEN_EXTENSION = "tokenauth=true";
 
-    /** Real messages have about 200 bytes. The server keeps parts of the first one before the client has proved anything. */
+    /**
+     * The largest message that is accepted; real ones have about 200 bytes. The server keeps parts of the first one before the client has proved anything.
+     */
     private static final int MAX_MESSAGE_BYTES = 4096;
     /** Finds the credential of a user or a delegation token. */
     @FunctionalInterface
     public interface Credentials {
         /**
-         * Returns null if there is none.
+         * Returns the account with this name, or null if there is none.
          *
          * @param name the user, or the id of the token
          */
@@ -51,14 +53,18 @@ public final class ScramServer extends AbstractSaslServer {
     private boolean isToken;
     private BooleanSupplier revoked;
     private String clientNonce;
-    /** The client's and the server's. */
+    /** The client's nonce, followed by the server's. */
     private String nonce;
 
     private byte[] gs2Header;
     /** Both first messages, which both sides sign. */
     private String firstMessages;
 
-    /** @param nonces fresh random text without commas */
+    /**
+     * Creates the server of one exchange.
+     *
+     * @param nonces fresh random text without commas
+     */
     public ScramServer(ScramMechanism mechanism, Credentials credentials, Supplier<String> nonces) {
         super(mechanism.mechanismName());
         this.formulas = new ScramFormulas(mechanism);
@@ -147,7 +153,9 @@ public final class ScramServer extends AbstractSaslServer {
         }
     }
 
-    /** Clients on librdkafka before 2.6.1 repeat their part of the nonce. Apache's broker accepts that too. */
+    /**
+     * Whether the client has sent the nonce of this exchange. Clients on librdkafka before 2.6.1 repeat their part of the nonce. Apache's broker accepts that too.
+     */
     private boolean isNonce(String sent) {
         return sent.equals(nonce) || sent.equals(clientNonce + nonce);
     }

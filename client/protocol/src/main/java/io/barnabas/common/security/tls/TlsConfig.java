@@ -46,7 +46,7 @@ public record TlsConfig(
         REQUIRED
     }
 
-    /** From parsed settings, by their Kafka names without the prefix of a listener. */
+    /** Creates the configuration from parsed settings, by their Kafka names without the prefix of a listener. */
     public static TlsConfig of(Map<String, Object> settings) {
         String identification = (String) settings.get("ssl.endpoint.identification.algorithm");
         String clientAuth = (String) settings.get("ssl.client.auth");
@@ -77,7 +77,7 @@ public record TlsConfig(
     }
 
     /**
-     * From the {@code ssl.*} settings of a client that have a prefix, such as {@code confluent.}; empty if there are none.
+     * Creates the configuration from the {@code ssl.*} settings of a client that have a prefix, such as {@code confluent.}; empty if there are none.
      *
      * @throws ConfigException if a value is invalid, or would have no effect
      */

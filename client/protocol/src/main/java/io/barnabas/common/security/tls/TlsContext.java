@@ -33,7 +33,7 @@ public final class TlsContext {
     private final TlsConfig config;
     private final KeyStore keyStore;
     private final SSLContext context;
-    /** Null if the JDK encrypts. */
+    /** The source of BoringSSL engines; null if the JDK encrypts. */
     private final Supplier<SSLEngine> nativeEngines;
 
     private TlsContext(TlsConfig config, boolean isServer) {
@@ -67,7 +67,7 @@ public final class TlsContext {
     }
 
     /**
-     * For the connections of a listener.
+     * Creates the context for the connections of a listener.
      *
      * @throws ConfigException if the settings or the files cannot be used
      */
@@ -80,7 +80,7 @@ public final class TlsContext {
     }
 
     /**
-     * For connections to servers.
+     * Creates the context for connections to servers.
      *
      * @throws ConfigException if the settings or the files cannot be used
      */
@@ -246,7 +246,7 @@ public final class TlsContext {
         return factory.getKeyManagers();
     }
 
-    /** Null for the certificates that the JDK trusts. */
+    /** Returns the trust managers of a store; null for the certificates that the JDK trusts. */
     private TrustManager[] trustManagers(KeyStore trustStore) throws GeneralSecurityException {
         if (trustStore == null) {
             return null;
