@@ -23,9 +23,7 @@ public interface Feature {
         return CompletableFuture.completedFuture(null);
     }
 
-    /**
-     * Called after {@link #beforeLogsLoad}, when the logs have begun to load.
-     */
+    /** Called after {@link #beforeLogsLoad}, when the logs have begun to load. */
     default void onLogsLoading() {}
 
     /** Creates the handlers of the feature's APIs. */

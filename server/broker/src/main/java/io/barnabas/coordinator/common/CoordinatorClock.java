@@ -2,14 +2,10 @@ package io.barnabas.coordinator.common;
 
 /** The shard's clock, with one wake-up alarm. */
 public interface CoordinatorClock {
-    /**
-     * Returns the wall-clock time, in ms since the epoch. It may step back.
-     */
+    /** Returns the wall-clock time, in ms since the epoch. It may step back. */
     long nowMs();
 
-    /**
-     * Returns the monotonic time for durations, in ms from an arbitrary origin.
-     */
+    /** Returns the monotonic time for durations, in ms from an arbitrary origin. */
     long elapsedMs();
 
     /**

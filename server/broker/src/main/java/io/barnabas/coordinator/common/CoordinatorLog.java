@@ -18,8 +18,8 @@ public interface CoordinatorLog {
     /**
      * Like {@link #append}, for records of a transaction. Only coordinators that write such records implement it.
      *
-     * @throws io.barnabas.common.protocol.ApiException when nothing was appended; INVALID_PRODUCER_EPOCH when a newer
-     *     epoch of the producer has written or ended something here
+     * @throws io.barnabas.common.protocol.ApiException when nothing was appended; INVALID_PRODUCER_EPOCH when a newer epoch of the producer
+     *     has written or ended something here
      * @throws UnsupportedOperationException if this log takes no transactional records
      */
     default long appendTransactional(
@@ -35,9 +35,7 @@ public interface CoordinatorLog {
     @Nullable
     Errors acknowledgement(long endOffset);
 
-    /**
-     * Returns the high watermark. Records below it are committed and survive a failure of this broker.
-     */
+    /** Returns the high watermark. Records below it are committed and survive a failure of this broker. */
     long highWatermark();
 
     /** The offset of the next record. */

@@ -24,9 +24,7 @@ public final class CoordinatorMemory {
         this.producerBytes = producerBytes;
     }
 
-    /**
-     * Creates an account that does not count the state of producers.
-     */
+    /** Creates an account that does not count the state of producers. */
     public CoordinatorMemory(long limitBytes) {
         this(limitBytes, () -> 0);
     }
@@ -45,7 +43,8 @@ public final class CoordinatorMemory {
     }
 
     /**
-     * Whether this many more bytes fit within the limit. A flood of new groups or ids must not stop the known ones, so these have a reserve.
+     * Whether this many more bytes fit within the limit. A flood of new groups or ids must not stop the known ones, so these have a
+     * reserve.
      */
     public boolean hasRoom(long moreBytes, boolean isKnown) {
         long total = totalBytes() + moreBytes;

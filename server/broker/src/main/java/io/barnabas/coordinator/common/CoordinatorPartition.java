@@ -24,9 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Loads and timers of an earlier term have no effect.
  */
 public final class CoordinatorPartition<S extends CoordinatorShard> {
-    /**
-     * The largest normal delay of an alarm. A longer one means that the broker was paused or is very busy.
-     */
+    /** The largest normal delay of an alarm. A longer one means that the broker was paused or is very busy. */
     static final long MAX_DELAY_MS = 100;
 
     /** How long timers are put off after a pause, so that the requests that came meanwhile are handled first. */
@@ -58,9 +56,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
     private final Consumer<RuntimeException> bugs;
     private final Queue<Pending> pending = new ArrayDeque<>();
     private volatile CoordinatorState<S> state = new Absent<>(CoordinatorState.NO_EPOCH);
-    /**
-     * The end offset of the newest append of this term, transaction markers included; 0 before the first.
-     */
+    /** The end offset of the newest append of this term, transaction markers included; 0 before the first. */
     private long appendedEnd;
 
     private long alarmMs = CoordinatorTimers.NEVER;
@@ -100,8 +96,8 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
      * Begins a term, because this broker has become the leader.
      *
      * @param epoch the first leader epoch of this leadership
-     * @return the shard, into which the caller replays the partition from start to end before it calls {@link
-     *     #onLoaded}; null if this term or a later one has already begun
+     * @return the shard, into which the caller replays the partition from start to end before it calls {@link #onLoaded}; null if this term
+     *     or a later one has already begun
      */
     public @Nullable S beginLoad(int epoch) {
         return epoch <= state.epoch() ? null : load(epoch);
@@ -179,9 +175,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
         }
     }
 
-    /**
-     * Ends the term, because this broker no longer leads. All waiting requests fail with this error.
-     */
+    /** Ends the term, because this broker no longer leads. All waiting requests fail with this error. */
     public void resign(Errors error) {
         unload(error);
         state = state.toAbsent();
@@ -203,7 +197,8 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
     }
 
     /**
-     * Like {@link #run}, for an event that only reads. With too small an ISR nothing can be committed, but groups can still read their offsets, as in Apache Kafka.
+     * Like {@link #run}, for an event that only reads. With too small an ISR nothing can be committed, but groups can still read their
+     * offsets, as in Apache Kafka.
      */
     public void read(Function<S, CoordinatorResult> event, Consumer<Errors> refused) {
         if (state instanceof Loaded<S> loaded) {
@@ -232,9 +227,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
         persist(shard, result);
     }
 
-    /**
-     * Releases the responses whose outcome is known. Call it when the high watermark, the ISR or the leadership may have changed.
-     */
+    /** Releases the responses whose outcome is known. Call it when the high watermark, the ISR or the leadership may have changed. */
     public void onHighWatermark() {
         maybeActivate();
         if (state instanceof Active<S> active) {
@@ -275,9 +268,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
         }
     }
 
-    /**
-     * Fails the results that were not committed in time. All have the same timeout, so the first one expires first.
-     */
+    /** Fails the results that were not committed in time. All have the same timeout, so the first one expires first. */
     private void expirePending() {
         onHighWatermark();
         long now = clock.elapsedMs();
@@ -315,7 +306,8 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
     }
 
     /**
-     * Appends and replays records. Tombstones need not be written atomically, so they are split into several batches if they are too large for one.
+     * Appends and replays records. Tombstones need not be written atomically, so they are split into several batches if they are too large
+     * for one.
      */
     private void appendAll(S shard, CoordinatorResult result, List<CoordinatorRecord> records) {
         int size = records.size();

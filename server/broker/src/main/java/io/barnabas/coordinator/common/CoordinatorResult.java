@@ -42,37 +42,30 @@ public record CoordinatorResult(
         Objects.requireNonNull(onFailed);
     }
 
-    /**
-     * Returns a result without records and actions.
-     */
+    /** Returns a result without records and actions. */
     public static CoordinatorResult nothing() {
         return new CoordinatorResult(List.of(), null, false, false, NOTHING, IGNORED);
     }
 
-    /**
-     * Returns a result that writes nothing and responds at once.
-     */
+    /** Returns a result that writes nothing and responds at once. */
     public static CoordinatorResult answer(Runnable answer) {
         return new CoordinatorResult(List.of(), null, false, false, answer, IGNORED);
     }
 
-    /**
-     * Returns a result that writes nothing and responds when all earlier records are committed, because the response is based on them.
-     */
+    /** Returns a result that writes nothing and responds when all earlier records are committed, because the response is based on them. */
     public static CoordinatorResult read(Runnable answer, Consumer<Errors> onFailed) {
         return new CoordinatorResult(List.of(), null, true, false, answer, onFailed);
     }
 
-    /**
-     * Returns a result that appends records, with the callbacks for success and failure.
-     */
+    /** Returns a result that appends records, with the callbacks for success and failure. */
     public static CoordinatorResult write(
             List<CoordinatorRecord> records, Runnable onCommitted, Consumer<Errors> onFailed) {
         return new CoordinatorResult(records, null, false, false, onCommitted, onFailed);
     }
 
     /**
-     * Returns a result that appends records of a transaction, with the callbacks for their append. The callbacks do not wait for the end of the transaction.
+     * Returns a result that appends records of a transaction, with the callbacks for their append. The callbacks do not wait for the end of
+     * the transaction.
      */
     public static CoordinatorResult writeTransactional(
             TransactionalProducer producer,

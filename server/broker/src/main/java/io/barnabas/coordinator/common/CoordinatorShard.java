@@ -36,19 +36,13 @@ public interface CoordinatorShard {
      */
     default void replayMarker(long producerId, long offset, boolean committed) {}
 
-    /**
-     * Called with the high watermark, below which all records are committed. Not called before {@link #onLoaded}.
-     */
+    /** Called with the high watermark, below which all records are committed. Not called before {@link #onLoaded}. */
     default void onHighWatermark(long highWatermark) {}
 
-    /**
-     * Called when all records have been replayed. From now on, read-only events may come.
-     */
+    /** Called when all records have been replayed. From now on, read-only events may come. */
     default void onReplayed() {}
 
-    /**
-     * Called when all replayed records are committed and this broker leads. The shard sets its timers and logs what it has loaded.
-     */
+    /** Called when all replayed records are committed and this broker leads. The shard sets its timers and logs what it has loaded. */
     void onLoaded(long nowMs);
 
     /** Unloads the shard. Cancels its timers and fails every waiting request with this error. */

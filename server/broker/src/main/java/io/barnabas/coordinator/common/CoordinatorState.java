@@ -15,17 +15,13 @@ package io.barnabas.coordinator.common;
  * and another attempt to load start at Loading from any state.
  */
 sealed interface CoordinatorState<S extends CoordinatorShard> {
-    /**
-     * The epoch before the first term.
-     */
+    /** The epoch before the first term. */
     int NO_EPOCH = -1;
 
     /** The first leader epoch of the newest term, {@link #NO_EPOCH} before the first. Kept after its end. */
     int epoch();
 
-    /**
-     * Returns the first state of a new term.
-     */
+    /** Returns the first state of a new term. */
     default Loading<S> toLoading(int newEpoch, S shard, CoordinatorTimers timers) {
         return new Loading<>(newEpoch, shard, timers);
     }
@@ -62,9 +58,7 @@ sealed interface CoordinatorState<S extends CoordinatorShard> {
         }
     }
 
-    /**
-     * This broker leads and serves requests.
-     */
+    /** This broker leads and serves requests. */
     record Active<S extends CoordinatorShard>(int epoch, S shard, CoordinatorTimers timers)
             implements CoordinatorState<S> {}
 

@@ -14,14 +14,10 @@ import org.jspecify.annotations.Nullable;
  * checks it when the former deadline comes. So a timer costs one queue entry per period instead of one per heartbeat.
  */
 final class CoordinatorTimers implements CoordinatorTimer {
-    /**
-     * The deadline that means that no timer is set.
-     */
+    /** The deadline that means that no timer is set. */
     static final long NEVER = Long.MAX_VALUE;
 
-    /**
-     * The shortest delay, which keeps a timer from firing within the event that sets it.
-     */
+    /** The shortest delay, which keeps a timer from firing within the event that sets it. */
     private static final long MIN_DELAY_MS = 1;
 
     /** The number of cancelled timers that may stay in the queue, in addition to one for each active timer. */
@@ -32,9 +28,7 @@ final class CoordinatorTimers implements CoordinatorTimer {
         private long deadlineMs;
         /** The deadline under which the queue has it; never later than {@link #deadlineMs}. */
         private long queuedMs;
-        /**
-         * The event to run; null once the timer is cancelled.
-         */
+        /** The event to run; null once the timer is cancelled. */
         private @Nullable LongFunction<CoordinatorResult> event;
 
         private Timer(String key) {

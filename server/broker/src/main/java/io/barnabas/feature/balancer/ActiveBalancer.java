@@ -44,21 +44,15 @@ import org.slf4j.LoggerFactory;
 final class ActiveBalancer {
     private static final Logger LOG = LoggerFactory.getLogger(ActiveBalancer.class);
     private static final long ROUND_MS = 1_000;
-    /**
-     * The delay of the next round after a move has started or ended. It is short, because small moves take no time.
-     */
+    /** The delay of the next round after a move has started or ended. It is short, because small moves take no time. */
     private static final long QUICK_ROUND_MS = 200;
-    /**
-     * The backoff between plans after a failure, or while an obstacle holds up the task.
-     */
+    /** The backoff between plans after a failure, or while an obstacle holds up the task. */
     private static final long RETRY_MS = 5_000;
 
     private static final String PAUSED = "It is paused, and starts no move until kafka-balance.sh --resume.";
     private static final long PREVIEW_LIFE_MS = 5_000;
     private static final int MAX_JOBS = 16;
-    /**
-     * The most dry runs at a time. Each one plans on the loop, which delays the rounds.
-     */
+    /** The most dry runs at a time. Each one plans on the loop, which delays the rounds. */
     private static final int MAX_DRY_RUNS = 2;
 
     private final BalancerParts parts;
@@ -68,9 +62,7 @@ final class ActiveBalancer {
     private final MoveRunner runner;
     private final OperatorRates.Reader operatorRates;
     private final long intervalMs;
-    /**
-     * How long a removed replica may take to free its space. Until then its volume looks as full as before.
-     */
+    /** How long a removed replica may take to free its space. Until then its volume looks as full as before. */
     private final long deletionMs;
 
     private CompletableFuture<?> lastJob = CompletableFuture.completedFuture(null);
@@ -82,13 +74,9 @@ final class ActiveBalancer {
     private long nextPlanMs;
     /** Whether to measure again as soon as the moves have ended. */
     private boolean planned;
-    /**
-     * Whether an earlier plan was not finished; see {@link Planner.Options#begun}.
-     */
+    /** Whether an earlier plan was not finished; see {@link Planner.Options#begun}. */
     private boolean begun;
-    /**
-     * Counts the changes of the orders. Each makes a plan that is under way useless.
-     */
+    /** Counts the changes of the orders. Each makes a plan that is under way useless. */
     private int changes;
 
     private List<String> notes = List.of();
@@ -235,9 +223,7 @@ final class ActiveBalancer {
         return stored.change(state -> state.withOrders(state.orders().withTask(next)));
     }
 
-    /**
-     * Records a failure and clears the queue, which may be wrong by now. A new plan follows after a backoff.
-     */
+    /** Records a failure and clears the queue, which may be wrong by now. A new plan follows after a backoff. */
     private void onProblem(Throwable thrown) {
         Throwable cause = Futures.cause(thrown);
         String sentence = (cause instanceof Error ? Failures.triage(cause) : cause).getMessage() + ".";
@@ -263,8 +249,8 @@ final class ActiveBalancer {
     }
 
     /**
-     * Changes the orders. Completes when the change is stored, with sentences about the rates that replace the throttle. It fails with an {@link
-     * ApiException} if the change is refused.
+     * Changes the orders. Completes when the change is stored, with sentences about the rates that replace the throttle. It fails with an
+     * {@link ApiException} if the change is refused.
      */
     CompletableFuture<List<String>> alter(AlterBalancerRequestData request) {
         if (jobs >= MAX_JOBS) {

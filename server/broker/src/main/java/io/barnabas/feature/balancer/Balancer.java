@@ -30,9 +30,7 @@ public final class Balancer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Balancer.class);
     private static final int NO_LEADER = -1;
     private static final long RETRY_MS = 1_000;
-    /**
-     * The time within which a request gets its response, even if the balancer is stuck.
-     */
+    /** The time within which a request gets its response, even if the balancer is stuck. */
     private static final long ANSWER_MS = 20_000;
 
     private final ClusterCoordination coordination;
@@ -42,9 +40,7 @@ public final class Balancer implements AutoCloseable {
     private boolean electing;
     private boolean electAgain;
 
-    /**
-     * The reason why no broker can be elected, or an empty string.
-     */
+    /** The reason why no broker can be elected, or an empty string. */
     private volatile String damage = "";
 
     private volatile int leader = NO_LEADER;
@@ -85,9 +81,7 @@ public final class Balancer implements AutoCloseable {
         });
     }
 
-    /**
-     * Joins the election. Call it once, when the broker is registered.
-     */
+    /** Joins the election. Call it once, when the broker is registered. */
     public void start() {
         Runnable election = () -> loop.execute(this::elect);
         BalancerStore opened = coordination.balancerStore(parts.brokerId(), election);
@@ -114,14 +108,16 @@ public final class Balancer implements AutoCloseable {
     }
 
     /**
-     * Describes the balancer's status, and a plan on request. The future fails with NOT_CONTROLLER if another broker runs the balancer, with INVALID_REQUEST if a dry run is impossible, and with REQUEST_TIMED_OUT after a temporary failure.
+     * Describes the balancer's status, and a plan on request. The future fails with NOT_CONTROLLER if another broker runs the balancer,
+     * with INVALID_REQUEST if a dry run is impossible, and with REQUEST_TIMED_OUT after a temporary failure.
      */
     public CompletableFuture<DescribeBalancerResponseData> describe(DescribeBalancerRequestData request) {
         return ask(balancer -> balancer.describe(request));
     }
 
     /**
-     * Changes the balancer's orders. The future fails with NOT_CONTROLLER if another broker runs the balancer, with INVALID_REQUEST if the change is impossible, and with REQUEST_TIMED_OUT after a temporary failure.
+     * Changes the balancer's orders. The future fails with NOT_CONTROLLER if another broker runs the balancer, with INVALID_REQUEST if the
+     * change is impossible, and with REQUEST_TIMED_OUT after a temporary failure.
      *
      * @return sentences about the operator's rates that replace the throttle
      */
@@ -232,7 +228,8 @@ public final class Balancer implements AutoCloseable {
     }
 
     /**
-     * Stops the balancer on this broker. Running moves and their throttles stay for the successor, which is elected when this broker's session ends.
+     * Stops the balancer on this broker. Running moves and their throttles stay for the successor, which is elected when this broker's
+     * session ends.
      */
     @Override
     public void close() {

@@ -17,9 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Handles DescribeBalancer and AlterBalancer.
- */
+/** Handles DescribeBalancer and AlterBalancer. */
 public final class BalancerHandlers {
     private static final Logger LOG = LoggerFactory.getLogger(BalancerHandlers.class);
 

@@ -40,9 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The balancer's requests to brokers, which Apache's serve too. The futures complete on the loop, within seconds. */
 final class ClusterCalls implements AutoCloseable {
-    /**
-     * The time-out in requests to the controller. It is shorter than that of {@link BrokerClient}, which closes the connection.
-     */
+    /** The time-out in requests to the controller. It is shorter than that of {@link BrokerClient}, which closes the connection. */
     private static final int TIMEOUT_MS = 3_000;
 
     private final BrokerClient brokers;
@@ -61,9 +59,7 @@ final class ClusterCalls implements AutoCloseable {
         return metadata.get();
     }
 
-    /**
-     * Looks up the partitions' offsets for a timestamp with {@link PartitionOffsets}.
-     */
+    /** Looks up the partitions' offsets for a timestamp with {@link PartitionOffsets}. */
     CompletableFuture<Map<TopicPartition, Long>> offsets(Collection<TopicPartition> partitions, long time) {
         return offsets.ask(partitions, time).thenApplyAsync(found -> found, loop);
     }
@@ -95,16 +91,12 @@ final class ClusterCalls implements AutoCloseable {
         return Futures.all(answers).thenApply(nothing -> found);
     }
 
-    /**
-     * Describes the log directories of all live brokers, with all partitions.
-     */
+    /** Describes the log directories of all live brokers, with all partitions. */
     CompletableFuture<Map<Integer, LogDirs>> allLogDirs() {
         return logDirs(metadata().brokers().keySet(), null);
     }
 
-    /**
-     * Lists the running reassignments, including an operator's.
-     */
+    /** Lists the running reassignments, including an operator's. */
     CompletableFuture<Map<TopicPartition, ReplicaAssignment>> reassignments() {
         ApiMessage request = new ListPartitionReassignmentsRequestData()
                 .setTimeoutMs(TIMEOUT_MS)
@@ -154,9 +146,7 @@ final class ClusterCalls implements AutoCloseable {
         return new ReassignablePartition().setPartitionIndex(index).setReplicas(replicas.isEmpty() ? null : replicas);
     }
 
-    /**
-     * Assigns replicas to a log directory of a broker, including replicas that it gets only later. Returns the refusals.
-     */
+    /** Assigns replicas to a log directory of a broker, including replicas that it gets only later. Returns the refusals. */
     CompletableFuture<Map<TopicPartition, Errors>> moveToDir(int broker, String dir, Set<TopicPartition> partitions) {
         ApiMessage request = new AlterReplicaLogDirsRequestData()
                 .setDirs(List.of(new AlterReplicaLogDir()
@@ -174,9 +164,7 @@ final class ClusterCalls implements AutoCloseable {
         });
     }
 
-    /**
-     * Requests the election of the preferred leaders. The caller sees the outcome in the state of the partitions.
-     */
+    /** Requests the election of the preferred leaders. The caller sees the outcome in the state of the partitions. */
     CompletableFuture<?> electPreferred(Set<TopicPartition> partitions) {
         if (partitions.isEmpty()) {
             return CompletableFuture.completedFuture(null);

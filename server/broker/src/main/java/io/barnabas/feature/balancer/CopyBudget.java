@@ -18,7 +18,8 @@ import java.util.Optional;
  */
 record CopyBudget(Map<Integer, LogDirs> logDirs, SharedVolumes volumes) {
     /**
-     * The share of a volume above which a running copy is cancelled. It is above the limit for a start, so that a little growth does not waste a copy.
+     * The share of a volume above which a running copy is cancelled. It is above the limit for a start, so that a little growth does not
+     * waste a copy.
      */
     private static final double CANCEL_FILL = Volumes.MAX_FILL + 0.02;
 

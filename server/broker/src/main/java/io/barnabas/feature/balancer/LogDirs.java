@@ -62,9 +62,7 @@ record LogDirs(SortedMap<String, Dir> dirs, Map<TopicPartition, Log> logs, Map<T
         return log == null ? 0 : log.bytes();
     }
 
-    /**
-     * The size of the copy that is on its way to this broker or to another of its directories; 0 if there is none.
-     */
+    /** The size of the copy that is on its way to this broker or to another of its directories; 0 if there is none. */
     long copiedBytes(TopicPartition partition) {
         Log future = futures.get(partition);
         return future == null ? bytes(partition) : future.bytes();

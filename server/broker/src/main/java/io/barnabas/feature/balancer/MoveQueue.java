@@ -13,13 +13,9 @@ import java.util.Set;
 
 /** The planned moves that have not started. It hands out as many as the brokers can take at a time. */
 final class MoveQueue {
-    /**
-     * The most moves at a time. It keeps the stored state far below ZooKeeper's limit.
-     */
+    /** The most moves at a time. It keeps the stored state far below ZooKeeper's limit. */
     private static final int MAX_RUNNING = 200;
-    /**
-     * A broker's budget for copies: it sends or receives 4 at a time, or 20 small ones.
-     */
+    /** A broker's budget for copies: it sends or receives 4 at a time, or 20 small ones. */
     private static final int CAPACITY = 20;
 
     private static final int COST = 5;
@@ -43,9 +39,7 @@ final class MoveQueue {
         return moves.values();
     }
 
-    /**
-     * Removes a move, and returns whether it was still queued.
-     */
+    /** Removes a move, and returns whether it was still queued. */
     boolean remove(Move move) {
         return moves.remove(move.partition(), move);
     }

@@ -40,9 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 final class MoveRunner implements Survey.Own {
     private static final Logger LOG = LoggerFactory.getLogger(MoveRunner.class);
-    /**
-     * The time for the brokers to learn of new throttles before the copying starts.
-     */
+    /** The time for the brokers to learn of new throttles before the copying starts. */
     private static final long THROTTLE_LEAD_MS = 200;
 
     private static final long AFTER_REFUSAL_MS = 60_000;
@@ -136,9 +134,7 @@ final class MoveRunner implements Survey.Own {
                 || !stored.get().throttleRates().isEmpty();
     }
 
-    /**
-     * Runs one round, and returns whether a move has started or ended. Only one round may run at a time.
-     */
+    /** Runs one round, and returns whether a move has started or ended. Only one round may run at a time. */
     CompletableFuture<Boolean> round(boolean mayStart) {
         avoidedUntilMs.values().removeIf(untilMs -> untilMs <= loop.nowMs());
         List<Move> candidates = mayStart ? queue.next(moves()) : List.of();
@@ -188,9 +184,7 @@ final class MoveRunner implements Survey.Own {
         avoidedUntilMs.merge(move.partition(), loop.nowMs() + avoidMs, Math::max);
     }
 
-    /**
-     * Whether a planned move may still start. The plan may be a minute old, and was made from metadata that lags behind the store.
-     */
+    /** Whether a planned move may still start. The plan may be a minute old, and was made from metadata that lags behind the store. */
     private boolean isSafe(Move move, @Nullable PartitionImage state) {
         Set<Integer> live = calls.metadata().brokers().keySet();
         Set<Integer> drained = stored.orders().drained();
@@ -222,7 +216,8 @@ final class MoveRunner implements Survey.Own {
     }
 
     /**
-     * Whether a move's reassignment may be cancelled. Cancelling removes the new replicas, so it must not take in-sync replicas that the partition needs.
+     * Whether a move's reassignment may be cancelled. Cancelling removes the new replicas, so it must not take in-sync replicas that the
+     * partition needs.
      */
     private static boolean mayCancel(RunningMove run, @Nullable PartitionImage state) {
         return state != null
@@ -315,9 +310,7 @@ final class MoveRunner implements Survey.Own {
             }
         }
 
-        /**
-         * Whether the target brokers of a move have responded, and its target directories work.
-         */
+        /** Whether the target brokers of a move have responded, and its target directories work. */
         private boolean areTargetsUp(Move move) {
             return logDirs.keySet().containsAll(move.to())
                     && move.copies().entrySet().stream().allMatch(copy -> requireNonNull(logDirs.get(copy.getKey()))
@@ -325,9 +318,7 @@ final class MoveRunner implements Survey.Own {
                             .containsKey(copy.getValue()));
         }
 
-        /**
-         * Returns whether a full directory was found. If so, it drops the move and keeps the directory for the status.
-         */
+        /** Returns whether a full directory was found. If so, it drops the move and keeps the directory for the status. */
         private boolean lacksRoom(Move move, Optional<Location> full) {
             full.ifPresent(dir -> {
                 if (!avoids(move.partition())) {
@@ -340,7 +331,8 @@ final class MoveRunner implements Survey.Own {
         }
 
         /**
-         * Starts and cancels moves between log directories, and chooses the directories of new replicas. A move between directories is cancelled by a move to the old one.
+         * Starts and cancels moves between log directories, and chooses the directories of new replicas. A move between directories is
+         * cancelled by a move to the old one.
          */
         private CompletableFuture<Void> moveBetweenDirs() {
             Map<Integer, Map<String, Set<TopicPartition>>> wanted = new TreeMap<>();
@@ -376,7 +368,9 @@ final class MoveRunner implements Survey.Own {
         }
 
         /**
-         * Starts and cancels reassignments. Kafka's protocol replaces a reassignment unconditionally. So this reads the partitions again just before the request, which leaves an operator's request only one round trip to collide. The read also fails if another broker has been elected.
+         * Starts and cancels reassignments. Kafka's protocol replaces a reassignment unconditionally. So this reads the partitions again
+         * just before the request, which leaves an operator's request only one round trip to collide. The read also fails if another broker
+         * has been elected.
          */
         private CompletableFuture<Void> reassign() {
             Set<TopicPartition> partitions = new TreeSet<>();

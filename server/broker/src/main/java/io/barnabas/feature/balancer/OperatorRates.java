@@ -67,9 +67,7 @@ record OperatorRates(Map<String, SortedMap<Integer, Long>> byName, List<String> 
 
     /** Reads the rates for each report, because an operator can change them at any time. It runs on the loop. */
     static final class Reader {
-        /**
-         * The time-out of a read. Operators need the status also while ZooKeeper is slow.
-         */
+        /** The time-out of a read. Operators need the status also while ZooKeeper is slow. */
         private static final long TIMEOUT_MS = 2_000;
 
         private final ConfigStore configs;

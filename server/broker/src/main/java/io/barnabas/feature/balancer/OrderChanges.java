@@ -11,9 +11,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/**
- * Applies an AlterBalancer request to the balancer's orders. Each request can be repeated without harm.
- */
+/** Applies an AlterBalancer request to the balancer's orders. Each request can be repeated without harm. */
 final class OrderChanges {
     static final int NO_BROKER = -1;
 

@@ -24,9 +24,7 @@ import java.util.stream.Stream;
 /** Puts moves and loads into DescribeBalancer's terms. */
 final class Reports {
     private static final int MAX_MOVES = 100_000;
-    /**
-     * The expected time for the reassignment and the election of a move, even if nothing is copied.
-     */
+    /** The expected time for the reassignment and the election of a move, even if nothing is copied. */
     private static final long MS_PER_MOVE = 1_000;
 
     private Reports() {}

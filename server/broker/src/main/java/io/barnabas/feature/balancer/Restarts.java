@@ -26,9 +26,7 @@ final class Restarts {
         this.startMs = nowMs.getAsLong();
     }
 
-    /**
-     * Notes the live brokers of new metadata, and returns whether brokers have come or gone.
-     */
+    /** Notes the live brokers of new metadata, and returns whether brokers have come or gone. */
     synchronized boolean update(MetadataImage image) {
         Set<Integer> now = image.brokers().keySet();
         if (now.equals(live)) {

@@ -32,9 +32,7 @@ final class RunningMove {
     private long grownBytes;
     private long grownMs;
 
-    /**
-     * The progress of a move.
-     */
+    /** The progress of a move. */
     enum Phase {
         /** It was requested, and does not show yet. */
         REQUESTED,
@@ -106,9 +104,7 @@ final class RunningMove {
         return seen || accepted ? Phase.UNDONE : Phase.LOST;
     }
 
-    /**
-     * Whether a running reassignment is the one that this move has requested.
-     */
+    /** Whether a running reassignment is the one that this move has requested. */
     boolean isOurs(ReplicaAssignment assignment) {
         return assignment.isBeingReassigned()
                 && assignment.targetReplicas().equals(move.to())
@@ -116,7 +112,8 @@ final class RunningMove {
     }
 
     /**
-     * Returns another target for a move that waits only for drained brokers, which may never return. Members of the ISR that were to leave take their places, so the reassignment ends at once. Empty if there is no need, or if the ISR is too small.
+     * Returns another target for a move that waits only for drained brokers, which may never return. Members of the ISR that were to leave
+     * take their places, so the reassignment ends at once. Empty if there is no need, or if the ISR is too small.
      */
     Optional<List<Integer>> withoutDrained(@Nullable PartitionImage stored, Set<Integer> drained) {
         if (stored == null || !isOurs(stored.assignment()) || stored.isr().containsAll(move.to())) {
@@ -132,17 +129,13 @@ final class RunningMove {
         return Optional.of(target).filter(stored.isr()::containsAll);
     }
 
-    /**
-     * Whether the new preferred leader still has to be elected. A reassignment keeps a leader that stays a replica.
-     */
+    /** Whether the new preferred leader still has to be elected. A reassignment keeps a leader that stays a replica. */
     boolean needsElection(PartitionImage stored) {
         int preferred = move.to().get(0);
         return preferred != move.from().get(0) && preferred != stored.leader();
     }
 
-    /**
-     * Measures the copied bytes and the write rate. A copy that grows no faster than its source makes no progress.
-     */
+    /** Measures the copied bytes and the write rate. A copy that grows no faster than its source makes no progress. */
     private void measure(PartitionImage stored, Map<Integer, LogDirs> logDirs, long nowMs) {
         LogDirs source = logDirs.get(stored.leader());
         if (source == null || !logDirs.keySet().containsAll(move.copies().keySet())) {
@@ -168,16 +161,14 @@ final class RunningMove {
     }
 
     /**
-     * The partition's write rate in bytes per second, from the growth of the leader's log in each round. Plans look too seldom for a log that is compacted often. Its
-     * writes could then use up the throttle, and the copy would never catch up.
+     * The partition's write rate in bytes per second, from the growth of the leader's log in each round. Plans look too seldom for a log
+     * that is compacted often. Its writes could then use up the throttle, and the copy would never catch up.
      */
     long writeRate() {
         return Math.max(move.writeRate(), grownBytes * 1_000 / Math.max(1_000, grownMs));
     }
 
-    /**
-     * The bytes copied so far. It is at most the planned bytes, although the partition may have grown.
-     */
+    /** The bytes copied so far. It is at most the planned bytes, although the partition may have grown. */
     long copiedBytes() {
         return Math.min(copiedBytes, move.bytes());
     }

@@ -13,9 +13,7 @@ import java.util.function.IntFunction;
  * one volume unless their figures rule that out. A wrong guess of this kind only leaves room unused.
  */
 final class SharedVolumes {
-    /**
-     * The grouping in which each directory has its own volume.
-     */
+    /** The grouping in which each directory has its own volume. */
     static final SharedVolumes NONE = new SharedVolumes(Map.of());
 
     /** The share of a volume that may be written between the measurements of two directories. */

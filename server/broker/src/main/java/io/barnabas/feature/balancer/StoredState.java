@@ -36,9 +36,7 @@ final class StoredState {
         this.state = term.state();
     }
 
-    /**
-     * The term; null if it has ended.
-     */
+    /** The term; null if it has ended. */
     BalancerStore.@Nullable Term term() {
         return ended ? null : term;
     }

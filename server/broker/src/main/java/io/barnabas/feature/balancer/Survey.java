@@ -56,9 +56,7 @@ final class Survey {
         }
     }
 
-    /**
-     * The balancer's own knowledge of its moves, which needs no request to other brokers.
-     */
+    /** The balancer's own knowledge of its moves, which needs no request to other brokers. */
     interface Own {
         /** Its running move of a partition. */
         @Nullable
@@ -82,9 +80,7 @@ final class Survey {
         this.limits = limits;
     }
 
-    /**
-     * Surveys the cluster, with the write rates that were measured last. The future fails if the controller does not respond.
-     */
+    /** Surveys the cluster, with the write rates that were measured last. The future fails if the controller does not respond. */
     static CompletableFuture<Survey> take(
             BalancerParts parts, Map<Integer, LogDirs> logDirs, WriteRates rates, Own own, Set<Integer> drained) {
         ClusterCalls calls = parts.calls();
@@ -222,9 +218,7 @@ final class Survey {
                 .orElse("");
     }
 
-    /**
-     * Sums up a broker's stray logs, which are no replicas. They take space, but no move can free it.
-     */
+    /** Sums up a broker's stray logs, which are no replicas. They take space, but no move can free it. */
     private void addStrays(int id, LogDirs described) {
         Map<String, Long> bytes = new HashMap<>();
         described.logs().forEach((name, log) -> {
@@ -253,9 +247,7 @@ final class Survey {
         return new Snapshot(brokers, partitions);
     }
 
-    /**
-     * The log directories by broker, without the brokers that have not responded.
-     */
+    /** The log directories by broker, without the brokers that have not responded. */
     Map<Integer, LogDirs> logDirs() {
         return logDirs;
     }

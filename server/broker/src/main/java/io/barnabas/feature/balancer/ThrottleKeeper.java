@@ -44,9 +44,7 @@ final class ThrottleKeeper {
 
     private static final long MARK = 777;
     private static final long MARK_MODULUS = 1_000;
-    /**
-     * The number of steps per throttle to which the added writes are rounded, so that a rate does not change with every measurement.
-     */
+    /** The number of steps per throttle to which the added writes are rounded, so that a rate does not change with every measurement. */
     private static final int STEPS = 20;
 
     private final StoredState stored;

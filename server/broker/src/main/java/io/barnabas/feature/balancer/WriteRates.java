@@ -31,7 +31,8 @@ final class WriteRates {
     }
 
     /**
-     * Updates the rates, and returns the log directories that it saw last. It takes two seconds, unless there is an earlier sample of the right age.
+     * Updates the rates, and returns the log directories that it saw last. It takes two seconds, unless there is an earlier sample of the
+     * right age.
      */
     CompletableFuture<Map<Integer, LogDirs>> measure() {
         if (measurement == null || measurement.isDone()) {
@@ -43,17 +44,13 @@ final class WriteRates {
         return measurement;
     }
 
-    /**
-     * A partition's write rate in bytes per second; 0 if unknown.
-     */
+    /** A partition's write rate in bytes per second; 0 if unknown. */
     long of(TopicPartition partition) {
         WriteRate known = rates.get(partition);
         return known == null ? 0 : (long) known.bytesPerSecond();
     }
 
-    /**
-     * Whether no leader has returned an offset.
-     */
+    /** Whether no leader has returned an offset. */
     boolean isBlind() {
         return rates.isEmpty();
     }
@@ -80,9 +77,7 @@ final class WriteRates {
                         })));
     }
 
-    /**
-     * Adds a sample to each rate. A partition whose leader has not responded keeps its rate.
-     */
+    /** Adds a sample to each rate. A partition whose leader has not responded keeps its rate. */
     private void update(
             Map<TopicPartition, PartitionImage> all,
             Map<TopicPartition, Long> starts,

@@ -41,8 +41,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Encrypts or decrypts this broker's logs as their settings require, one segment at a time, so that an erasure need not wait long. It
- * also rotates and checks their keys.
+ * Encrypts or decrypts this broker's logs as their settings require, one segment at a time, so that an erasure need not wait long. It also
+ * rotates and checks their keys.
  */
 public final class Encryption {
     private static final Logger LOG = LoggerFactory.getLogger(Encryption.class);
@@ -67,9 +67,7 @@ public final class Encryption {
 
     private record Problem(String sentence, long sinceNs) {}
 
-    /**
-     * Creates the service and gives the logs their keyring. Call it before the logs are loaded.
-     */
+    /** Creates the service and gives the logs their keyring. Call it before the logs are loaded. */
     public Encryption(Keyring ring, LogRewrites rewrites, Metrics metrics) {
         this.rewrites = rewrites;
         this.logs = rewrites.logs();
@@ -100,9 +98,7 @@ public final class Encryption {
         return ring.hasMasterKey() ? keyCheck.join(cluster) : CompletableFuture.completedFuture(null);
     }
 
-    /**
-     * Starts the periodic check. Call it once, when the logs are being loaded.
-     */
+    /** Starts the periodic check. Call it once, when the logs are being loaded. */
     public void start() {
         // Without a master key, only the marks of the log directories may need work.
         long intervalMs = ring.hasMasterKey() ? CHECK_MS : TimeUnit.NANOSECONDS.toMillis(RETRY_NS);
@@ -119,9 +115,7 @@ public final class Encryption {
                         TimeUnit.MILLISECONDS);
     }
 
-    /**
-     * Sets the source of the cluster's metadata. Until then, nothing is decrypted.
-     */
+    /** Sets the source of the cluster's metadata. Until then, nothing is decrypted. */
     public void follow(Supplier<MetadataImage> cluster) {
         metadata = cluster;
     }
@@ -167,9 +161,7 @@ public final class Encryption {
         unmark();
     }
 
-    /**
-     * Queues the work for the logs that do not match their settings. It also runs in the middle of the rewriting of a segment.
-     */
+    /** Queues the work for the logs that do not match their settings. It also runs in the middle of the rewriting of a segment. */
     private void followSettings() {
         followedNs = rewrites.time().nanoseconds();
         if (ring.hasMasterKey()) {
@@ -199,9 +191,7 @@ public final class Encryption {
         }
     }
 
-    /**
-     * Deletes the copies that interrupted moves have left of these logs. They may be readable, or need an old master key.
-     */
+    /** Deletes the copies that interrupted moves have left of these logs. They may be readable, or need an old master key. */
     private void deleteOldCopies(List<UnifiedLog> due) {
         try {
             logs.copies()
@@ -214,9 +204,7 @@ public final class Encryption {
         }
     }
 
-    /**
-     * The logs whose keys are due for rotation, whatever their settings are: memory may have the last copy of a key.
-     */
+    /** The logs whose keys are due for rotation, whatever their settings are: memory may have the last copy of a key. */
     private List<UnifiedLog> rotationDue() {
         return Stream.concat(logs.allLogs().stream(), logs.futureLogs().stream())
                 .filter(log -> log.encryption().isRotationDue())
@@ -258,7 +246,8 @@ public final class Encryption {
     }
 
     /**
-     * Whether a log is not set to be encrypted, and its topic is not in the metadata. A topic that was deleted while this broker was away has no settings any more. That is no request to decrypt its log.
+     * Whether a log is not set to be encrypted, and its topic is not in the metadata. A topic that was deleted while this broker was away
+     * has no settings any more. That is no request to decrypt its log.
      */
     private boolean isOrphan(UnifiedLog log) {
         TopicImage topic = metadata.get().topic(log.topicPartition().topic());
@@ -317,7 +306,8 @@ public final class Encryption {
     }
 
     /**
-     * Whether a log matches its settings, so that nothing is left to do. A log that has never had a key, or has given it up, has no encrypted segment.
+     * Whether a log matches its settings, so that nothing is left to do. A log that has never had a key, or has given it up, has no
+     * encrypted segment.
      */
     private boolean isSettled(UnifiedLog log) {
         LogConfig config = log.config();

@@ -9,9 +9,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Refuses a change of {@code barnabas.encryption} that the cluster cannot follow. */
 public record EncryptionCheck(EncryptionRules rules) implements ConfigCheck {
-    /**
-     * Whether the request names the setting. Only such a request changes it, also with AlterConfigs.
-     */
+    /** Whether the request names the setting. Only such a request changes it, also with AlterConfigs. */
     @Override
     public boolean appliesTo(ConfigEntity entity, Set<String> keys) {
         return keys.contains(EncryptionRules.SETTING);

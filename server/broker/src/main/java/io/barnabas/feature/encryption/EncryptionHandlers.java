@@ -20,9 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 
-/**
- * Handles DescribeEncryption and RewrapKeys.
- */
+/** Handles DescribeEncryption and RewrapKeys. */
 public final class EncryptionHandlers {
     private final Encryption encryption;
     private final Executor slowWork;

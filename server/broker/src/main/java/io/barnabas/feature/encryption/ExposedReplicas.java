@@ -23,7 +23,8 @@ public final class ExposedReplicas {
     private static final Logger LOG = LoggerFactory.getLogger(ExposedReplicas.class);
 
     /**
-     * The most seconds between two checks. A broker may join while encryption is turned on, and then the check that it causes comes too early.
+     * The most seconds between two checks. A broker may join while encryption is turned on, and then the check that it causes comes too
+     * early.
      */
     private static final int MAX_QUIET_TICKS = 60;
 
@@ -41,9 +42,7 @@ public final class ExposedReplicas {
         this.metadata = metadata;
     }
 
-    /**
-     * Starts the checks. Call it once, when this broker is registered. It reads from the store at most once a second.
-     */
+    /** Starts the checks. Call it once, when this broker is registered. It reads from the store at most once a second. */
     public void start(ConfigStore configs, ScheduledExecutorService scheduler, Metrics metrics) {
         metrics.gauge(MetricName.of("kafka.server", "Encryption", "ExposedReplicas"), () -> count);
         metadata.addListener((image, delta) -> onChange(delta.hasBrokerChanges()));

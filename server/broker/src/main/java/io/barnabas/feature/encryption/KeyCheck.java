@@ -44,9 +44,7 @@ final class KeyCheck {
     private volatile @Nullable String problem;
     private volatile @Nullable EncryptionRules cluster;
     private volatile boolean recorded;
-    /**
-     * The new key that the last check has wrapped; null if the master key has failed that check.
-     */
+    /** The new key that the last check has wrapped; null if the master key has failed that check. */
     private @Nullable Wrapped sample;
 
     private long beganNs;
@@ -116,7 +114,8 @@ final class KeyCheck {
     }
 
     /**
-     * Records the master key in ZooKeeper. It does so once after each start and rotation, so the record also returns after a restore of ZooKeeper.
+     * Records the master key in ZooKeeper. It does so once after each start and rotation, so the record also returns after a restore of
+     * ZooKeeper.
      */
     private void record(KeySample key) {
         EncryptionRules rules = cluster;
@@ -181,7 +180,8 @@ final class KeyCheck {
     }
 
     /**
-     * Checks that a stored key can be unwrapped. The message names no topic, because the console shows it to users who may not see all of them.
+     * Checks that a stored key can be unwrapped. The message names no topic, because the console shows it to users who may not see all of
+     * them.
      */
     private void prove(String topic, Wrapped key) {
         try {

@@ -115,9 +115,7 @@ public final class KeyFile implements MasterKey {
         }
     }
 
-    /**
-     * Copies the owner, group and mode of a file. Root may add a key, and the broker's user must still be able to read the file.
-     */
+    /** Copies the owner, group and mode of a file. Root may add a key, and the broker's user must still be able to read the file. */
     private static void copyAccess(Path from, Path to) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(to, PosixFileAttributeView.class);
         if (view != null) {
@@ -161,9 +159,7 @@ public final class KeyFile implements MasterKey {
                         + " does not fit: the wrapped key was changed."));
     }
 
-    /**
-     * Returns the keys with this name, at least one.
-     */
+    /** Returns the keys with this name, at least one. */
     private List<byte[]> named(String masterKey) {
         String subject = "The master key " + masterKey;
         List<byte[]> named = keys(subject + " is not available. ").stream()
@@ -183,9 +179,7 @@ public final class KeyFile implements MasterKey {
         }
     }
 
-    /**
-     * Returns the keys of a file, at least one. A message never shows a line, which may be most of a key.
-     */
+    /** Returns the keys of a file, at least one. A message never shows a line, which may be most of a key. */
     private static List<byte[]> parse(Path file, String content) throws IOException {
         List<byte[]> keys = new ArrayList<>();
         List<String> lines = content.lines().toList();

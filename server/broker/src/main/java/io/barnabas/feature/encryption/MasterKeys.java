@@ -22,7 +22,8 @@ public final class MasterKeys implements MasterKey {
     }
 
     /**
-     * Creates the configured master keys. It reads no file and sends no request: a broker starts without its keys, and only its encrypted logs stay offline.
+     * Creates the configured master keys. It reads no file and sends no request: a broker starts without its keys, and only its encrypted
+     * logs stay offline.
      *
      * @return null if no master key is configured
      * @throws io.barnabas.common.config.ConfigException if the settings are incomplete or contradict each other

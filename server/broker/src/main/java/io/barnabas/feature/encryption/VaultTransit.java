@@ -33,15 +33,11 @@ final class VaultTransit implements MasterKey {
 
     private static final Pattern NAME = Pattern.compile(PREFIX + "(" + MasterKeyConfig.VAULT_NAME + "):v(\\d{1,9})");
     private static final Pattern CIPHERTEXT = Pattern.compile("\\w+:(v\\d+):[A-Za-z0-9+/=]+");
-    /**
-     * Matches 32 bytes in Base64.
-     */
+    /** Matches 32 bytes in Base64. */
     private static final Pattern PLAINTEXT = Pattern.compile("[A-Za-z0-9+/]{43}=");
 
     private final MasterKeyConfig.Vault config;
-    /**
-     * The HTTP client. It is null before the first request and after a failed one, so that renewed certificates are read.
-     */
+    /** The HTTP client. It is null before the first request and after a failed one, so that renewed certificates are read. */
     private volatile @Nullable RestClient client;
 
     VaultTransit(MasterKeyConfig.Vault config) {
@@ -93,9 +89,7 @@ final class VaultTransit implements MasterKey {
         return name;
     }
 
-    /**
-     * Unwraps a key with the transit key that has wrapped it. So a change of the configured one works like a new version.
-     */
+    /** Unwraps a key with the transit key that has wrapped it. So a change of the configured one works like a new version. */
     @Override
     public byte[] unwrap(Wrapped wrapped) {
         Matcher name = parse(wrapped.masterKey());
@@ -183,9 +177,7 @@ final class VaultTransit implements MasterKey {
         };
     }
 
-    /**
-     * Parses a response, or returns an empty map if it is invalid. The parser's message is dropped, because it can show a key.
-     */
+    /** Parses a response, or returns an empty map if it is invalid. The parser's message is dropped, because it can show a key. */
     private static Map<String, Object> json(byte[] body) {
         try {
             return Json.object(body, "Vault");

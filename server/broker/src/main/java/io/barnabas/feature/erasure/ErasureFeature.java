@@ -42,9 +42,7 @@ public final class ErasureFeature implements Feature {
                 new Loop(context.executors().scheduler(), context.rewrites().time()));
     }
 
-    /**
-     * Reads the erasures again. Erasures did not wait for this broker until now. Its first roles must know those that have finished.
-     */
+    /** Reads the erasures again. Erasures did not wait for this broker until now. Its first roles must know those that have finished. */
     @Override
     public CompletableFuture<Void> onRegistered() {
         return erasures.load();

@@ -29,9 +29,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Handles PreviewErasure, EraseRecords and DescribeErasures.
- */
+/** Handles PreviewErasure, EraseRecords and DescribeErasures. */
 public final class ErasureHandlers {
     private final ErasureRequests requests;
     private final MetadataCache metadata;
@@ -117,9 +115,7 @@ public final class ErasureHandlers {
         return described.thenApply(erasures -> new DescribeErasuresResponseData().setErasures(erasures));
     }
 
-    /**
-     * Finds an erasure. The result is empty also if the client may not see it.
-     */
+    /** Finds an erasure. The result is empty also if the client may not see it. */
     private CompletableFuture<Optional<Erasure>> find(RequestContext context, Uuid id) {
         return maySeeAnyTopic(context)
                 ? authorizing(
@@ -130,7 +126,8 @@ public final class ErasureHandlers {
     }
 
     /**
-     * Whether the client may see any topic, which keeps clients without any permission away from the store. The check by resource type covers deleted topics. It is not enough, because it ignores the operations that imply Describe, and not every plugin supports it.
+     * Whether the client may see any topic, which keeps clients without any permission away from the store. The check by resource type
+     * covers deleted topics. It is not enough, because it ignores the operations that imply Describe, and not every plugin supports it.
      */
     private boolean maySeeAnyTopic(RequestContext context) {
         return metadata.image().topicNames().stream().anyMatch(topic -> maySee(context, List.of(topic)))
@@ -151,16 +148,15 @@ public final class ErasureHandlers {
         }
     }
 
-    /**
-     * Continues on a thread that may call the authorizer.
-     */
+    /** Continues on a thread that may call the authorizer. */
     private static <T, R> CompletableFuture<R> authorizing(
             RequestContext context, CompletableFuture<T> read, Function<T, R> check) {
         return read.thenApplyAsync(check, context::authorizing);
     }
 
     /**
-     * Limits the wait for the store, and maps its failures to REQUEST_TIMED_OUT. That error is retriable, because a client may repeat each of these requests.
+     * Limits the wait for the store, and maps its failures to REQUEST_TIMED_OUT. That error is retriable, because a client may repeat each
+     * of these requests.
      */
     private <T> CompletableFuture<T> stored(CompletableFuture<T> call) {
         return loop.adopt(call).exceptionally(thrown -> {

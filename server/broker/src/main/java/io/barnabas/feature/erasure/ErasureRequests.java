@@ -41,14 +41,10 @@ import org.slf4j.LoggerFactory;
 public final class ErasureRequests {
     private static final Logger LOG = LoggerFactory.getLogger(Erasures.class);
     private static final int MAX_TOPICS = 100;
-    /**
-     * The most partitions of one erasure. The receipts of one broker must fit into a znode.
-     */
+    /** The most partitions of one erasure. The receipts of one broker must fit into a znode. */
     private static final int MAX_PARTITIONS = 10_000;
 
-    /**
-     * Matches a valid reference. It has no control characters, because it is printed on the terminals of other users.
-     */
+    /** Matches a valid reference. It has no control characters, because it is printed on the terminals of other users. */
     private static final Pattern REFERENCE = Pattern.compile("\\P{Cc}{0,200}");
 
     private static final int PREVIEW_BYTES = 16 * 1024 * 1024;
@@ -66,7 +62,8 @@ public final class ErasureRequests {
     /**
      * Counts the records that an erasure would remove from a part of a log. It may wait for the disk.
      *
-     * @throws ApiException INVALID_TOPIC_EXCEPTION for an internal topic, INVALID_REQUEST for invalid hashes, NOT_LEADER_OR_FOLLOWER if this broker has no such log, KAFKA_STORAGE_ERROR if the log cannot be read
+     * @throws ApiException INVALID_TOPIC_EXCEPTION for an internal topic, INVALID_REQUEST for invalid hashes, NOT_LEADER_OR_FOLLOWER if
+     *     this broker has no such log, KAFKA_STORAGE_ERROR if the log cannot be read
      */
     public PreviewErasureResponseData preview(PreviewErasureRequestData request) {
         throwIfInternal(request.topic());
@@ -92,9 +89,11 @@ public final class ErasureRequests {
     }
 
     /**
-     * Opens an erasure. The future completes when the request is stored, and fails with INVALID_REQUEST if the topics have too many partitions.
+     * Opens an erasure. The future completes when the request is stored, and fails with INVALID_REQUEST if the topics have too many
+     * partitions.
      *
-     * @throws ApiException INVALID_REQUEST for an invalid id, reference, hashes or number of topics; INVALID_TOPIC_EXCEPTION for an internal topic
+     * @throws ApiException INVALID_REQUEST for an invalid id, reference, hashes or number of topics; INVALID_TOPIC_EXCEPTION for an
+     *     internal topic
      */
     public CompletableFuture<Void> erase(EraseRecordsRequestData request, String principal) {
         KeyHashes keys = keys(request.secret(), request.hashes());
@@ -140,8 +139,8 @@ public final class ErasureRequests {
     }
 
     /**
-     * Lets withheld logs be served, and returns their partitions. Only leaders are accepted: their followers copy them, and those of
-     * other leaders must not bring erased records back. It waits for the disk.
+     * Lets withheld logs be served, and returns their partitions. Only leaders are accepted: their followers copy them, and those of other
+     * leaders must not bring erased records back. It waits for the disk.
      *
      * @throws ApiException KAFKA_STORAGE_ERROR if a log is moving to another directory
      */
@@ -175,16 +174,12 @@ public final class ErasureRequests {
         return accepted;
     }
 
-    /**
-     * Reads an erasure without its receipts. The result is empty if there is no such erasure.
-     */
+    /** Reads an erasure without its receipts. The result is empty if there is no such erasure. */
     public CompletableFuture<Optional<Erasure>> find(Uuid id) {
         return store.summary(id);
     }
 
-    /**
-     * Ends an open erasure as abandoned. It does nothing if the erasure has ended.
-     */
+    /** Ends an open erasure as abandoned. It does nothing if the erasure has ended. */
     public CompletableFuture<Void> abandon(Erasure erasure, String principal) {
         return read(erasure).thenCompose(found -> found.filter(
                         seen -> seen.erasure().state() == Erasure.State.OPEN)
@@ -208,7 +203,8 @@ public final class ErasureRequests {
     }
 
     /**
-     * Reads an erasure's progress, unless its topics differ from the authorized ones. Clients choose the ids, so one that was pruned may belong to other topics by now.
+     * Reads an erasure's progress, unless its topics differ from the authorized ones. Clients choose the ids, so one that was pruned may
+     * belong to other topics by now.
      */
     private CompletableFuture<Optional<Progress>> read(Erasure authorized) {
         return store.read(authorized.id())

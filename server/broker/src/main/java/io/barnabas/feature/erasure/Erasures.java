@@ -46,23 +46,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the open erasures of the cluster. In each round it starts the work that is due and takes one step in the store: it pins end offsets, writes this broker's receipts, confirms them when all replicas have one, or ends the erasure when all have confirmed. Without open erasures it has no timer.
+ * Follows the open erasures of the cluster. In each round it starts the work that is due and takes one step in the store: it pins end
+ * offsets, writes this broker's receipts, confirms them when all replicas have one, or ends the erasure when all have confirmed. Without
+ * open erasures it has no timer.
  */
 public final class Erasures implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Erasures.class);
-    /**
-     * The shortest time between rounds. It bounds the load on the store, because every write makes every broker read.
-     */
+    /** The shortest time between rounds. It bounds the load on the store, because every write makes every broker read. */
     private static final long MIN_ROUND_MS = 100;
-    /**
-     * The interval of the rounds. They poll, because no event reports that a high watermark has risen.
-     */
+    /** The interval of the rounds. They poll, because no event reports that a high watermark has risen. */
     private static final long ROUND_MS = 500;
 
     private static final long REREAD_MS = 30_000;
-    /**
-     * The time for which only the broker that has taken a request pins its end offsets. The others help afterwards.
-     */
+    /** The time for which only the broker that has taken a request pins its end offsets. The others help afterwards. */
     private static final long HEAD_START_MS = 5_000;
 
     private final int brokerId;
@@ -85,9 +81,7 @@ public final class Erasures implements AutoCloseable {
 
     private record Stored(List<OpenErasure> open, Map<String, FinishedErasures> finished) {}
 
-    /**
-     * The search for the end offsets of one erasure. It runs beside the rounds, because a leader may take seconds to respond.
-     */
+    /** The search for the end offsets of one erasure. It runs beside the rounds, because a leader may take seconds to respond. */
     private static final class Fixing {
         final EndOffsets offsets;
         long nextMs;
@@ -125,7 +119,8 @@ public final class Erasures implements AutoCloseable {
     }
 
     /**
-     * Reads the erasures. Wait for it before the logs are loaded, so that a replica that was away erases before it serves. Do not call it after {@link #start}.
+     * Reads the erasures. Wait for it before the logs are loaded, so that a replica that was away erases before it serves. Do not call it
+     * after {@link #start}.
      */
     public CompletableFuture<Void> load() {
         return read(future -> future)
@@ -134,7 +129,8 @@ public final class Erasures implements AutoCloseable {
     }
 
     /**
-     * Fences the end offsets that were read before this start, so that they cannot be pinned any more. A log without an end offset is erased completely.
+     * Fences the end offsets that were read before this start, so that they cannot be pinned any more. A log without an end offset is
+     * erased completely.
      */
     private CompletableFuture<Void> fenceEndOffsets() {
         List<CompletableFuture<Void>> raised = open.values().stream()
@@ -147,15 +143,14 @@ public final class Erasures implements AutoCloseable {
     }
 
     /**
-     * Collects the topics of all stored erasures. An erasure does not wait for an absent broker that is no replica, although that may still have an old log.
+     * Collects the topics of all stored erasures. An erasure does not wait for an absent broker that is no replica, although that may still
+     * have an old log.
      */
     private CompletableFuture<Void> readErasedTopics() {
         return store.all().thenAccept(all -> all.forEach(each -> erasedTopics.addAll(each.topicNames())));
     }
 
-    /**
-     * Starts the rounds. Call it once, when the broker is registered.
-     */
+    /** Starts the rounds. Call it once, when the broker is registered. */
     public void start(MetadataCache metadata, BrokerClient brokers, ClusterCoordination coordination) {
         cluster = new Cluster(metadata, brokers);
         ages.onRegistered();
@@ -192,9 +187,7 @@ public final class Erasures implements AutoCloseable {
         return partition != null && partition.leader() == brokerId;
     }
 
-    /**
-     * Called when this broker has stored a request, so that it pins the end offsets at once.
-     */
+    /** Called when this broker has stored a request, so that it pins the end offsets at once. */
     void onTaken(Uuid id) {
         loop.execute(() -> {
             Fixing known = fixing.get(id);

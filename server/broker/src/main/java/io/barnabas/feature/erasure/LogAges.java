@@ -26,7 +26,8 @@ final class LogAges {
     private final Set<UnifiedLog> unsure = ConcurrentHashMap.newKeySet();
 
     /**
-     * Whether the store has not been read since the last registration. An erasure waits only for registered brokers, so this one may have missed some.
+     * Whether the store has not been read since the last registration. An erasure waits only for registered brokers, so this one may have
+     * missed some.
      */
     private volatile boolean behind;
 
@@ -121,9 +122,7 @@ final class LogAges {
         return known.isAnyMissedBy(log, log.repair().erasureMark());
     }
 
-    /**
-     * Marks a log that no longer has the records of an open erasure. That does not make up for one that it has missed.
-     */
+    /** Marks a log that no longer has the records of an open erasure. That does not make up for one that it has missed. */
     void onErased(UnifiedLog log, Uuid erasure) throws IOException {
         log.repair().updateErasureMark(mark -> {
             Known now = known;
@@ -136,9 +135,7 @@ final class LogAges {
         });
     }
 
-    /**
-     * Renews a log's mark, because an operator wants it served with the erased records that it may have.
-     */
+    /** Renews a log's mark, because an operator wants it served with the erased records that it may have. */
     void accept(UnifiedLog log) throws IOException {
         log.repair().updateErasureMark(mark -> known.renew(log, mark, Set.of()));
     }

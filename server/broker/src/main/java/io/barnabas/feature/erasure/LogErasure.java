@@ -16,9 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One erasure in this broker's log of one partition. One thread at a time erases, and any thread may read the state.
- */
+/** One erasure in this broker's log of one partition. One thread at a time erases, and any thread may read the state. */
 final class LogErasure {
     private static final Logger LOG = LoggerFactory.getLogger(LogErasure.class);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);

@@ -32,9 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class OpenErasure {
     private static final Logger LOG = LoggerFactory.getLogger(OpenErasure.class);
-    /**
-     * The most problems whose text a report has. It keeps a report far below ZooKeeper's limit.
-     */
+    /** The most problems whose text a report has. It keeps a report far below ZooKeeper's limit. */
     private static final int MAX_PROBLEMS = 100;
 
     private static final long NOT_SWEPT = -2;
@@ -110,9 +108,7 @@ final class OpenErasure {
                 && !now.progress().receipt(partition, brokerId).isSigned();
     }
 
-    /**
-     * Erases a log before it is served. Whatever it has is older than an end offset that is pinned later.
-     */
+    /** Erases a log before it is served. Whatever it has is older than an end offset that is pinned later. */
     void eraseAtStart(UnifiedLog log, BooleanSupplier cancelled) throws IOException {
         long end = requireNonNull(view.ends().get(log.topicPartition()));
         if (isOfTopic(log)) {
@@ -120,9 +116,7 @@ final class OpenErasure {
         }
     }
 
-    /**
-     * Whether a log belongs to the erasure's topic, and not to a later one of the same name.
-     */
+    /** Whether a log belongs to the erasure's topic, and not to a later one of the same name. */
     private boolean isOfTopic(UnifiedLog log) {
         Uuid wanted = view.topicIds().getOrDefault(log.topicPartition().topic(), Uuid.ZERO_UUID);
         return wanted.equals(Uuid.ZERO_UUID) || log.topicId().orElse(wanted).equals(wanted);
@@ -142,7 +136,8 @@ final class OpenErasure {
     }
 
     /**
-     * Whether a log is erased up to the end offset, but not marked yet. A follower that has not reached the end offset may still copy the keys.
+     * Whether a log is erased up to the end offset, but not marked yet. A follower that has not reached the end offset may still copy the
+     * keys.
      */
     private boolean needsMark(UnifiedLog log, long end) {
         return !isMarked(log) && of(log.topicPartition()).isProven(log, end, end);
@@ -267,9 +262,7 @@ final class OpenErasure {
         });
     }
 
-    /**
-     * The current receipts of this broker's replicas.
-     */
+    /** The current receipts of this broker's replicas. */
     SortedMap<TopicPartition, Receipt> receipts() {
         SortedMap<TopicPartition, Receipt> receipts = new TreeMap<>();
         Map<TopicPartition, String> postponed = logs.loading().postponed();

@@ -18,9 +18,7 @@ public final class GroupFeature implements Feature {
     private final ClusterFeatures levels;
     private final GroupCoordinator coordinator;
 
-    /**
-     * Creates and starts the coordinator. It follows its partitions at once, so that it misses no leadership.
-     */
+    /** Creates and starts the coordinator. It follows its partitions at once, so that it misses no leadership. */
     public GroupFeature(
             FeatureContext context,
             ClusterFeatures levels,

@@ -16,9 +16,7 @@ import io.barnabas.server.security.KafkaPrincipal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Handles CreateDelegationToken 0 to 3, at any broker. Since version 3, a client can create a token for another user (KIP-373).
- */
+/** Handles CreateDelegationToken 0 to 3, at any broker. Since version 3, a client can create a token for another user (KIP-373). */
 final class CreateDelegationTokenHandler implements RequestHandler<CreateDelegationTokenRequestData> {
     private static final short FIRST_VERSION_WITH_REQUESTER = 3;
     private static final long NO_TIME = -1;

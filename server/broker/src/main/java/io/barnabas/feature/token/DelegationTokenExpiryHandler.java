@@ -13,9 +13,7 @@ import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Handles RenewDelegationToken 0 to 2 and ExpireDelegationToken 0 to 2, at any broker. Both set when a token expires.
- */
+/** Handles RenewDelegationToken 0 to 2 and ExpireDelegationToken 0 to 2, at any broker. Both set when a token expires. */
 final class DelegationTokenExpiryHandler<Q extends ApiMessage> implements RequestHandler<Q> {
     private static final long NO_TIME = -1;
 

@@ -37,7 +37,8 @@ public final class DelegationTokens {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.DelegationTokenManagerZk");
 
     /**
-     * The most memory for the tokens of one owner, which is enough for 7,000 of them. Every broker keeps all tokens, and users need no permission for their own.
+     * The most memory for the tokens of one owner, which is enough for 7,000 of them. Every broker keeps all tokens, and users need no
+     * permission for their own.
      */
     private static final long MAX_BYTES_PER_OWNER = 4 * 1024 * 1024;
 
@@ -59,9 +60,7 @@ public final class DelegationTokens {
             long expiryTimeMs,
             long expiryCheckIntervalMs,
             long storeTimeoutMs) {
-        /**
-         * Reads the settings. The result is empty if the broker has no key, which disables delegation tokens.
-         */
+        /** Reads the settings. The result is empty if the broker has no key, which disables delegation tokens. */
         public static Optional<Settings> of(KafkaConfig config) {
             return Optional.ofNullable(config.get(SecurityConfigs.DELEGATION_TOKEN_SECRET_KEY))
                     .or(() -> Optional.ofNullable(config.get(SecurityConfigs.DELEGATION_TOKEN_MASTER_KEY)))
@@ -126,7 +125,8 @@ public final class DelegationTokens {
     }
 
     /**
-     * Creates a token. The future fails with POLICY_VIOLATION if the owner's tokens would take too much memory, and with REQUEST_TIMED_OUT if ZooKeeper does not respond in time.
+     * Creates a token. The future fails with POLICY_VIOLATION if the owner's tokens would take too much memory, and with REQUEST_TIMED_OUT
+     * if ZooKeeper does not respond in time.
      *
      * @param maxLifetimeMs after this time it cannot be renewed; 0 or less for the longest time that is allowed
      */
@@ -175,7 +175,8 @@ public final class DelegationTokens {
     }
 
     /**
-     * Extends the time until a token expires, up to its longest lifetime. The future fails with DELEGATION_TOKEN_NOT_FOUND, DELEGATION_TOKEN_OWNER_MISMATCH, DELEGATION_TOKEN_EXPIRED or REQUEST_TIMED_OUT.
+     * Extends the time until a token expires, up to its longest lifetime. The future fails with DELEGATION_TOKEN_NOT_FOUND,
+     * DELEGATION_TOKEN_OWNER_MISMATCH, DELEGATION_TOKEN_EXPIRED or REQUEST_TIMED_OUT.
      *
      * @param principal must be the owner or a renewer
      * @param periodMs from now on; negative for delegation.token.expiry.time.ms
@@ -190,7 +191,8 @@ public final class DelegationTokens {
     }
 
     /**
-     * Sets the time until a token expires. The future fails with DELEGATION_TOKEN_NOT_FOUND, DELEGATION_TOKEN_OWNER_MISMATCH, REQUEST_TIMED_OUT or, unless it deletes the token, DELEGATION_TOKEN_EXPIRED.
+     * Sets the time until a token expires. The future fails with DELEGATION_TOKEN_NOT_FOUND, DELEGATION_TOKEN_OWNER_MISMATCH,
+     * REQUEST_TIMED_OUT or, unless it deletes the token, DELEGATION_TOKEN_EXPIRED.
      *
      * @param principal must be the owner or a renewer
      * @param periodMs from now on; negative deletes the token at once
@@ -290,7 +292,8 @@ public final class DelegationTokens {
     }
 
     /**
-     * Deletes the expired tokens if this broker is the controller. It deletes one after the other, so that many of them do not fill the queue of the ZooKeeper client.
+     * Deletes the expired tokens if this broker is the controller. It deletes one after the other, so that many of them do not fill the
+     * queue of the ZooKeeper client.
      */
     void deleteExpired(BooleanSupplier isController) {
         if (!isController.getAsBoolean() || !deletions.isDone()) {

@@ -17,8 +17,8 @@ import io.barnabas.server.security.KafkaPrincipal;
 import java.util.List;
 
 /**
- * Handles DescribeDelegationToken 0 to 3, at any broker. The response contains HMACs, so a client gets only the tokens that it owns,
- * has created or may renew, and those for which it has a permission.
+ * Handles DescribeDelegationToken 0 to 3, at any broker. The response contains HMACs, so a client gets only the tokens that it owns, has
+ * created or may renew, and those for which it has a permission.
  */
 final class DescribeDelegationTokenHandler implements RequestHandler<DescribeDelegationTokenRequestData> {
     private static final short FIRST_VERSION_WITH_REQUESTER = 3;
@@ -52,7 +52,8 @@ final class DescribeDelegationTokenHandler implements RequestHandler<DescribeDel
     }
 
     /**
-     * Whether a token involves one of the requested principals. No list means all tokens. An empty list means none, which is what kafka-delegation-tokens.sh sends by default.
+     * Whether a token involves one of the requested principals. No list means all tokens. An empty list means none, which is what
+     * kafka-delegation-tokens.sh sends by default.
      */
     private static boolean isRequested(DelegationToken token, List<DescribeDelegationTokenOwner> owners) {
         return owners == null

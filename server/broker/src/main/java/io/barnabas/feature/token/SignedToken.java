@@ -13,9 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class SignedToken {
     private final DelegationToken token;
     private final byte[] hmac;
-    /**
-     * The SCRAM credentials, computed for the first login. They depend on the HMAC only, so a renewed token keeps them.
-     */
+    /** The SCRAM credentials, computed for the first login. They depend on the HMAC only, so a renewed token keeps them. */
     private final Map<ScramMechanism, ScramCredential> credentials;
 
     SignedToken(DelegationToken token, byte[] hmac) {
@@ -57,9 +55,7 @@ public final class SignedToken {
         return credential;
     }
 
-    /**
-     * Describes the token without its HMAC.
-     */
+    /** Describes the token without its HMAC. */
     @Override
     public String toString() {
         return token.toString();

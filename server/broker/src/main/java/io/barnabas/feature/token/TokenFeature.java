@@ -47,9 +47,7 @@ public final class TokenFeature implements Feature {
         return tokens.map(DelegationTokens::loaded).orElseGet(Feature.super::loaded);
     }
 
-    /**
-     * The broker's tokens; empty if they are disabled.
-     */
+    /** The broker's tokens; empty if they are disabled. */
     public Optional<DelegationTokens> tokens() {
         return tokens;
     }

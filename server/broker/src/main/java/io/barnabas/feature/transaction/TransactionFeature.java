@@ -27,9 +27,7 @@ public final class TransactionFeature implements Feature {
     private final ProducerIdAllocator producerIds;
     private final TransactionCoordinator coordinator;
 
-    /**
-     * Creates and starts the coordinator. It follows its partitions at once, so that it misses no leadership.
-     */
+    /** Creates and starts the coordinator. It follows its partitions at once, so that it misses no leadership. */
     public TransactionFeature(FeatureContext context, GroupCoordinator groups) {
         KafkaConfig config = context.config();
         InterBrokerProtocol protocol =

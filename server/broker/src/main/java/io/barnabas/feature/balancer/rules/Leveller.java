@@ -18,9 +18,7 @@ import java.util.stream.Stream;
  */
 final class Leveller<B> {
     private static final double TRIGGER_SHARE = 0.1;
-    /**
-     * The heaviest step, as a share of the gap between two members. A heavier step would do little more than swap the roles of the two.
-     */
+    /** The heaviest step, as a share of the gap between two members. A heavier step would do little more than swap the roles of the two. */
     private static final double MAX_SHARE_OF_GAP = 0.75;
 
     private final List<B> members;
@@ -34,9 +32,7 @@ final class Leveller<B> {
     /** Tries to shift load. */
     @FunctionalInterface
     interface Step<B> {
-        /**
-         * Shifts load from one member to another. Returns false if no partition can go that way.
-         */
+        /** Shifts load from one member to another. Returns false if no partition can go that way. */
         boolean take(B from, B to, Amount amount, String reason);
     }
 
@@ -125,7 +121,8 @@ final class Leveller<B> {
     }
 
     /**
-     * The distance from the mean above which it acts. Only a step that is possible ends the wait for the trigger. A member that cannot be helped does not.
+     * The distance from the mean above which it acts. Only a step that is possible ends the wait for the trigger. A member that cannot be
+     * helped does not.
      */
     private double limit() {
         return begun ? band() : trigger;

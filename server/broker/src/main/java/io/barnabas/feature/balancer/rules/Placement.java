@@ -20,18 +20,12 @@ final class Placement {
     private static final int UNKNOWN_RACK = -1;
     private static final Comparator<Part> BY_RANK = Comparator.comparingInt(part -> part.rank);
 
-    /**
-     * The brokers, in the order of their ids.
-     */
+    /** The brokers, in the order of their ids. */
     final List<Host> hosts;
-    /**
-     * All partitions, the smallest first.
-     */
+    /** All partitions, the smallest first. */
     final List<Part> parts = new ArrayList<>();
 
-    /**
-     * The topics with several partitions, in the order of their names.
-     */
+    /** The topics with several partitions, in the order of their names. */
     final List<Topic> topics = new ArrayList<>();
 
     private final List<Part> byName = new ArrayList<>();
@@ -58,9 +52,7 @@ final class Placement {
         final int number;
 
         final Snapshot.Broker broker;
-        /**
-         * The number of its rack. Brokers without a rack share one.
-         */
+        /** The number of its rack. Brokers without a rack share one. */
         final int rack;
 
         /** Reasons for moves. Large plans share them, instead of building one for each step. */
@@ -68,9 +60,7 @@ final class Placement {
 
         final String fewLeaders;
         final List<Disk> disks = new ArrayList<>();
-        /**
-         * The partitions with a replica here, the smallest first.
-         */
+        /** The partitions with a replica here, the smallest first. */
         final List<Part> parts = new ArrayList<>();
 
         /** Its capacity, as a multiple of the mean. */
@@ -152,9 +142,7 @@ final class Placement {
 
     /** A file system with one or more log directories. */
     static final class Volume {
-        /**
-         * Its size; -1 if unknown.
-         */
+        /** Its size; -1 if unknown. */
         final long totalBytes;
 
         long usedBytes;
@@ -212,9 +200,7 @@ final class Placement {
         final long bytes;
         final long writeRate;
         private final boolean unrestricted;
-        /**
-         * The brokers of its replicas, the preferred leader first.
-         */
+        /** The brokers of its replicas, the preferred leader first. */
         final Host[] hosts;
 
         Topic topic = Topic.SINGLE;
@@ -237,9 +223,7 @@ final class Placement {
             }
         }
 
-        /**
-         * Whether it may move. A reassignment ends only when all its replicas are in sync, so none of them may be down.
-         */
+        /** Whether it may move. A reassignment ends only when all its replicas are in sync, so none of them may be down. */
         boolean isFree() {
             for (Host host : hosts) {
                 if (!host.broker.alive()) {
@@ -298,9 +282,7 @@ final class Placement {
             return -1;
         }
 
-        /**
-         * Records the goal and the reason of its move. The first copy explains a move.
-         */
+        /** Records the goal and the reason of its move. The first copy explains a move. */
         private void explain(Goal why, String clause) {
             if (goal == null || goal == Goal.LEADERS) {
                 goal = why;

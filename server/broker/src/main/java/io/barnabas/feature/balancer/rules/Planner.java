@@ -28,14 +28,13 @@ import org.jspecify.annotations.Nullable;
  * cannot be reached becomes a note, and does not hold up the others.
  */
 public final class Planner {
-    /**
-     * The most passes over the goals, which bounds the time. Random clusters need less than half as many.
-     */
+    /** The most passes over the goals, which bounds the time. Random clusters need less than half as many. */
     private static final int MAX_PASSES = 40;
 
     private static final int MAX_NOTES = 20;
     /**
-     * The smallest distance from the mean write rate that counts, in bytes per second. Smaller differences are not worth the pause that a leader change means for clients.
+     * The smallest distance from the mean write rate that counts, in bytes per second. Smaller differences are not worth the pause that a
+     * leader change means for clients.
      */
     private static final long MIN_WRITE_RATE = 100 * 1024;
 
@@ -45,13 +44,9 @@ public final class Planner {
 
     private final Placement placement;
     private final Options options;
-    /**
-     * The brokers that are not drained. A broker that is away counts for the mean, because it is expected back.
-     */
+    /** The brokers that are not drained. A broker that is away counts for the mean, because it is expected back. */
     private final List<Host> members;
-    /**
-     * Whether no member is restarting. While one is, the others must not share out what has to go to that broker soon.
-     */
+    /** Whether no member is restarting. While one is, the others must not share out what has to go to that broker soon. */
     private final boolean nobodyRestarts;
     // Once a plan changes anything, it levels what was uneven at its start. Else other goals could leave that just
     // below the trigger.
@@ -238,9 +233,7 @@ public final class Planner {
                 && move(swap.light(), to, back, Goal.BYTES, reason);
     }
 
-    /**
-     * Picks a replica to move. It prefers one that leaves the disks and the shares of leaders even, which saves later moves.
-     */
+    /** Picks a replica to move. It prefers one that leaves the disks and the shares of leaders even, which saves later moves. */
     private static @Nullable Part pickReplica(Host from, Host to, Amount amount) {
         Predicate<Part> allowed = part -> part.mayLevel(from, to);
         Disk fullest = Collections.max(from.disks, Comparator.comparingDouble(Disk::scaledBytes));
@@ -265,9 +258,7 @@ public final class Planner {
         });
     }
 
-    /**
-     * Evens out the leaders. It changes only the order of replicas, so it copies nothing.
-     */
+    /** Evens out the leaders. It changes only the order of replicas, so it copies nothing. */
     private boolean levelLeaders() {
         boolean changed = TopicLeaders.spreadAll(placement, nobodyRestarts);
         return levelWriteRates() || changed;

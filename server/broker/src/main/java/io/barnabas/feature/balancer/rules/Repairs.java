@@ -21,9 +21,7 @@ final class Repairs {
     private final List<Host> steady;
     private final List<Host> restarting;
     private final double ceiling;
-    /**
-     * A tenth of the mean size of a replica. Smaller replicas go where the fewest replicas are, larger ones where the fewest bytes are.
-     */
+    /** A tenth of the mean size of a replica. Smaller replicas go where the fewest replicas are, larger ones where the fewest bytes are. */
     private final long smallBytes;
 
     /**
@@ -46,7 +44,8 @@ final class Repairs {
     }
 
     /**
-     * Moves replicas off the drained brokers, and returns whether it has moved any. The largest go first, so that the small ones can even out the rest.
+     * Moves replicas off the drained brokers, and returns whether it has moved any. The largest go first, so that the small ones can even
+     * out the rest.
      */
     boolean drain() {
         boolean changed = false;
@@ -82,7 +81,8 @@ final class Repairs {
     }
 
     /**
-     * Whether a broker may take a replica from a drained one. The rack of a broker that is down is unknown. Its replica waits if a restarting broker may offer a better rack.
+     * Whether a broker may take a replica from a drained one. The rack of a broker that is down is unknown. Its replica waits if a
+     * restarting broker may offer a better rack.
      */
     private boolean mayTake(Host to, Part part, Host from) {
         boolean mayLoseRack = from.broker.rack() == null && to.broker.rack() != null;
@@ -134,7 +134,8 @@ final class Repairs {
     }
 
     /**
-     * Spreads each partition over more racks, and returns whether it has moved anything. As for new topics, racks count only if every broker has one.
+     * Spreads each partition over more racks, and returns whether it has moved anything. As for new topics, racks count only if every
+     * broker has one.
      */
     boolean spreadOverRacks() {
         List<ReplicaPlacer.Candidate> candidates = steady.stream()
@@ -165,9 +166,7 @@ final class Repairs {
         return true;
     }
 
-    /**
-     * The fullest broker in the rack with the most replicas of a partition. Null if no replica that may move shares its rack.
-     */
+    /** The fullest broker in the rack with the most replicas of a partition. Null if no replica that may move shares its rack. */
     private static @Nullable Host fullestInLargestRack(Part part) {
         Host fullest = null;
         int most = 1;
@@ -182,7 +181,8 @@ final class Repairs {
     }
 
     /**
-     * Picks the disk for a replica, or null if no allowed broker has room. The rack with the fewest replicas counts most, then a volume with plenty of room, then the topic, then the load.
+     * Picks the disk for a replica, or null if no allowed broker has room. The rack with the fewest replicas counts most, then a volume
+     * with plenty of room, then the topic, then the load.
      */
     private @Nullable Disk target(Part part, Host from, Predicate<Host> allowed) {
         return steady.stream()

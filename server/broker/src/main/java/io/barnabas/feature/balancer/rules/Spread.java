@@ -10,20 +10,17 @@ import java.util.List;
  * out of reach.
  */
 final class Spread {
-    /**
-     * The spread of topics with one partition, which have nothing to spread.
-     */
+    /** The spread of topics with one partition, which have nothing to spread. */
     static final Spread NONE = new Spread(0, false, 1, 1);
 
     private static final double TOLERANCE = 0.1;
-    /**
-     * The margin in rounding a share, so that volumes of nearly the same size get the same range.
-     */
+    /** The margin in rounding a share, so that volumes of nearly the same size get the same range. */
     private static final double ROUNDING = 0.05;
 
     private static final double EPSILON = 1e-9;
     /**
-     * The most brokers per partition for which a topic keeps a count for each broker. Smaller topics are counted on demand, so that the memory does not grow with topics times brokers.
+     * The most brokers per partition for which a topic keeps a count for each broker. Smaller topics are counted on demand, so that the
+     * memory does not grow with topics times brokers.
      */
     private static final int MAX_COUNTS_PER_PARTITION = 8;
 
@@ -40,9 +37,7 @@ final class Spread {
 
     /** A broker. */
     interface Member {
-        /**
-         * Its number, from 0 on without gaps.
-         */
+        /** Its number, from 0 on without gaps. */
         int number();
 
         /** Its capacity, as a multiple of the mean. */
@@ -98,9 +93,7 @@ final class Spread {
         return count;
     }
 
-    /**
-     * A broker's fair count. Replicas follow the capacity of the disks. Leaders take no room.
-     */
+    /** A broker's fair count. Replicas follow the capacity of the disks. Leaders take no room. */
     double share(Member host) {
         return (leaders ? 1 : host.weight()) * total / members;
     }

@@ -72,9 +72,7 @@ final class TopicLeaders {
         return changed;
     }
 
-    /**
-     * Passes one leadership from a broker along the shortest chain, found breadth first. Returns false if there is none.
-     */
+    /** Passes one leadership from a broker along the shortest chain, found breadth first. Returns false if there is none. */
     private boolean shift(Host from) {
         @Nullable Part[] reachedBy = new Part[led.size()];
         List<Host> reached = List.of(from);

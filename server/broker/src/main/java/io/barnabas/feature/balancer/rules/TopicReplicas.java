@@ -25,9 +25,7 @@ final class TopicReplicas {
     /** The topic's replicas on one broker. */
     private final class Holding {
         final Host host;
-        /**
-         * The partitions, the smallest first.
-         */
+        /** The partitions, the smallest first. */
         final List<Part> parts = new ArrayList<>();
 
         long bytes;
@@ -109,9 +107,7 @@ final class TopicReplicas {
         return changed;
     }
 
-    /**
-     * The holdings by their level, the lowest first. Among equals the bytes of all topics decide, which saves moves for the next goal.
-     */
+    /** The holdings by their level, the lowest first. Among equals the bytes of all topics decide, which saves moves for the next goal. */
     private List<Holding> sorted(int change) {
         holdings.forEach(holding -> holding.level = spread.level(holding.host, change));
         holdings.sort((a, b) -> a.level != b.level
@@ -137,9 +133,7 @@ final class TopicReplicas {
         return true;
     }
 
-    /**
-     * Whether a broker has room for a replica. An empty replica needs room too, because it is going to grow.
-     */
+    /** Whether a broker has room for a replica. An empty replica needs room too, because it is going to grow. */
     private boolean hasRoom(Holding to, Part part) {
         boolean hasRoom = to.host.room(ceiling) > part.bytes;
         lacksRoom |= !hasRoom;

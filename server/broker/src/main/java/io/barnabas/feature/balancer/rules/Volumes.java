@@ -82,7 +82,8 @@ public final class Volumes {
     }
 
     /**
-     * Moves one replica off a full disk, and returns whether it could. Another directory of the same broker comes first, because that keeps the other goals.
+     * Moves one replica off a full disk, and returns whether it could. Another directory of the same broker comes first, because that keeps
+     * the other goals.
      */
     private boolean moveOne(Disk full, String reason) {
         Host from = full.host;

@@ -99,9 +99,7 @@ public final class GroupCoordinator {
         GroupMetrics.register(metrics, this::count, threads.time());
     }
 
-    /**
-     * Brings the results of background work back to the shard that has requested it, and not to one of a later term.
-     */
+    /** Brings the results of background work back to the shard that has requested it, and not to one of a later term. */
     private final class ShardBackground implements ModernPorts.Background {
         private final int partition;
         private volatile GroupCoordinatorShard shard;
@@ -134,9 +132,7 @@ public final class GroupCoordinator {
         runAll(GroupCoordinatorShard::count, (error, counts) -> done.accept(GroupCounts.sum(counts)));
     }
 
-    /**
-     * Extracts the settings of groups from the broker's configuration.
-     */
+    /** Extracts the settings of groups from the broker's configuration. */
     static GroupConfig groupConfig(int brokerId, KafkaConfig config) {
         return new GroupConfig(
                 brokerId,
@@ -156,18 +152,14 @@ public final class GroupCoordinator {
         threads.loader().scheduleWithFixedDelay(this::expireOffsets, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
     }
 
-    /**
-     * Returns the partition of {@code __consumer_offsets} that stores the group.
-     */
+    /** Returns the partition of {@code __consumer_offsets} that stores the group. */
     public int partitionFor(String groupId) {
         TopicImage topic = metadataCache.image().topic(InternalTopics.GROUP_METADATA);
         int partitions = topic == null ? config.get(OffsetsConfigs.OFFSETS_TOPIC_NUM_PARTITIONS) : topic.indexLimit();
         return GroupPartitioner.partitionFor(groupId, partitions);
     }
 
-    /**
-     * The current time, in ms since the epoch.
-     */
+    /** The current time, in ms since the epoch. */
     public long nowMs() {
         return threads.time().milliseconds();
     }
@@ -266,9 +258,7 @@ public final class GroupCoordinator {
         CoordinatorResult ask(GroupCoordinatorShard shard, Consumer<T> reply);
     }
 
-    /**
-     * Receives the responses of {@link #runAll}. The response of an unavailable shard is null.
-     */
+    /** Receives the responses of {@link #runAll}. The response of an unavailable shard is null. */
     @FunctionalInterface
     public interface AllAnswers<T> {
         void accept(Errors error, List<T> answers);

@@ -21,9 +21,7 @@ public final class GroupLoadReporter implements LoadReporter<GroupCoordinatorSha
         LOG.debug("{}Scheduling loading of offsets and group metadata from {} for epoch {}", prefix, partition, epoch);
     }
 
-    /**
-     * Logs a finished load, unless the partition is empty, as most are.
-     */
+    /** Logs a finished load, unless the partition is empty, as most are. */
     @Override
     public void onLoaded(GroupCoordinatorShard shard, Loaded how) {
         if (how.records() > 0) {

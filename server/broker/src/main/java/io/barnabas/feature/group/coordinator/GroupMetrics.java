@@ -25,9 +25,7 @@ import java.util.function.ToIntFunction;
  * so such an event counts them. A reader does not wait for a partition that is busy: it gets the last known number.
  */
 final class GroupMetrics {
-    /**
-     * How long a count is reused, so that values that are read together are counted once.
-     */
+    /** How long a count is reused, so that values that are read together are counted once. */
     private static final long MAX_AGE_NS = 1_000_000_000;
 
     private static final String TYPE = "group-coordinator-metrics";
@@ -71,9 +69,7 @@ final class GroupMetrics {
         groups.addByType(metrics);
     }
 
-    /**
-     * Registers the MBeans of Apache Kafka 4: one for each type, and one for each state with an attribute for each type.
-     */
+    /** Registers the MBeans of Apache Kafka 4: one for each type, and one for each state with an attribute for each type. */
     private void addByType(Metrics metrics) {
         MetricName name = MetricName.of("kafka.server", TYPE, "");
         Map<String, Map<String, Gauge>> byState = new HashMap<>();

@@ -16,9 +16,7 @@ import java.util.concurrent.TimeUnit;
  * recurses. So expressions are bounded here. Nothing in this class may run on a network thread.
  */
 public final class TopicPattern {
-    /**
-     * The limit for the estimated number of instructions of the compiled expression.
-     */
+    /** The limit for the estimated number of instructions of the compiled expression. */
     private static final long MAX_SIZE = 50_000;
 
     private static final long MAX_SEARCH_NS = TimeUnit.SECONDS.toNanos(10);
@@ -53,7 +51,8 @@ public final class TopicPattern {
     }
 
     /**
-     * Whether the compiled expression may exceed the limit. It errs on the safe side: a repetition of anything but a single character counts as one of the whole expression.
+     * Whether the compiled expression may exceed the limit. It errs on the safe side: a repetition of anything but a single character
+     * counts as one of the whole expression.
      */
     private static boolean isTooLarge(String regex) {
         double size = regex.length();

@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
-/**
- * Handles ConsumerGroupDescribe 0 to 1 (KIP-848). After GROUP_ID_NOT_FOUND or UNSUPPORTED_VERSION, clients send DescribeGroups.
- */
+/** Handles ConsumerGroupDescribe 0 to 1 (KIP-848). After GROUP_ID_NOT_FOUND or UNSUPPORTED_VERSION, clients send DescribeGroups. */
 final class ConsumerGroupDescribeHandler
         extends ModernDescribeHandler<ConsumerGroupDescribeRequestData, DescribedGroup> {
     ConsumerGroupDescribeHandler(GroupCoordinator coordinator, ClusterFeatures features) {

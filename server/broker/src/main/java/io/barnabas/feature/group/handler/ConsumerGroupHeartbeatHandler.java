@@ -21,9 +21,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/**
- * Handles ConsumerGroupHeartbeat 0 to 1 (KIP-848). It is advertised also while the feature is off, so that clients report an error.
- */
+/** Handles ConsumerGroupHeartbeat 0 to 1 (KIP-848). It is advertised also while the feature is off, so that clients report an error. */
 final class ConsumerGroupHeartbeatHandler implements RequestHandler<ConsumerGroupHeartbeatRequestData> {
     private final GroupCoordinator coordinator;
     private final ClusterFeatures features;
@@ -103,7 +101,8 @@ final class ConsumerGroupHeartbeatHandler implements RequestHandler<ConsumerGrou
     }
 
     /**
-     * Resolves a regular expression to the topics that the client may describe. The response waits for this, because the permissions of a client can be checked only during its request.
+     * Resolves a regular expression to the topics that the client may describe. The response waits for this, because the permissions of a
+     * client can be checked only during its request.
      */
     private void resolve(RequestContext context, String groupId, HeartbeatOutcome outcome) {
         String regex = outcome.regexToResolve();

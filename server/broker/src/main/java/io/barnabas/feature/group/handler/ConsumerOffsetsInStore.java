@@ -23,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * Handles OffsetCommit and OffsetFetch of version 0. The offsets are in ZooKeeper. Any broker serves them, and they are
- * independent of the group's members. Metadata in the request is not stored.
+ * Handles OffsetCommit and OffsetFetch of version 0. The offsets are in ZooKeeper. Any broker serves them, and they are independent of the
+ * group's members. Metadata in the request is not stored.
  */
 final class ConsumerOffsetsInStore {
     private static final long NO_OFFSET = -1;

@@ -22,9 +22,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/**
- * Handles DeleteGroups 0 to 2, each group by its own shard.
- */
+/** Handles DeleteGroups 0 to 2, each group by its own shard. */
 public final class DeleteGroupsHandler implements RequestHandler<DeleteGroupsRequestData> {
     private final GroupCoordinator coordinator;
 

@@ -17,13 +17,9 @@ import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import java.util.List;
 
-/**
- * Handles DescribeGroups 0 to 5, each group by its own shard.
- */
+/** Handles DescribeGroups 0 to 5, each group by its own shard. */
 public final class DescribeGroupsHandler implements RequestHandler<DescribeGroupsRequestData> {
-    /**
-     * The operations on settings, which the response omits. This API responds as in Kafka 3.9, whose groups have no settings.
-     */
+    /** The operations on settings, which the response omits. This API responds as in Kafka 3.9, whose groups have no settings. */
     private static final int SETTINGS = AclOperation.DESCRIBE_CONFIGS.bit() | AclOperation.ALTER_CONFIGS.bit();
 
     private final GroupCoordinator coordinator;

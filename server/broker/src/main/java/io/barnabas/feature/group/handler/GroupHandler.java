@@ -68,7 +68,8 @@ public final class GroupHandler<Q extends ApiMessage, R extends ApiMessage> impl
     }
 
     /**
-     * Sets no limit for JoinGroup and SyncGroup. The broker treats subscriptions and assignments as bytes. They can be large in Kafka Streams applications.
+     * Sets no limit for JoinGroup and SyncGroup. The broker treats subscriptions and assignments as bytes. They can be large in Kafka
+     * Streams applications.
      */
     @Override
     public int maxRequestBytes() {
@@ -104,8 +105,8 @@ public final class GroupHandler<Q extends ApiMessage, R extends ApiMessage> impl
     }
 
     /**
-     * Maps the coordinator's refusal to the error of the response. While a group is loading, Heartbeat gets NONE and SyncGroup gets REBALANCE_IN_PROGRESS, as in Apache Kafka. Some clients
-     * (aiokafka) give up on any other error.
+     * Maps the coordinator's refusal to the error of the response. While a group is loading, Heartbeat gets NONE and SyncGroup gets
+     * REBALANCE_IN_PROGRESS, as in Apache Kafka. Some clients (aiokafka) give up on any other error.
      */
     public static Errors answerTo(ApiKeys api, Errors refusal) {
         if (refusal != Errors.COORDINATOR_LOAD_IN_PROGRESS) {

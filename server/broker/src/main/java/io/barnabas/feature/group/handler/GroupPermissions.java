@@ -14,7 +14,8 @@ public final class GroupPermissions {
     private GroupPermissions() {}
 
     /**
-     * Checks that the client may read the group and describe the subscribed topics. A member's assignment shows the ids and partitions of its topics.
+     * Checks that the client may read the group and describe the subscribed topics. A member's assignment shows the ids and partitions of
+     * its topics.
      *
      * @param topics null if the subscription has not changed
      * @throws ApiException GROUP_AUTHORIZATION_FAILED or TOPIC_AUTHORIZATION_FAILED

@@ -16,9 +16,7 @@ import io.barnabas.server.handler.RequestHandler;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Handles ListGroups 0 to 5: the groups of all shards of this broker.
- */
+/** Handles ListGroups 0 to 5: the groups of all shards of this broker. */
 public final class ListGroupsHandler implements RequestHandler<ListGroupsRequestData> {
     private final GroupCoordinator coordinator;
 

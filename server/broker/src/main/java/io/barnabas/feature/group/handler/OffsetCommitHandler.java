@@ -30,7 +30,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Handles OffsetCommit 0 to 9. Partitions that the cluster does not have get UNKNOWN_TOPIC_OR_PARTITION and are not committed. Version 0 goes to ZooKeeper.
+ * Handles OffsetCommit 0 to 9. Partitions that the cluster does not have get UNKNOWN_TOPIC_OR_PARTITION and are not committed. Version 0
+ * goes to ZooKeeper.
  */
 public final class OffsetCommitHandler implements RequestHandler<OffsetCommitRequestData> {
     private final GroupCoordinator coordinator;

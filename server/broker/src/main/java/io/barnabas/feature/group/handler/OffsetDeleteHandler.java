@@ -22,9 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * Handles OffsetDelete 0. Partitions that the cluster does not have get UNKNOWN_TOPIC_OR_PARTITION.
- */
+/** Handles OffsetDelete 0. Partitions that the cluster does not have get UNKNOWN_TOPIC_OR_PARTITION. */
 public final class OffsetDeleteHandler implements RequestHandler<OffsetDeleteRequestData> {
     private final GroupCoordinator coordinator;
     private final MetadataCache metadataCache;

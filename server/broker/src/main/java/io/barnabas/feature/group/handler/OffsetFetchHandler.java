@@ -34,9 +34,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Handles OffsetFetch 0 to 9: one group, from version 8 on several (KIP-709). Version 0 reads from ZooKeeper.
- */
+/** Handles OffsetFetch 0 to 9: one group, from version 8 on several (KIP-709). Version 0 reads from ZooKeeper. */
 public final class OffsetFetchHandler implements RequestHandler<OffsetFetchRequestData> {
     private static final short FIRST_VERSION_WITH_ERROR = 2;
     private static final long NO_OFFSET = -1;
@@ -48,7 +46,8 @@ public final class OffsetFetchHandler implements RequestHandler<OffsetFetchReque
     private final GroupCoordinator coordinator;
     private final ConsumerOffsetsInStore inStore;
     /**
-     * Serves the requests for several groups one at a time. Monitoring tools request all groups at once. Before it is encoded, such a response takes several times its size.
+     * Serves the requests for several groups one at a time. Monitoring tools request all groups at once. Before it is encoded, such a
+     * response takes several times its size.
      */
     private final ExclusiveTasks manyGroups = new ExclusiveTasks();
 
@@ -113,7 +112,8 @@ public final class OffsetFetchHandler implements RequestHandler<OffsetFetchReque
     }
 
     /**
-     * Removes repeated groups and partitions from a request. The response for a group can be large, and an offset has up to 4 KB of metadata.
+     * Removes repeated groups and partitions from a request. The response for a group can be large, and an offset has up to 4 KB of
+     * metadata.
      */
     private static void dropRepetitions(OffsetFetchRequestData request) {
         if (request.topics() != null) {

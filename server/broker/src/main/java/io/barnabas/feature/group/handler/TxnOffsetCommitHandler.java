@@ -32,7 +32,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Handles TxnOffsetCommit 0 to 4. Partitions that do not exist get UNKNOWN_TOPIC_OR_PARTITION. Before the first commit in a transaction is appended, the transaction's coordinator must confirm the transaction (KIP-890 part 1). So a delayed request cannot leave offsets pending forever.
+ * Handles TxnOffsetCommit 0 to 4. Partitions that do not exist get UNKNOWN_TOPIC_OR_PARTITION. Before the first commit in a transaction is
+ * appended, the transaction's coordinator must confirm the transaction (KIP-890 part 1). So a delayed request cannot leave offsets pending
+ * forever.
  */
 public final class TxnOffsetCommitHandler implements RequestHandler<TxnOffsetCommitRequestData> {
     /** Producers before this version take COORDINATOR_LOAD_IN_PROGRESS as final. */
@@ -79,9 +81,7 @@ public final class TxnOffsetCommitHandler implements RequestHandler<TxnOffsetCom
             TxnOffsetCommitRequestData request,
             List<TxnOffsetCommitRequestTopic> asked,
             Predicate<String> readable) {
-        /**
-         * Responds in the order of the request.
-         */
+        /** Responds in the order of the request. */
         void reply(TxnOffsetCommitResponseData known) {
             Map<TopicPartition, Short> codes = new HashMap<>();
             for (TxnOffsetCommitResponseTopic topic : known.topics()) {
@@ -161,9 +161,7 @@ public final class TxnOffsetCommitHandler implements RequestHandler<TxnOffsetCom
         return failed(request, error);
     }
 
-    /**
-     * The response with this error for every partition.
-     */
+    /** The response with this error for every partition. */
     private static TxnOffsetCommitResponseData failed(TxnOffsetCommitRequestData request, Errors error) {
         return new TxnOffsetCommitResponseData()
                 .setTopics(forEach(

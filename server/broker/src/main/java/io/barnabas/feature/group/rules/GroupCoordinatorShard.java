@@ -79,8 +79,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
      *
      * @param partition of {@code __consumer_offsets}, for log lines
      * @param memberIds random ids
-     * @param topicExists whether the cluster has a topic of this name now; offsets of others are not committed or
-     * deleted
+     * @param topicExists whether the cluster has a topic of this name now; offsets of others are not committed or deleted
      */
     public GroupCoordinatorShard(
             GroupConfig config,
@@ -116,9 +115,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         }
     }
 
-    /**
-     * Applies a record of an open transaction. Only offsets are transactional. The records of groups take effect at once.
-     */
+    /** Applies a record of an open transaction. Only offsets are transactional. The records of groups take effect at once. */
     @Override
     public void replayTransactional(long producerId, long offset, long timestampMs, CoordinatorRecord record) {
         if (record.key() instanceof OffsetCommitKey) {
@@ -191,9 +188,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         protocol.onUnloaded(error);
     }
 
-    /**
-     * Handles JoinGroup, versions 0 to 9. The reply waits until the group's rebalance has gathered its members.
-     */
+    /** Handles JoinGroup, versions 0 to 9. The reply waits until the group's rebalance has gathered its members. */
     public CoordinatorResult joinGroup(
             GroupRequest from, JoinGroupRequestData request, Consumer<JoinGroupResponseData> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
@@ -206,9 +201,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return decision.result();
     }
 
-    /**
-     * Handles SyncGroup, versions 0 to 5. The reply waits for the leader's assignment and until that is committed.
-     */
+    /** Handles SyncGroup, versions 0 to 5. The reply waits for the leader's assignment and until that is committed. */
     public CoordinatorResult syncGroup(
             GroupRequest from, SyncGroupRequestData request, Consumer<SyncGroupResponseData> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
@@ -221,9 +214,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return decision.result();
     }
 
-    /**
-     * Handles Heartbeat, versions 0 to 4.
-     */
+    /** Handles Heartbeat, versions 0 to 4. */
     public CoordinatorResult heartbeat(
             GroupRequest from, HeartbeatRequestData request, Consumer<HeartbeatResponseData> reply) {
         ModernGroup group = groups.modern(request.groupId());
@@ -236,9 +227,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return decision.result();
     }
 
-    /**
-     * Handles LeaveGroup, versions 0 to 5.
-     */
+    /** Handles LeaveGroup, versions 0 to 5. */
     public CoordinatorResult leaveGroup(
             GroupRequest from, LeaveGroupRequestData request, Consumer<LeaveGroupResponseData> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
@@ -262,8 +251,8 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     }
 
     /**
-     * Checks whether a commit is late; call it before {@link #commitOffsets}. TCP can deliver a commit on a connection that the member has abandoned, after
-     * its later commits. Some clients use several connections at once, so a commit that lowers no offset always passes.
+     * Checks whether a commit is late; call it before {@link #commitOffsets}. TCP can deliver a commit on a connection that the member has
+     * abandoned, after its later commits. Some clients use several connections at once, so a commit that lowers no offset always passes.
      *
      * @param connection higher for a connection that was accepted later
      * @return false if the commit must be dropped
@@ -287,9 +276,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return member == null || member.admitHeartbeat(connection);
     }
 
-    /**
-     * Handles OffsetCommit, versions 1 to 9.
-     */
+    /** Handles OffsetCommit, versions 1 to 9. */
     public CoordinatorResult commitOffsets(
             GroupRequest from, OffsetCommitRequestData request, Consumer<OffsetCommitResponseData> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
@@ -298,8 +285,8 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     }
 
     /**
-     * Handles TxnOffsetCommit, versions 0 to 4: offsets that become valid when the transaction is committed. The caller must
-     * have verified that the transaction is open.
+     * Handles TxnOffsetCommit, versions 0 to 4: offsets that become valid when the transaction is committed. The caller must have verified
+     * that the transaction is open.
      *
      * @param producer the request's
      */
@@ -312,12 +299,11 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     }
 
     /**
-     * Handles one group of an OffsetFetch. Versions before 8 have exactly one. Returns the committed offsets and does not wait
-     * for pending ones.
+     * Handles one group of an OffsetFetch. Versions before 8 have exactly one. Returns the committed offsets and does not wait for pending
+     * ones.
      *
      * @param group with null for topics: all of them
-     * @param requireStable whether an offset that an open transaction may still replace is UNSTABLE_OFFSET_COMMIT
-     *     (KIP-447)
+     * @param requireStable whether an offset that an open transaction may still replace is UNSTABLE_OFFSET_COMMIT (KIP-447)
      */
     public CoordinatorResult fetchOffsets(
             GroupRequest from,
@@ -341,9 +327,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
                         .setErrorCode(AppendErrors.ofRead(error).code())));
     }
 
-    /**
-     * Handles ListGroups: lists the groups of this partition that pass both filters.
-     */
+    /** Handles ListGroups: lists the groups of this partition that pass both filters. */
     public CoordinatorResult listGroups(
             GroupRequest from, ListGroupsRequestData request, Consumer<List<ListedGroup>> reply) {
         reply.accept(GroupListing.list(groups.all(), request));
@@ -375,9 +359,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return CoordinatorResult.nothing();
     }
 
-    /**
-     * Handles one group of a DeleteGroups. The reply waits until its end is committed.
-     */
+    /** Handles one group of a DeleteGroups. The reply waits until its end is committed. */
     public CoordinatorResult deleteGroup(GroupRequest from, String groupId, Consumer<DeletableGroupResult> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
         ModernGroup group = groups.modern(groupId);
@@ -395,9 +377,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return decision.result();
     }
 
-    /**
-     * Handles OffsetDelete, version 0. The reply waits until the tombstones are committed.
-     */
+    /** Handles OffsetDelete, version 0. The reply waits until the tombstones are committed. */
     public CoordinatorResult deleteOffsets(
             GroupRequest from, OffsetDeleteRequestData request, Consumer<OffsetDeleteResponseData> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
@@ -405,9 +385,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return decision.result();
     }
 
-    /**
-     * Deletes all committed offsets of a topic that was deleted.
-     */
+    /** Deletes all committed offsets of a topic that was deleted. */
     public CoordinatorResult onTopicDeleted(String topic, long nowMs) {
         GroupDecision decision = new GroupDecision(nowMs);
         stored.forgetName(topic);

@@ -13,9 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param offsets committed offsets of all groups
  */
 public record GroupCounts(Map<String, Integer> groupsByState, int offsets) {
-    /**
-     * The counts of a coordinator without groups.
-     */
+    /** The counts of a coordinator without groups. */
     public static final GroupCounts NONE = new GroupCounts(Map.of(), 0);
 
     static GroupCounts of(List<Group> groups, int offsets) {

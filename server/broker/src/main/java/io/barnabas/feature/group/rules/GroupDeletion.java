@@ -27,9 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Handles DeleteGroups and OffsetDelete.
- */
+/** Handles DeleteGroups and OffsetDelete. */
 final class GroupDeletion {
     private final StoredGroups stored;
     private final Groups groups;

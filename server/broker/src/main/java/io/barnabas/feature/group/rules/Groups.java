@@ -37,9 +37,7 @@ final class Groups {
         this.metadata = modern.ports().metadata();
     }
 
-    /**
-     * Finds a consumer group or share group. Returns null if there is no such group, or if it is a classic one.
-     */
+    /** Finds a consumer group or share group. Returns null if there is no such group, or if it is a classic one. */
     @Nullable
     ModernGroup modern(String groupId) {
         ModernGroup group = modern.find(groupId);
@@ -84,9 +82,7 @@ final class Groups {
                 : MemberCommits.check(group, request, metadata.get());
     }
 
-    /**
-     * Checks whether a commit is late, for a group of any type; see {@link ClassicProtocol#admitCommit}.
-     */
+    /** Checks whether a commit is late, for a group of any type; see {@link ClassicProtocol#admitCommit}. */
     boolean admitCommit(OffsetCommitRequestData request, long connection, BooleanSupplier rewinds) {
         ModernGroup group = modern(request.groupId());
         if (group == null) {

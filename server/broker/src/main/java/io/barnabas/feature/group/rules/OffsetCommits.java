@@ -22,13 +22,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/**
- * Handles OffsetCommit. Members of the group's generation may commit, and so may any client if the group has no members.
- */
+/** Handles OffsetCommit. Members of the group's generation may commit, and so may any client if the group has no members. */
 final class OffsetCommits {
-    /**
-     * The value of a time that the request does not set, so that the broker chooses it.
-     */
+    /** The value of a time that the request does not set, so that the broker chooses it. */
     private static final long DEFAULT = -1L;
 
     private final GroupConfig config;

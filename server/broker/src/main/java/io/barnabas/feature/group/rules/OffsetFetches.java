@@ -13,9 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Handles OffsetFetch.
- */
+/** Handles OffsetFetch. */
 final class OffsetFetches {
     private static final long NO_OFFSET = -1L;
     private static final OffsetAndMetadata NOTHING = new OffsetAndMetadata(

@@ -78,16 +78,15 @@ public final class ShareCoordinator {
     }
 
     /**
-     * Whether the metadata has the cluster's topics, and this id is not among them. A broker that starts can lead partitions before it knows the topics.
+     * Whether the metadata has the cluster's topics, and this id is not among them. A broker that starts can lead partitions before it
+     * knows the topics.
      */
     private boolean isUnknown(Uuid topicId) {
         MetadataImage image = metadataCache.image();
         return image.topic(InternalTopics.SHARE_GROUP_STATE) != null && image.topicName(topicId) == null;
     }
 
-    /**
-     * Deletes the records below an offset. After a failure, the next cleanup tries again.
-     */
+    /** Deletes the records below an offset. After a failure, the next cleanup tries again. */
     private void prune(TopicPartition partition, long offset) {
         replicaManager.deleteRecords(
                 partition, offset, FOLLOWERS_TIMEOUT_MS, threads.timers(), (lowWatermark, error) -> {

@@ -28,9 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reads the start offsets and lags of share groups. Any thread may call it.
- */
+/** Reads the start offsets and lags of share groups. Any thread may call it. */
 public final class ShareProgress {
     private static final Logger LOG = LoggerFactory.getLogger(ShareProgress.class);
     private static final short LIST_OFFSETS_VERSION = 5;

@@ -39,9 +39,7 @@ import org.slf4j.LoggerFactory;
 public final class ShareStateClient implements ShareStateStore {
     static final long RETRY_MS = 10_000;
 
-    /**
-     * The limit for the estimated memory of all open calls. Further calls fail with a retriable error.
-     */
+    /** The limit for the estimated memory of all open calls. Further calls fail with a retriable error. */
     static final long MAX_OPEN_BYTES = 32 * 1024 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(ShareStateClient.class);
@@ -49,9 +47,7 @@ public final class ShareStateClient implements ShareStateStore {
     private static final int BATCH_BYTES = 40;
     private static final Backoff BACKOFF = new Backoff(10, 250);
 
-    /**
-     * The time that a link waits longer than the coordinator, whose response keeps the connection open.
-     */
+    /** The time that a link waits longer than the coordinator, whose response keeps the connection open. */
     private static final int NETWORK_MS = 2_000;
 
     private static final long LOG_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);

@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
 /** Batches the operations for the share coordinators of other brokers. The groups take turns. */
 final class StateBatcher implements BatchingSender.Batcher<StateBatcher.Lane, StateBatcher.Attempt> {
     /**
-     * The settings of the sender. The caller limits the waiting operations. After a failure they may have another coordinator, so they fail too.
+     * The settings of the sender. The caller limits the waiting operations. After a failure they may have another coordinator, so they fail
+     * too.
      */
     static final BatchingSender.Settings SETTINGS = new BatchingSender.Settings(
             8, Integer.MAX_VALUE, Map.of(StateApi.WRITE.apiKey(), StateApi.WRITE.version()), true);

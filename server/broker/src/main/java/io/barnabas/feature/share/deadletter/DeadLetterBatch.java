@@ -33,19 +33,13 @@ final class DeadLetterBatch {
     private static final String PREFIX = "__dlq.errors.";
     private static final String GROUP = PREFIX + "group";
 
-    /**
-     * The header that says why the record's key, value and headers are missing. Apache Kafka does not have it.
-     */
+    /** The header that says why the record's key, value and headers are missing. Apache Kafka does not have it. */
     private static final String OMITTED = PREFIX + "omitted";
 
-    /**
-     * The size above which a batch takes no further letters.
-     */
+    /** The size above which a batch takes no further letters. */
     private static final int FULL_BYTES = 512 * 1024;
 
-    /**
-     * The bytes read from the log after which a batch ends, because other tasks wait for the thread.
-     */
+    /** The bytes read from the log after which a batch ends, because other tasks wait for the thread. */
     private static final int MAX_READ_BYTES = 8 * 1024 * 1024;
 
     private final String groupId;
@@ -83,9 +77,7 @@ final class DeadLetterBatch {
         return done;
     }
 
-    /**
-     * Builds the batch. Returns null if none of the records needs a dead letter.
-     */
+    /** Builds the batch. Returns null if none of the records needs a dead letter. */
     MemoryRecords build() throws IOException {
         PartitionLog log = source.log();
         omitBelow(log.logStartOffset(), "deleted");
@@ -161,9 +153,7 @@ final class DeadLetterBatch {
         }
     }
 
-    /**
-     * The key of a dead letter, which is its origin if it needs one and has none. A compacted topic refuses records without a key.
-     */
+    /** The key of a dead letter, which is its origin if it needs one and has none. A compacted topic refuses records without a key. */
     private ByteBuffer keyOf(ByteBuffer key) {
         return key == null && target.isCompacted()
                 ? StandardCharsets.UTF_8.encode(source.topicPartition() + "@" + nextOffset())
@@ -171,7 +161,8 @@ final class DeadLetterBatch {
     }
 
     /**
-     * Appends the dead-letter headers to these. Ours come last, because clients take the last header of a name, and the record may be a dead letter itself.
+     * Appends the dead-letter headers to these. Ours come last, because clients take the last header of a name, and the record may be a
+     * dead letter itself.
      */
     private Header[] withOurs(Header... first) {
         GivenUp record = records.get(done);

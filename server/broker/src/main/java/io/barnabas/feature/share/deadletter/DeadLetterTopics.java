@@ -25,9 +25,7 @@ public final class DeadLetterTopics implements ConfigCheck {
     /** The level of {@code share.version} that has dead letters. */
     private static final int FEATURE_LEVEL = 2;
 
-    /**
-     * The largest batch, whatever the topic accepts. It bounds the memory of a write.
-     */
+    /** The largest batch, whatever the topic accepts. It bounds the memory of a write. */
     private static final int MAX_BATCH_BYTES = 8 * 1024 * 1024;
 
     private final Supplier<KafkaConfig> config;
@@ -49,7 +47,8 @@ public final class DeadLetterTopics implements ConfigCheck {
     }
 
     /**
-     * Whether a request changes the dead-letter settings of a group. Other settings of a group can change while its dead-letter topic is unusable.
+     * Whether a request changes the dead-letter settings of a group. Other settings of a group can change while its dead-letter topic is
+     * unusable.
      */
     @Override
     public boolean appliesTo(ConfigEntity entity, Set<String> keys) {

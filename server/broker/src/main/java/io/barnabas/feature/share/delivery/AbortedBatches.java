@@ -25,9 +25,7 @@ final class AbortedBatches {
         }
     }
 
-    /**
-     * Whether a batch belongs to an aborted transaction. It must be called in the order of the log.
-     */
+    /** Whether a batch belongs to an aborted transaction. It must be called in the order of the log. */
     boolean contains(RecordBatch batch) {
         Queue<AbortedTxn> aborted = batch.isTransactional() ? byProducer.get(batch.producerId()) : null;
         if (aborted == null) {

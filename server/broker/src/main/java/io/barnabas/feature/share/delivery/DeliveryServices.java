@@ -26,9 +26,7 @@ public record DeliveryServices(
         DeadLetterWriter deadLetters,
         DeliveryMetrics metrics) {
 
-    /**
-     * The monotonic time, in milliseconds.
-     */
+    /** The monotonic time, in milliseconds. */
     public long nowMs() {
         return Math.floorDiv(time.nanoseconds(), 1_000_000);
     }

@@ -23,8 +23,8 @@ import java.io.IOException;
 /** The log of a partition as one share group sees it, during one leadership. Thread-safe. */
 final class ShareLog {
     /**
-     * The most bytes of batches without acquired records. A response has one contiguous part of the log for each partition. It includes batches without acquired records only to reach
-     * further ones, and only up to this size.
+     * The most bytes of batches without acquired records. A response has one contiguous part of the log for each partition. It includes
+     * batches without acquired records only to reach further ones, and only up to this size.
      */
     private static final int MAX_UNUSED_BYTES = 16 * 1024;
 
@@ -184,7 +184,8 @@ final class ShareLog {
     }
 
     /**
-     * A lower bound for the offsets of a batch. The header of a compressed batch in an old format has only the last offset. The member then reports a gap before it.
+     * A lower bound for the offsets of a batch. The header of a compressed batch in an old format has only the last offset. The member then
+     * reports a gap before it.
      */
     private static long firstOffset(RecordBatch batch) {
         return batch.magic() < RecordBatch.MAGIC_VALUE_V2 && batch.isCompressed() ? 0 : batch.headerOffset();

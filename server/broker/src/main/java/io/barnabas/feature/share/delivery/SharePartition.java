@@ -36,9 +36,7 @@ import org.slf4j.LoggerFactory;
  * partition is closed for good, and the next fetch loads another one.
  */
 public final class SharePartition {
-    /**
-     * The time after which an unused share partition is closed. It may take up to twice as long.
-     */
+    /** The time after which an unused share partition is closed. It may take up to twice as long. */
     static final long IDLE_MS = 60_000;
 
     static final long RETRY_MS = 500;
@@ -84,9 +82,7 @@ public final class SharePartition {
         this.closeListener = closeListener;
     }
 
-    /**
-     * Registers the metrics, and starts the alarm and the watch of the log. Call it once, before any other method.
-     */
+    /** Registers the metrics, and starts the alarm and the watch of the log. Call it once, before any other method. */
     synchronized void start() {
         Gauge inFlight = () -> count(InFlightRecords::size);
         Gauge givenUp = () -> count(InFlightRecords::givenUpCount);
@@ -281,7 +277,8 @@ public final class SharePartition {
     }
 
     /**
-     * Handles the outcome of a write. A write that succeeds counts also after the leadership has ended: the next leader has not read the state before it.
+     * Handles the outcome of a write. A write that succeeds counts also after the leadership has ended: the next leader has not read the
+     * state before it.
      */
     private synchronized void onWritten(CompletableFuture<Void> done, Throwable failure) {
         if (failure == null) {
@@ -305,7 +302,8 @@ public final class SharePartition {
     }
 
     /**
-     * Writes the next dead letters. A record is stored as ARCHIVING first. Otherwise the next leader could deliver a record that has a dead letter.
+     * Writes the next dead letters. A record is stored as ARCHIVING first. Otherwise the next leader could deliver a record that has a dead
+     * letter.
      */
     private synchronized void writeDeadLetters() {
         if (isOpen()) {

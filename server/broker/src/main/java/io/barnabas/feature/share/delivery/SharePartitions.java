@@ -14,9 +14,7 @@ import java.util.function.Function;
 
 /** The share partitions that this broker has in memory. Thread-safe. Its futures complete on any thread, perhaps under a lock. */
 public final class SharePartitions {
-    /**
-     * The most share partitions, including those that are being loaded.
-     */
+    /** The most share partitions, including those that are being loaded. */
     private static final int MAX_PARTITIONS = 100_000;
 
     private final ReplicaManager replicas;

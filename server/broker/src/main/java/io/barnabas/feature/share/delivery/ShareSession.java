@@ -12,9 +12,7 @@ import java.util.Set;
  * of an old session cannot release the records of the next one. Thread-safe.
  */
 public final class ShareSession {
-    /**
-     * The partitions, in the order in which they get their turn. A value is null until the partition has been opened for this session.
-     */
+    /** The partitions, in the order in which they get their turn. A value is null until the partition has been opened for this session. */
     private final Map<PartitionId, SharePartition> partitions = new LinkedHashMap<>();
 
     /** The share partitions in which the session may have locks, also forgotten ones. */
@@ -25,9 +23,7 @@ public final class ShareSession {
 
     private boolean closed;
 
-    /**
-     * The epoch that the next request must have. {@link ShareSessions} guards it.
-     */
+    /** The epoch that the next request must have. {@link ShareSessions} guards it. */
     int epoch;
 
     /** The connection that has opened the session. {@link ShareSessions} guards it. */
@@ -64,9 +60,7 @@ public final class ShareSession {
         used.add(partition);
     }
 
-    /**
-     * Moves a partition that has had its turn to the end of the order.
-     */
+    /** Moves a partition that has had its turn to the end of the order. */
     public synchronized void moveToEnd(PartitionId id) {
         if (partitions.containsKey(id)) {
             partitions.put(id, partitions.remove(id));
@@ -85,9 +79,7 @@ public final class ShareSession {
         return !closed && asking.equals(fetch);
     }
 
-    /**
-     * Ends a fetch, and returns whether it may send its records. If so, closing the session releases them.
-     */
+    /** Ends a fetch, and returns whether it may send its records. If so, closing the session releases them. */
     public synchronized boolean endFetch(WaitingFetches.Fetch ending) {
         boolean isCurrent = mayAcquire(ending);
         fetch = isCurrent ? null : fetch;

@@ -22,16 +22,14 @@ public final class ShareSessions {
     /** The epoch of a request that closes its session. */
     public static final int CLOSE = -1;
 
-    /**
-     * The most partitions in all sessions together. Each takes about 100 bytes.
-     */
+    /** The most partitions in all sessions together. Each takes about 100 bytes. */
     static final int MAX_PARTITIONS = 500_000;
 
     private static final int MAX_PARTITIONS_PER_CONNECTION = MAX_PARTITIONS / 10;
 
     /**
-     * The most sessions of one connection. A client needs one, but leaves it behind when it takes a new member id. A refusal would then lock it out, so the oldest session
-     * ends instead.
+     * The most sessions of one connection. A client needs one, but leaves it behind when it takes a new member id. A refusal would then
+     * lock it out, so the oldest session ends instead.
      */
     private static final int MAX_SESSIONS_PER_CONNECTION = 4;
 

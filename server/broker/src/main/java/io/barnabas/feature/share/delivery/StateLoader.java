@@ -35,8 +35,9 @@ final class StateLoader {
     }
 
     /**
-     * Reads the state, and resets it if its start offset was lost from the log. After an unclean election, new records get offsets that the group has passed. It goes back to where the logs differ. An
-     * operator can set a start offset beyond the end too, which stays unless the leader has changed.
+     * Reads the state, and resets it if its start offset was lost from the log. After an unclean election, new records get offsets that the
+     * group has passed. It goes back to where the logs differ. An operator can set a start offset beyond the end too, which stays unless
+     * the leader has changed.
      */
     private CompletableFuture<ShareState> read(ShareState summary) {
         long commonEnd = summary.startOffset() > log.endOffset() ? log.endOfEarlierEpoch(summary.leaderEpoch()) : -1;
@@ -62,7 +63,8 @@ final class StateLoader {
     }
 
     /**
-     * Chooses and stores a start offset if the state has none. If the start offset were not stored first, the next leader would choose a later one and skip records.
+     * Chooses and stores a start offset if the state has none. If the start offset were not stored first, the next leader would choose a
+     * later one and skip records.
      */
     private CompletableFuture<ShareState> start(ShareState state) {
         if (state.startOffset() != ShareState.NOT_STARTED) {

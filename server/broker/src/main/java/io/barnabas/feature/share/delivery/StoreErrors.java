@@ -24,9 +24,7 @@ final class StoreErrors {
         return error.retriable() && error != Errors.FENCED_LEADER_EPOCH && error != Errors.FENCED_STATE_EPOCH;
     }
 
-    /**
-     * Converts a failure to the error for the client. With NOT_LEADER_OR_FOLLOWER, a client looks for the leader and retries.
-     */
+    /** Converts a failure to the error for the client. With NOT_LEADER_OR_FOLLOWER, a client looks for the leader and retries. */
     static ApiException forClient(ShareKey key, Throwable failure) {
         Errors error = errorOf(failure);
         String message = Futures.cause(failure).getMessage();

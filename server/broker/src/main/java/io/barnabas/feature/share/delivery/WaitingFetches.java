@@ -4,7 +4,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The fetches that wait for one share partition, oldest first. New records wake only the first one. It keeps its place until it has its response, and the next one is woken then if records are left. Thread-safe.
+ * The fetches that wait for one share partition, oldest first. New records wake only the first one. It keeps its place until it has its
+ * response, and the next one is woken then if records are left. Thread-safe.
  */
 public final class WaitingFetches {
     /** A waiting fetch. Its methods are called under locks, on any thread. They must not block. */

@@ -15,9 +15,7 @@ import java.util.List;
 record AcknowledgementBatch(long firstOffset, long lastOffset, List<Byte> types) {
     private static final AcknowledgeType[] TYPES = AcknowledgeType.values();
 
-    /**
-     * The most ranges for one partition, which is more than can be in flight. A byte of the request can become an object.
-     */
+    /** The most ranges for one partition, which is more than can be in flight. A byte of the request can become an object. */
     private static final int MAX_RANGES = 50_000;
 
     /**

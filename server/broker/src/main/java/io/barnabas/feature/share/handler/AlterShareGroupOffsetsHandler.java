@@ -28,9 +28,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/**
- * Handles AlterShareGroupOffsets 0 (KIP-932): sets the start offsets of a share group without members, and forgets its deliveries.
- */
+/** Handles AlterShareGroupOffsets 0 (KIP-932): sets the start offsets of a share group without members, and forgets its deliveries. */
 record AlterShareGroupOffsetsHandler(GroupCoordinator coordinator, ClusterFeatures features, MetadataCache metadata)
         implements RequestHandler<AlterShareGroupOffsetsRequestData> {
     @Override

@@ -27,9 +27,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/**
- * Handles DeleteShareGroupOffsets 0 (KIP-932): a share group without members forgets topics.
- */
+/** Handles DeleteShareGroupOffsets 0 (KIP-932): a share group without members forgets topics. */
 record DeleteShareGroupOffsetsHandler(GroupCoordinator coordinator, ClusterFeatures features, MetadataCache metadata)
         implements RequestHandler<DeleteShareGroupOffsetsRequestData> {
     @Override

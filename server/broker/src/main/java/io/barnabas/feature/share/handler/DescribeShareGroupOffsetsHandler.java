@@ -29,8 +29,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Handles DescribeShareGroupOffsets 0 to 1 (KIP-932; the lag is from KIP-1226). It works also while the feature is off, so that an
- * operator can still save the progress.
+ * Handles DescribeShareGroupOffsets 0 to 1 (KIP-932; the lag is from KIP-1226). It works also while the feature is off, so that an operator
+ * can still save the progress.
  */
 record DescribeShareGroupOffsetsHandler(ShareProgress progress, MetadataCache metadata)
         implements RequestHandler<DescribeShareGroupOffsetsRequestData> {

@@ -31,17 +31,13 @@ final class PartitionResult {
     final PartitionId id;
     final List<AcknowledgementBatch> acknowledgements = new ArrayList<>(0);
 
-    /**
-     * The topic's name; null if its id is unknown.
-     */
+    /** The topic's name; null if its id is unknown. */
     String topic;
 
     Outcome fetchError = Outcome.OK;
     Outcome acknowledgeError = Outcome.OK;
 
-    /**
-     * The share partition; null unless the request fetches from it.
-     */
+    /** The share partition; null unless the request fetches from it. */
     SharePartition partition;
 
     Delivery delivery = Delivery.NOTHING;

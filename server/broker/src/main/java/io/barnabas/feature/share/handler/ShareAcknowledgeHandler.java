@@ -24,9 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Handles ShareAcknowledge 1 to 2 (KIP-932). It responds when the acknowledgements are stored.
- */
+/** Handles ShareAcknowledge 1 to 2 (KIP-932). It responds when the acknowledgements are stored. */
 public final class ShareAcknowledgeHandler implements RequestHandler<ShareAcknowledgeRequestData> {
     private final DeliveryRequests requests;
 

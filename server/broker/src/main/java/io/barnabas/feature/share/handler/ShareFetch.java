@@ -38,9 +38,7 @@ final class ShareFetch implements WaitingFetches.Fetch {
     private final AtomicBoolean woken = new AtomicBoolean();
     private Runnable respond;
 
-    /**
-     * The timer that ends the wait; null until the wait begins.
-     */
+    /** The timer that ends the wait; null until the wait begins. */
     private Future<?> timeout;
 
     private boolean ended;

@@ -38,9 +38,7 @@ import java.util.concurrent.CompletableFuture;
  * acquired only after that, so that their locks do not run out while a share coordinator is slow.
  */
 public final class ShareFetchHandler implements RequestHandler<ShareFetchRequestData> {
-    /**
-     * The longest delay of SHARE_SESSION_LIMIT_REACHED. Clients retry at once when the broker has no room for their session.
-     */
+    /** The longest delay of SHARE_SESSION_LIMIT_REACHED. Clients retry at once when the broker has no room for their session. */
     private static final int MAX_REFUSAL_DELAY_MS = 500;
 
     private final DeliveryRequests requests;
@@ -232,9 +230,7 @@ public final class ShareFetchHandler implements RequestHandler<ShareFetchRequest
         return new ShareFetchResponseData().setErrorCode(error.code()).setErrorMessage(message);
     }
 
-    /**
-     * Forbids the replacement of a response. The end of the connection releases the records of the response.
-     */
+    /** Forbids the replacement of a response. The end of the connection releases the records of the response. */
     @Override
     public boolean mayReplaceResponse() {
         return false;

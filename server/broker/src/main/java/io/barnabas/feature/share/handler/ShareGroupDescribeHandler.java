@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
-/**
- * Handles ShareGroupDescribe 1 (KIP-932). Version 0 was a draft.
- */
+/** Handles ShareGroupDescribe 1 (KIP-932). Version 0 was a draft. */
 final class ShareGroupDescribeHandler extends ModernDescribeHandler<ShareGroupDescribeRequestData, DescribedGroup> {
     ShareGroupDescribeHandler(GroupCoordinator coordinator, ClusterFeatures features) {
         super(coordinator, features, ClusterFeature.SHARE_GROUPS);

@@ -16,9 +16,7 @@ import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.levels.ClusterFeature;
 import io.barnabas.server.levels.ClusterFeatures;
 
-/**
- * Handles ShareGroupHeartbeat 1 (KIP-932). Version 0 was a draft.
- */
+/** Handles ShareGroupHeartbeat 1 (KIP-932). Version 0 was a draft. */
 record ShareGroupHeartbeatHandler(GroupCoordinator coordinator, ClusterFeatures features)
         implements RequestHandler<ShareGroupHeartbeatRequestData> {
     @Override

@@ -16,9 +16,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
-/**
- * Handles the APIs with which other brokers reach this broker's share coordinator (KIP-932). They need ClusterAction.
- */
+/** Handles the APIs with which other brokers reach this broker's share coordinator (KIP-932). They need ClusterAction. */
 public final class ShareStateHandler implements RequestHandler<ApiMessage> {
     private final StateApi api;
     private final ShareCoordinator coordinator;

@@ -27,7 +27,8 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 /**
- * Finds a transaction's coordinator, the leader of its partition of {@code __transaction_state}, and sends it requests over one link per broker. Verifications that come during a request are sent together in the next one. Every verification ends within two request timeouts.
+ * Finds a transaction's coordinator, the leader of its partition of {@code __transaction_state}, and sends it requests over one link per
+ * broker. Verifications that come during a request are sent together in the next one. Every verification ends within two request timeouts.
  */
 public final class CoordinatorVerifier implements TransactionVerifier, AutoCloseable {
     private static final double MILLISECONDS_PER_MICROSECOND = 0.001;
@@ -44,8 +45,7 @@ public final class CoordinatorVerifier implements TransactionVerifier, AutoClose
      *
      * @param brokerId this broker
      * @param endPoints the address of a broker's inter-broker listener, null if the broker is not known to be alive
-     * @param protocol chooses the version; before 3.5 some brokers cannot verify, and questions to them are answered with
-     *     NONE
+     * @param protocol chooses the version; before 3.5 some brokers cannot verify, and questions to them are answered with NONE
      * @param requestTimeoutMs request.timeout.ms
      * @param metrics gets the values of {@code AddPartitionsToTxnManager}
      */
@@ -112,9 +112,7 @@ public final class CoordinatorVerifier implements TransactionVerifier, AutoClose
         return state == null ? -1 : state.leader();
     }
 
-    /**
-     * Stops sending requests. Open verifications end with an error after which producers retry.
-     */
+    /** Stops sending requests. Open verifications end with an error after which producers retry. */
     @Override
     public void close() {
         client.close();

@@ -2,9 +2,7 @@ package io.barnabas.feature.transaction.coordinator;
 
 import io.barnabas.common.protocol.Errors;
 
-/**
- * The ways to continue after a partition's response to a marker.
- */
+/** The ways to continue after a partition's response to a marker. */
 enum MarkerErrors {
     /** The marker is there, or the partition can have none and no records of the transaction either. */
     DONE,

@@ -21,9 +21,7 @@ import java.util.Queue;
 
 /** Converts markers to WriteTxnMarkers requests, and reads the responses. */
 final class MarkerRequests {
-    /**
-     * The number of partitions from which a request takes no further marker.
-     */
+    /** The number of partitions from which a request takes no further marker. */
     private static final int MAX_PARTITIONS = 5_000;
 
     /** Identical markers, which are sent as one. */
@@ -81,9 +79,7 @@ final class MarkerRequests {
         return new ArrayList<>(topics.values());
     }
 
-    /**
-     * The error of each partition in a response, by producer id.
-     */
+    /** The error of each partition in a response, by producer id. */
     static Map<Long, Map<TopicPartition, Errors>> answers(WriteTxnMarkersResponseData response) {
         Map<Long, Map<TopicPartition, Errors>> answers = new HashMap<>();
         for (WritableTxnMarkerResult marker : response.markers()) {

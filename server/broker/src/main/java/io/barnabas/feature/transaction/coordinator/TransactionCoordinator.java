@@ -150,18 +150,14 @@ public final class TransactionCoordinator {
         LOG.debug("{}A partition is not asked: {}", prefix, error);
     }
 
-    /**
-     * The numbers of the shards' partitions, in ascending order.
-     */
+    /** The numbers of the shards' partitions, in ascending order. */
     private List<Integer> partitions() {
         TreeSet<Integer> partitions = new TreeSet<>();
         shards.partitions().forEach(partitions::add);
         return new ArrayList<>(partitions);
     }
 
-    /**
-     * Returns the partition of {@code __transaction_state} that stores the transactional id.
-     */
+    /** Returns the partition of {@code __transaction_state} that stores the transactional id. */
     public int partitionFor(String transactionalId) {
         TopicImage topic = metadataCache.image().topic(InternalTopics.TRANSACTION_STATE);
         int partitions = topic == null
@@ -170,9 +166,7 @@ public final class TransactionCoordinator {
         return GroupPartitioner.partitionFor(transactionalId, partitions);
     }
 
-    /**
-     * The current time, in ms since the epoch.
-     */
+    /** The current time, in ms since the epoch. */
     public long nowMs() {
         return threads.time().milliseconds();
     }
@@ -196,9 +190,7 @@ public final class TransactionCoordinator {
         }
     }
 
-    /**
-     * Handles InitProducerId with a transactional id, which must not be empty; a new producer id is fetched if one is needed.
-     */
+    /** Handles InitProducerId with a transactional id, which must not be empty; a new producer id is fetched if one is needed. */
     public void initProducerId(InitProducerIdRequest request, Consumer<InitProducerIdResult> reply) {
         run(
                 request.transactionalId(),

@@ -59,9 +59,7 @@ public final class TransactionMarkerSender {
     private final MetadataCache metadataCache;
     private final ScheduledExecutorService executor;
 
-    /**
-     * Markers without a reachable leader. They are tried again after a backoff, or when the cluster has changed.
-     */
+    /** Markers without a reachable leader. They are tried again after a backoff, or when the cluster has changed. */
     private volatile List<OutgoingMarker> waiting = new ArrayList<>();
 
     private boolean wakeScheduled;
@@ -109,9 +107,7 @@ public final class TransactionMarkerSender {
                 () -> waiting.size());
     }
 
-    /**
-     * Stops sending markers. Those under way may still be written.
-     */
+    /** Stops sending markers. Those under way may still be written. */
     public void close() {
         execute(() -> {
             closed = true;

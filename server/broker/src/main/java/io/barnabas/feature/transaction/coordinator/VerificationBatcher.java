@@ -31,9 +31,7 @@ final class VerificationBatcher
         implements BatchingSender.Batcher<VerificationBatcher.Producer, VerificationBatcher.Verification> {
     /** The maximum number of waiting producers. Others get a retriable error. */
     private static final int MAX_WAITING = 10_000;
-    /**
-     * The most producers in one request.
-     */
+    /** The most producers in one request. */
     private static final int MAX_IN_REQUEST = 1_000;
 
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.AddPartitionsToTxnManager");
@@ -57,9 +55,7 @@ final class VerificationBatcher
         this.protocol = protocol;
     }
 
-    /**
-     * The settings of the sender. Below inter.broker.protocol.version 3.5, a broker may not support verification until it is upgraded.
-     */
+    /** The settings of the sender. Below inter.broker.protocol.version 3.5, a broker may not support verification until it is upgraded. */
     BatchingSender.Settings settings() {
         Map<ApiKeys, Short> required = protocol.isTransactionVerificationSupported()
                 ? Map.of()
@@ -68,7 +64,8 @@ final class VerificationBatcher
     }
 
     /**
-     * Removes the verifications of the next request. A batch has one producer of each transactional id, because the response identifies results only by that id.
+     * Removes the verifications of the next request. A batch has one producer of each transactional id, because the response identifies
+     * results only by that id.
      */
     @Override
     public List<Verification> take(Map<Producer, Queue<Verification>> lanes) {

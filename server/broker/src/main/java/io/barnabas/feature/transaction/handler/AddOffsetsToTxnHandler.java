@@ -17,9 +17,7 @@ import io.barnabas.server.handler.RequestHandler;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Handles AddOffsetsToTxn 0 to 4: a group's partition of {@code __consumer_offsets} becomes part of the transaction.
- */
+/** Handles AddOffsetsToTxn 0 to 4: a group's partition of {@code __consumer_offsets} becomes part of the transaction. */
 public final class AddOffsetsToTxnHandler implements RequestHandler<AddOffsetsToTxnRequestData> {
     private final TransactionCoordinator coordinator;
     private final GroupCoordinator groups;

@@ -30,7 +30,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Handles AddPartitionsToTxn 0 to 5: partitions are added to a producer's transaction before it writes to them. From version 4 on it is between brokers: several transactions at once, and some only verify that partitions belong to one (KIP-890).
+ * Handles AddPartitionsToTxn 0 to 5: partitions are added to a producer's transaction before it writes to them. From version 4 on it is
+ * between brokers: several transactions at once, and some only verify that partitions belong to one (KIP-890).
  */
 public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartitionsToTxnRequestData> {
     private static final short FIRST_BATCHED = 4;
@@ -103,9 +104,7 @@ public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartit
                         .setResultsByTopicV3AndBelow(topics(request.v3AndBelowTopics(), partition -> error));
     }
 
-    /**
-     * Tests which topics a producer may add: those that it may write to. Only the coordinator adds internal topics.
-     */
+    /** Tests which topics a producer may add: those that it may write to. Only the coordinator adds internal topics. */
     private static Predicate<String> writable(RequestContext context, List<AddPartitionsToTxnTopic> topics) {
         Predicate<String> allowed = Permissions.allowed(
                 context, AclOperation.WRITE, ResourceType.TOPIC, topics, AddPartitionsToTxnTopic::name);
@@ -160,7 +159,8 @@ public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartit
     }
 
     /**
-     * The error of a partition in a request that is refused. If one partition cannot be added, none is added. The valid ones get OPERATION_NOT_ATTEMPTED.
+     * The error of a partition in a request that is refused. If one partition cannot be added, none is added. The valid ones get
+     * OPERATION_NOT_ATTEMPTED.
      */
     private Errors whyNotAttempted(TopicPartition partition, Predicate<String> writable) {
         if (!writable.test(partition.topic())) {

@@ -24,9 +24,7 @@ import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import java.util.List;
 
-/**
- * Handles DescribeProducers 0 (KIP-664): the producers of partitions that this broker leads or follows.
- */
+/** Handles DescribeProducers 0 (KIP-664): the producers of partitions that this broker leads or follows. */
 public final class DescribeProducersHandler implements RequestHandler<DescribeProducersRequestData> {
     private static final long NO_TRANSACTION = -1;
 

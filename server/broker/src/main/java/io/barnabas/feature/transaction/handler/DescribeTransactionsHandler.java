@@ -17,9 +17,7 @@ import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import java.util.List;
 
-/**
- * Handles DescribeTransactions 0, each transactional id by its own shard.
- */
+/** Handles DescribeTransactions 0, each transactional id by its own shard. */
 public final class DescribeTransactionsHandler implements RequestHandler<DescribeTransactionsRequestData> {
     private final TransactionCoordinator coordinator;
 

@@ -13,9 +13,7 @@ import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import java.util.function.Consumer;
 
-/**
- * Handles EndTxn 0 to 4: a producer commits or aborts. The response is sent when the decision is committed. The markers follow.
- */
+/** Handles EndTxn 0 to 4: a producer commits or aborts. The response is sent when the decision is committed. The markers follow. */
 public final class EndTxnHandler implements RequestHandler<EndTxnRequestData> {
     private final TransactionCoordinator coordinator;
 

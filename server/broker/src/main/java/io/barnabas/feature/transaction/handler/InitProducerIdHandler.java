@@ -19,15 +19,13 @@ import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 
 /**
- * Handles InitProducerId 0 to 5. An idempotent producer gets a new producer id with epoch 0. For a transactional one, the
- * coordinator of its transactional id decides.
+ * Handles InitProducerId 0 to 5. An idempotent producer gets a new producer id with epoch 0. For a transactional one, the coordinator of
+ * its transactional id decides.
  */
 public final class InitProducerIdHandler implements RequestHandler<InitProducerIdRequestData> {
     private static final long NO_PRODUCER_ID = -1;
     private static final short NO_PRODUCER_EPOCH = -1;
-    /**
-     * The first version whose clients know PRODUCER_FENCED.
-     */
+    /** The first version whose clients know PRODUCER_FENCED. */
     private static final short FIRST_WITH_PRODUCER_FENCED = 4;
 
     private final ProducerIdAllocator allocator;
@@ -75,7 +73,8 @@ public final class InitProducerIdHandler implements RequestHandler<InitProducerI
     }
 
     /**
-     * Returns the authorization error, or NONE. An idempotent producer needs no permission of its own if it may write to any topic (KIP-679).
+     * Returns the authorization error, or NONE. An idempotent producer needs no permission of its own if it may write to any topic
+     * (KIP-679).
      */
     private static Errors whyRefused(RequestContext context, String transactionalId) {
         if (transactionalId != null) {

@@ -12,9 +12,7 @@ import io.barnabas.feature.transaction.rules.TransactionFilter;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 
-/**
- * Handles ListTransactions 0 to 1: the transactional ids of all shards of this broker.
- */
+/** Handles ListTransactions 0 to 1: the transactional ids of all shards of this broker. */
 public final class ListTransactionsHandler implements RequestHandler<ListTransactionsRequestData> {
     private final TransactionCoordinator coordinator;
 

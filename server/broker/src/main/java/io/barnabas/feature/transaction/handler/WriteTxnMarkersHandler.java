@@ -26,9 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * Handles WriteTxnMarkers 0 and 1: a transaction coordinator, or an administrator, ends transactions in partitions led here.
- */
+/** Handles WriteTxnMarkers 0 and 1: a transaction coordinator, or an administrator, ends transactions in partitions led here. */
 public final class WriteTxnMarkersHandler implements RequestHandler<WriteTxnMarkersRequestData> {
     private final ReplicaManager replicaManager;
     private final int requestTimeoutMs;

@@ -7,8 +7,8 @@ package io.barnabas.feature.transaction.rules;
  * @param transactionalId not empty
  * @param timeoutMs maximum duration of its transactions in milliseconds
  * @param expected the producer's current id and epoch (KIP-360), {@link ProducerIdAndEpoch#NONE} if it has none
- * @param freshProducerId an unused producer id, in case one is needed; {@link ProducerIdAndEpoch#NO_PRODUCER_ID} when
- *     none was allocated yet
+ * @param freshProducerId an unused producer id, in case one is needed; {@link ProducerIdAndEpoch#NO_PRODUCER_ID} when none was allocated
+ *     yet
  */
 public record InitProducerIdRequest(
         long nowMs, String transactionalId, int timeoutMs, ProducerIdAndEpoch expected, long freshProducerId) {

@@ -14,9 +14,7 @@ public record InitProducerIdResult(Errors error, ProducerIdAndEpoch producer, bo
         return new InitProducerIdResult(Errors.NONE, producer, false);
     }
 
-    /**
-     * The result of a request that is refused.
-     */
+    /** The result of a request that is refused. */
     public static InitProducerIdResult failed(Errors error) {
         return new InitProducerIdResult(error, ProducerIdAndEpoch.NONE, false);
     }

@@ -10,9 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Creates the responses to DescribeTransactions and ListTransactions.
- */
+/** Creates the responses to DescribeTransactions and ListTransactions. */
 final class TransactionDescriptions {
     private TransactionDescriptions() {}
 

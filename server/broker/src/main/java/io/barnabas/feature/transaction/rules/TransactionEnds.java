@@ -42,9 +42,7 @@ final class TransactionEnds {
         this.log = log;
     }
 
-    /**
-     * Handles EndTxn, with which the producer ends its transaction.
-     */
+    /** Handles EndTxn, with which the producer ends its transaction. */
     CoordinatorResult end(
             long nowMs, String transactionalId, ProducerIdAndEpoch producer, boolean commit, Consumer<Errors> reply) {
         TransactionEntry entry = transactions.find(transactionalId);
@@ -68,9 +66,7 @@ final class TransactionEnds {
         return CoordinatorResult.answer(() -> reply.accept(answer));
     }
 
-    /**
-     * The error code of EndTxn for a transaction that is not open. Often the request is a retry.
-     */
+    /** The error code of EndTxn for a transaction that is not open. Often the request is a retry. */
     private static Errors whenEnded(TransactionState state, boolean commit) {
         return switch (state) {
             case COMPLETE_COMMIT -> commit ? Errors.NONE : Errors.INVALID_TXN_STATE;

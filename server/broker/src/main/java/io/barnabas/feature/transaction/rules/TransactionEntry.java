@@ -52,9 +52,7 @@ final class TransactionEntry {
         former = producer;
     }
 
-    /**
-     * The partitions that still lack their marker, in ascending order.
-     */
+    /** The partitions that still lack their marker, in ascending order. */
     Set<TopicPartition> unmarked() {
         return unmarked;
     }

@@ -9,13 +9,9 @@ import java.util.List;
 
 /** Removes transactional ids that were not used for transactional.id.expiration.ms. */
 final class TransactionExpiry {
-    /**
-     * The most ids in one batch.
-     */
+    /** The most ids in one batch. */
     private static final int MAX_IDS = 1_000;
-    /**
-     * The number of characters of ids from which a batch takes no further id. It keeps the batch below the size that it may have.
-     */
+    /** The number of characters of ids from which a batch takes no further id. It keeps the batch below the size that it may have. */
     private static final int MAX_CHARACTERS = 100_000;
 
     private static final String JOB = "expire";

@@ -13,8 +13,6 @@ public interface TransactionMarkers {
      */
     void send(TransactionMarker marker, List<TopicPartition> partitions);
 
-    /**
-     * Stops sending the markers of this term, because it is over.
-     */
+    /** Stops sending the markers of this term, because it is over. */
     void close();
 }

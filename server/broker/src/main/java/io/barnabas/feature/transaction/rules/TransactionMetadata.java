@@ -27,9 +27,7 @@ public record TransactionMetadata(
         SortedSet<TopicPartition> partitions,
         long startMs,
         long lastUpdateMs) {
-    /**
-     * The start time of an id that has not begun a transaction.
-     */
+    /** The start time of an id that has not begun a transaction. */
     public static final long NO_TIME = -1;
 
     private static final SortedSet<TopicPartition> NO_PARTITIONS = Collections.unmodifiableSortedSet(new TreeSet<>());
@@ -38,9 +36,7 @@ public record TransactionMetadata(
         partitions = Collections.unmodifiableSortedSet(new TreeSet<>(partitions));
     }
 
-    /**
-     * Returns the state of a producer that was given this id and epoch, and has no transaction.
-     */
+    /** Returns the state of a producer that was given this id and epoch, and has no transaction. */
     static TransactionMetadata empty(String transactionalId, ProducerIdAndEpoch producer, int timeoutMs, long nowMs) {
         return new TransactionMetadata(
                 transactionalId,
@@ -71,9 +67,7 @@ public record TransactionMetadata(
         return next(epoch, prepare, partitions, startMs, nowMs);
     }
 
-    /**
-     * Returns the state after every partition has its marker.
-     */
+    /** Returns the state after every partition has its marker. */
     TransactionMetadata completed(long nowMs) {
         TransactionState complete = state == TransactionState.PREPARE_COMMIT
                 ? TransactionState.COMPLETE_COMMIT

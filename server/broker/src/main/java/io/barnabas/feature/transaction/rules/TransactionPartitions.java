@@ -58,7 +58,8 @@ final class TransactionPartitions {
     }
 
     /**
-     * Checks whether the partitions belong to the open transaction (KIP-890). The response is based on written records, so it waits until those are committed.
+     * Checks whether the partitions belong to the open transaction (KIP-890). The response is based on written records, so it waits until
+     * those are committed.
      */
     CoordinatorResult verify(
             String transactionalId,

@@ -79,9 +79,7 @@ public final class TransactionShard implements CoordinatorShard {
         return transactions.all().size();
     }
 
-    /**
-     * Handles InitProducerId with a transactional id.
-     */
+    /** Handles InitProducerId with a transactional id. */
     public CoordinatorResult initProducerId(InitProducerIdRequest request, Consumer<InitProducerIdResult> reply) {
         return initProducerIds.init(request, reply);
     }
@@ -90,8 +88,7 @@ public final class TransactionShard implements CoordinatorShard {
      * Handles AddPartitionsToTxn and AddOffsetsToTxn.
      *
      * @param nowMs ms since the epoch
-     * @param reply receives NONE, INVALID_PRODUCER_ID_MAPPING, PRODUCER_FENCED, CONCURRENT_TRANSACTIONS, or why it could
-     *     not be written
+     * @param reply receives NONE, INVALID_PRODUCER_ID_MAPPING, PRODUCER_FENCED, CONCURRENT_TRANSACTIONS, or why it could not be written
      */
     public CoordinatorResult addPartitions(
             long nowMs,
@@ -123,9 +120,7 @@ public final class TransactionShard implements CoordinatorShard {
         return ends.end(nowMs, transactionalId, producer, commit, reply);
     }
 
-    /**
-     * Notes the partitions that have their marker or no longer need one, and completes the transaction after the last.
-     */
+    /** Notes the partitions that have their marker or no longer need one, and completes the transaction after the last. */
     public CoordinatorResult onMarkersWritten(long nowMs, TransactionMarker marker, Collection<TopicPartition> done) {
         return ends.onMarkersWritten(nowMs, marker, done);
     }
@@ -145,9 +140,7 @@ public final class TransactionShard implements CoordinatorShard {
         return expiry.expire(nowMs);
     }
 
-    /**
-     * Describes one id for DescribeTransactions.
-     */
+    /** Describes one id for DescribeTransactions. */
     public CoordinatorResult describe(
             String transactionalId, Consumer<DescribeTransactionsResponseData.TransactionState> reply) {
         var answer = TransactionDescriptions.describe(transactionalId, transactions.find(transactionalId));
@@ -158,9 +151,7 @@ public final class TransactionShard implements CoordinatorShard {
                         .setErrorCode(TransactionWrites.asClientError(error).code())));
     }
 
-    /**
-     * Lists the transactions of this partition that pass the filter, for ListTransactions.
-     */
+    /** Lists the transactions of this partition that pass the filter, for ListTransactions. */
     public CoordinatorResult list(
             TransactionFilter filter, Consumer<List<ListTransactionsResponseData.TransactionState>> reply) {
         var listed = TransactionDescriptions.list(transactions.all(), filter);

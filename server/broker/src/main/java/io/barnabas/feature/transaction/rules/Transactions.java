@@ -19,9 +19,7 @@ final class Transactions {
 
     private static final long PARTITION_BYTES = 120;
 
-    /**
-     * The entries in the order in which they came, so that the same log has the same consequences.
-     */
+    /** The entries in the order in which they came, so that the same log has the same consequences. */
     private final Map<String, TransactionEntry> byId = new LinkedHashMap<>();
 
     private final ShardMemory memory;

@@ -33,9 +33,7 @@ final class UniformAssignment {
         private final int position;
         private final NavigableMap<Uuid, Deque<PartitionId>> byTopic = new TreeMap<>();
         private int size;
-        /**
-         * The topic of the partition that it gave away last. Topics take turns in being given away, so that each one is spread too.
-         */
+        /** The topic of the partition that it gave away last. Topics take turns in being given away, so that each one is spread too. */
         private Uuid lastGiven = Uuid.ZERO_UUID;
 
         Share(Subscriber member, int position) {
@@ -126,7 +124,8 @@ final class UniformAssignment {
     }
 
     /**
-     * Moves partitions from fuller members to emptier ones, and returns whether it has moved any. Each move lowers the sum of the squares of the sizes, so this ends.
+     * Moves partitions from fuller members to emptier ones, and returns whether it has moved any. Each move lowers the sum of the squares
+     * of the sizes, so this ends.
      */
     private boolean balance() {
         boolean moved = false;

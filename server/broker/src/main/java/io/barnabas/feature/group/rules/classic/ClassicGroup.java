@@ -80,9 +80,7 @@ public final class ClassicGroup implements Group {
         }
     }
 
-    /**
-     * The estimated heap of a member's id. Both ids are also in the names of timers.
-     */
+    /** The estimated heap of a member's id. Both ids are also in the names of timers. */
     private long bytesOf(String memberId) {
         return PART_BYTES + 4L * (id.length() + memberId.length());
     }
@@ -126,9 +124,7 @@ public final class ClassicGroup implements Group {
         return state == wanted;
     }
 
-    /**
-     * The time of the last change of state in ms since the epoch, or -1 if that was not kept.
-     */
+    /** The time of the last change of state in ms since the epoch, or -1 if that was not kept. */
     public long stateTimestampMs() {
         return stateTimestampMs;
     }
@@ -151,17 +147,13 @@ public final class ClassicGroup implements Group {
         return protocolType;
     }
 
-    /**
-     * The selected protocol; null without members.
-     */
+    /** The selected protocol; null without members. */
     @Nullable
     String protocolName() {
         return protocolName;
     }
 
-    /**
-     * The member id of the leader; null without members.
-     */
+    /** The member id of the leader; null without members. */
     @Nullable
     String leaderId() {
         return leaderId;
@@ -270,9 +262,7 @@ public final class ClassicGroup implements Group {
         grow(member.joinBytes() + (pendingMembers.remove(member.id()) ? 0 : bytesOf(member.id())));
     }
 
-    /**
-     * Removes a member or a pending member id. The caller must have responded to its waiting requests.
-     */
+    /** Removes a member or a pending member id. The caller must have responded to its waiting requests. */
     void remove(String memberId) {
         ClassicGroupMember member = members.remove(memberId);
         if (member != null) {
@@ -394,9 +384,7 @@ public final class ClassicGroup implements Group {
         }
     }
 
-    /**
-     * Returns whether {@link #noteNewMember} was called since the last call, and resets that.
-     */
+    /** Returns whether {@link #noteNewMember} was called since the last call, and resets that. */
     boolean takeNewMemberAdded() {
         boolean added = newMemberAdded;
         newMemberAdded = false;
@@ -438,9 +426,7 @@ public final class ClassicGroup implements Group {
         pendingSyncMembers.add(memberId);
     }
 
-    /**
-     * Notes that a member has sent SyncGroup.
-     */
+    /** Notes that a member has sent SyncGroup. */
     void removePendingSyncMember(String memberId) {
         pendingSyncMembers.remove(memberId);
     }

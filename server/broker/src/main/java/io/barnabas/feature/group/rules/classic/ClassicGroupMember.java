@@ -7,9 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A member of a classic group. Only the group changes whether the member waits for a join, because it counts those members. */
 final class ClassicGroupMember {
-    /**
-     * The least size that a member's metadata or assignment counts as, so that smaller ones may vary while the heap is full.
-     */
+    /** The least size that a member's metadata or assignment counts as, so that smaller ones may vary while the heap is full. */
     static final long MIN_BYTES = 2_048;
 
     private static final byte[] NO_ASSIGNMENT = new byte[0];
@@ -76,9 +74,7 @@ final class ClassicGroupMember {
         id = Objects.requireNonNull(newId);
     }
 
-    /**
-     * The group instance id; null for a dynamic member.
-     */
+    /** The group instance id; null for a dynamic member. */
     @Nullable
     String instanceId() {
         return instanceId;

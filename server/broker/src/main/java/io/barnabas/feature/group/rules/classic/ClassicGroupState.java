@@ -53,9 +53,7 @@ enum ClassicGroupState {
         };
     }
 
-    /**
-     * The name as Kafka's protocol and tools spell it.
-     */
+    /** The name as Kafka's protocol and tools spell it. */
     @Override
     public String toString() {
         return text;

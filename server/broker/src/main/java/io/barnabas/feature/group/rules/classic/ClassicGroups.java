@@ -46,9 +46,7 @@ public final class ClassicGroups {
         return groups.containsKey(groupId);
     }
 
-    /**
-     * Returns a snapshot of a group, or null if it is not in memory.
-     */
+    /** Returns a snapshot of a group, or null if it is not in memory. */
     public @Nullable ClassicSnapshot snapshot(String groupId) {
         ClassicGroup group = groups.get(groupId);
         return group == null ? null : ClassicSnapshot.of(group);

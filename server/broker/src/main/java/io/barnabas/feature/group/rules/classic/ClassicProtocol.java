@@ -70,9 +70,7 @@ public final class ClassicProtocol {
         groups.live().forEach(group -> start(group, nowMs));
     }
 
-    /**
-     * Loads and starts a group whose record was replayed while it was not in memory, for example a former consumer group.
-     */
+    /** Loads and starts a group whose record was replayed while it was not in memory, for example a former consumer group. */
     public void onCreated(String groupId, long nowMs) {
         start(groups.load(groupId), nowMs);
     }
@@ -91,9 +89,7 @@ public final class ClassicProtocol {
         group.members().forEach(member -> sessions.restart(group, member));
     }
 
-    /**
-     * Ends all groups, cancels their timers, and fails every waiting request with the error.
-     */
+    /** Ends all groups, cancels their timers, and fails every waiting request with the error. */
     public void onUnloaded(Errors error) {
         for (ClassicGroup group : groups.live()) {
             log.info("Unloading {}", log.where(group));
@@ -101,9 +97,7 @@ public final class ClassicProtocol {
         }
     }
 
-    /**
-     * Ends a group whose tombstone was replayed. If it has members, it has become a consumer group, which they now rejoin.
-     */
+    /** Ends a group whose tombstone was replayed. If it has members, it has become a consumer group, which they now rejoin. */
     public void onDeleted(String groupId) {
         ClassicGroup group = groups.find(groupId);
         if (group != null) {
@@ -120,9 +114,7 @@ public final class ClassicProtocol {
         group.die().forEach(waiting -> waiting.accept(error));
     }
 
-    /**
-     * Handles JoinGroup. The reply waits until the group's rebalance has gathered its members.
-     */
+    /** Handles JoinGroup. The reply waits until the group's rebalance has gathered its members. */
     public void join(
             GroupDecision decision,
             GroupRequest from,
@@ -131,9 +123,7 @@ public final class ClassicProtocol {
         joinPhase.join(decision, new JoinRequest(from, request, MemberProtocols.of(request.protocols()), reply));
     }
 
-    /**
-     * Handles SyncGroup. The reply waits until the leader's assignment is committed.
-     */
+    /** Handles SyncGroup. The reply waits until the leader's assignment is committed. */
     public void sync(
             GroupDecision decision,
             GroupRequest from,

@@ -11,13 +11,9 @@ import java.util.function.Supplier;
 final class JoinPhase {
     /** The maximum number of member ids in one group that were given out and not used to join yet. */
     static final int MAX_PENDING_MEMBERS = 10_000;
-    /**
-     * The most bytes of metadata that are kept for one member. Its group's record must fit into one batch, usually of 1 MB.
-     */
+    /** The most bytes of metadata that are kept for one member. Its group's record must fit into one batch, usually of 1 MB. */
     static final long MAX_METADATA_BYTES = 16L << 20;
-    /**
-     * The most protocols that one member may name. Clients have a handful.
-     */
+    /** The most protocols that one member may name. Clients have a handful. */
     static final int MAX_PROTOCOLS = 1_000;
 
     private final GroupConfig config;

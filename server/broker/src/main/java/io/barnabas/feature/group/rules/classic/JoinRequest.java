@@ -53,9 +53,7 @@ record JoinRequest(
         return from.apiVersion() >= FIRST_VERSION_SKIPPING_ASSIGNMENT;
     }
 
-    /**
-     * The member's rebalance timeout. Version 0 has one timeout for both purposes.
-     */
+    /** The member's rebalance timeout. Version 0 has one timeout for both purposes. */
     int rebalanceTimeoutMs() {
         return from.apiVersion() == 0 ? data.sessionTimeoutMs() : data.rebalanceTimeoutMs();
     }

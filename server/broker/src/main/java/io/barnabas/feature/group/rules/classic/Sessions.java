@@ -6,25 +6,20 @@ import io.barnabas.feature.group.rules.common.GroupDecision;
 import io.barnabas.feature.group.rules.common.GroupTimers;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Times the sessions of members, which limit how long each may stay silent.
- */
+/** Times the sessions of members, which limit how long each may stay silent. */
 final class Sessions {
     /**
-     * The session timeout of a new member. It does not know its id, so it cannot send heartbeats while it waits for its first rebalance. If its connection breaks, it returns with a new id. This time limit removes the old entry.
+     * The session timeout of a new member. It does not know its id, so it cannot send heartbeats while it waits for its first rebalance. If
+     * its connection breaks, it returns with a new id. This time limit removes the old entry.
      */
     static final long NEW_MEMBER_JOIN_TIMEOUT_MS = 5 * 60 * 1000L;
 
     /** Called when the session of a member has expired. */
     interface Expiry {
-        /**
-         * Called when a member's session has expired.
-         */
+        /** Called when a member's session has expired. */
         void onMemberExpired(GroupDecision decision, ClassicGroup group, ClassicGroupMember member);
 
-        /**
-         * Called when no client has joined with this id before the timeout.
-         */
+        /** Called when no client has joined with this id before the timeout. */
         void onPendingMemberExpired(GroupDecision decision, ClassicGroup group, String memberId);
     }
 
@@ -40,23 +35,17 @@ final class Sessions {
         expiry = listener;
     }
 
-    /**
-     * Restarts a member's session.
-     */
+    /** Restarts a member's session. */
     void restart(ClassicGroup group, ClassicGroupMember member) {
         start(group, member, member.sessionTimeoutMs());
     }
 
-    /**
-     * Starts the session of a member that has joined for the first time.
-     */
+    /** Starts the session of a member that has joined for the first time. */
     void startNew(ClassicGroup group, ClassicGroupMember member) {
         start(group, member, NEW_MEMBER_JOIN_TIMEOUT_MS);
     }
 
-    /**
-     * Starts the session of a static member that has returned, perhaps before its first generation.
-     */
+    /** Starts the session of a static member that has returned, perhaps before its first generation. */
     void startAgain(ClassicGroup group, ClassicGroupMember member) {
         if (member.isNew()) {
             startNew(group, member);
@@ -81,9 +70,7 @@ final class Sessions {
         }
     }
 
-    /**
-     * Starts the time within which a client must join with the id that it was given.
-     */
+    /** Starts the time within which a client must join with the id that it was given. */
     void startPending(ClassicGroup group, String memberId, long timeoutMs) {
         timers.scheduleSession(group, memberId, timeoutMs, decision -> {
             if (group.pendingMembers().contains(memberId)) {

@@ -88,9 +88,7 @@ final class StaticMembers {
         return "Member " + member + " " + what + "; client reason: " + join.reason();
     }
 
-    /**
-     * Fails the requests that still wait under the old id with FENCED_INSTANCE_ID.
-     */
+    /** Fails the requests that still wait under the old id with FENCED_INSTANCE_ID. */
     private static void fence(ClassicGroup group, ClassicGroupMember member) {
         JoinRequest join = group.takeAwaitedJoin(member);
         if (join != null) {
@@ -138,8 +136,8 @@ final class StaticMembers {
     }
 
     /**
-     * Builds the response for a static member that has returned. A client that supports skipping the assignment learns that it is the leader (KIP-814). An older client would
-     * compute an assignment for the stable group, so it gets the old id of the leader.
+     * Builds the response for a static member that has returned. A client that supports skipping the assignment learns that it is the
+     * leader (KIP-814). An older client would compute an assignment for the stable group, so it gets the old id of the leader.
      */
     private static JoinGroupResponseData welcome(
             ClassicGroup group, ClassicGroupMember member, JoinRequest join, Before before) {

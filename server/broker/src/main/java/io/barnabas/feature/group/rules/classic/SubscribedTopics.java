@@ -47,9 +47,7 @@ record SubscribedTopics(boolean known, Set<String> topics) {
                 .sum();
     }
 
-    /**
-     * Whether a member may be subscribed to the topic, which is always so if the topics are unknown.
-     */
+    /** Whether a member may be subscribed to the topic, which is always so if the topics are unknown. */
     boolean mayContain(String topic) {
         return !known || topics.contains(topic);
     }

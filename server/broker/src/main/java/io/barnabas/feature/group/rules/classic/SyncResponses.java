@@ -3,9 +3,7 @@ package io.barnabas.feature.group.rules.classic;
 import io.barnabas.common.message.SyncGroupResponseData;
 import io.barnabas.common.protocol.Errors;
 
-/**
- * Builds SyncGroup responses.
- */
+/** Builds SyncGroup responses. */
 final class SyncResponses {
     private SyncResponses() {}
 
@@ -16,9 +14,7 @@ final class SyncResponses {
                 .setProtocolName(null);
     }
 
-    /**
-     * The response with the member's assignment in the group's generation.
-     */
+    /** The response with the member's assignment in the group's generation. */
     static SyncGroupResponseData assignment(ClassicGroup group, ClassicGroupMember member) {
         return new SyncGroupResponseData()
                 .setProtocolType(group.protocolType())

@@ -6,9 +6,7 @@ import io.barnabas.common.protocol.Errors;
 public final class AppendErrors {
     private AppendErrors() {}
 
-    /**
-     * Maps an error for records of groups.
-     */
+    /** Maps an error for records of groups. */
     public static Errors ofGroup(Errors append) {
         return switch (append) {
             case MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE, INVALID_FETCH_SIZE -> Errors.UNKNOWN_SERVER_ERROR;
@@ -18,9 +16,7 @@ public final class AppendErrors {
         };
     }
 
-    /**
-     * Maps an error for records of offsets, or for a transaction that could not be verified before.
-     */
+    /** Maps an error for records of offsets, or for a transaction that could not be verified before. */
     public static Errors ofOffsets(Errors append) {
         return switch (append) {
             case MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE, INVALID_FETCH_SIZE -> Errors.INVALID_COMMIT_OFFSET_SIZE;
@@ -28,9 +24,7 @@ public final class AppendErrors {
         };
     }
 
-    /**
-     * Maps an error for records of Kafka 4's groups, whose members have no rebalance to start again.
-     */
+    /** Maps an error for records of Kafka 4's groups, whose members have no rebalance to start again. */
     public static Errors ofHeartbeat(Errors append) {
         return append == Errors.REQUEST_TIMED_OUT ? Errors.COORDINATOR_NOT_AVAILABLE : ofGroup(append);
     }
@@ -39,18 +33,14 @@ public final class AppendErrors {
         return append == Errors.MESSAGE_TOO_LARGE || append == Errors.RECORD_LIST_TOO_LARGE;
     }
 
-    /**
-     * Explains why records were not written, for the log and for clients.
-     */
+    /** Explains why records were not written, for the log and for clients. */
     public static String explain(Errors append) {
         return isTooLarge(append)
                 ? "The group's records are too large for __consumer_offsets. Raise max.message.bytes of that topic."
                 : append.message();
     }
 
-    /**
-     * Maps an error for reads that wait until earlier records are committed.
-     */
+    /** Maps an error for reads that wait until earlier records are committed. */
     public static Errors ofRead(Errors append) {
         return append == Errors.REQUEST_TIMED_OUT ? Errors.COORDINATOR_NOT_AVAILABLE : ofCoordinator(append);
     }

@@ -20,9 +20,7 @@ public interface Group {
     /** The name of the state in Kafka's protocol and tools. */
     String stateName();
 
-    /**
-     * The generation, which increases with every rebalance.
-     */
+    /** The generation, which increases with every rebalance. */
     int generation();
 
     /** Whether the group was deleted or has moved to another coordinator. */

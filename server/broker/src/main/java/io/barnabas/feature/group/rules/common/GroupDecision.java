@@ -20,9 +20,7 @@ public final class GroupDecision {
         this.nowMs = nowMs;
     }
 
-    /**
-     * The time of the event, in ms since the epoch.
-     */
+    /** The time of the event, in ms since the epoch. */
     public long nowMs() {
         return nowMs;
     }

@@ -33,9 +33,7 @@ public final class GroupTimers {
         timer.cancel(key(kind, groupId, memberId));
     }
 
-    /**
-     * Sets the timer that ends the group's wait for its members to join.
-     */
+    /** Sets the timer that ends the group's wait for its members to join. */
     public void scheduleJoin(Group group, long delayMs, Consumer<GroupDecision> event) {
         schedule("join " + group.id(), delayMs, event);
     }
@@ -44,9 +42,7 @@ public final class GroupTimers {
         timer.cancel("join " + group.id());
     }
 
-    /**
-     * Sets the timer that ends the group's wait for its members to request their assignment.
-     */
+    /** Sets the timer that ends the group's wait for its members to request their assignment. */
     public void scheduleSync(Group group, long delayMs, Consumer<GroupDecision> event) {
         schedule("sync " + group.id(), delayMs, event);
     }
@@ -55,9 +51,7 @@ public final class GroupTimers {
         timer.cancel("sync " + group.id());
     }
 
-    /**
-     * Sets the timer that ends the member's session.
-     */
+    /** Sets the timer that ends the member's session. */
     public void scheduleSession(Group group, String memberId, long delayMs, Consumer<GroupDecision> event) {
         schedule(key("session", group.id(), memberId), delayMs, event);
     }
@@ -66,9 +60,7 @@ public final class GroupTimers {
         timer.cancel(key("session", group.id(), memberId));
     }
 
-    /**
-     * Builds the key of a timer. Group ids can contain any character, so their length marks their end.
-     */
+    /** Builds the key of a timer. Group ids can contain any character, so their length marks their end. */
     private static String key(String kind, String groupId, String memberId) {
         return kind + " " + groupId.length() + " " + groupId + " " + memberId;
     }

@@ -119,9 +119,7 @@ public final class StoredGroups {
         return new TopicPartition(known == null ? key.topic() : known, key.partition());
     }
 
-    /**
-     * Drops the shared name of a deleted topic.
-     */
+    /** Drops the shared name of a deleted topic. */
     public void forgetName(String topic) {
         topicNames.remove(topic);
     }

@@ -60,9 +60,7 @@ final class ClassicFormats {
         }
     }
 
-    /**
-     * The version of the bytes, at most the highest known one. Later versions only add fields at the end.
-     */
+    /** The version of the bytes, at most the highest known one. Later versions only add fields at the end. */
     private static short version(ApiMessage message, byte[] bytes) {
         return (short) Math.min(ByteBuffer.wrap(bytes).getShort(), message.highestSupportedVersion());
     }
@@ -92,9 +90,7 @@ final class ClassicFormats {
                 classic);
     }
 
-    /**
-     * The partitions that a member of a cooperative assignor keeps during a rebalance.
-     */
+    /** The partitions that a member of a cooperative assignor keeps during a rebalance. */
     static NavigableSet<PartitionId> owned(Subscription.Classic classic, MetadataImage image) {
         return known(PartitionId.fromTopics(
                 subscription(classic.protocols().get(0).bytes()).ownedPartitions(),

@@ -41,7 +41,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the classic protocol from a consumer group. Each member has a rebalance of its own: a heartbeat response makes it join, JoinGroup reconciles it and gives it its epoch as the generation, and SyncGroup gives it its partitions. No member is the leader.
+ * Serves the classic protocol from a consumer group. Each member has a rebalance of its own: a heartbeat response makes it join, JoinGroup
+ * reconciles it and gives it its epoch as the generation, and SyncGroup gives it its partitions. No member is the leader.
  */
 public final class ClassicMembers {
     private static final String CONSUMER = "consumer";
@@ -112,7 +113,8 @@ public final class ClassicMembers {
     }
 
     /**
-     * Returns the metadata, or throws COORDINATOR_NOT_AVAILABLE if it lacks the topics. Without them, what a member owns cannot be read, and its assignment cannot be written.
+     * Returns the metadata, or throws COORDINATOR_NOT_AVAILABLE if it lacks the topics. Without them, what a member owns cannot be read,
+     * and its assignment cannot be written.
      */
     private MetadataImage image() {
         MetadataImage image = ports.metadata().get();
@@ -255,9 +257,7 @@ public final class ClassicMembers {
                                 .allMatch(owner -> owner == null || owner == member));
     }
 
-    /**
-     * Handles LeaveGroup. Admin clients remove the members of both protocols with this request.
-     */
+    /** Handles LeaveGroup. Admin clients remove the members of both protocols with this request. */
     public void leave(
             GroupDecision decision,
             ModernGroup group,

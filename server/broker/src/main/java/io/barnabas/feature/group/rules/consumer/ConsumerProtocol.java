@@ -52,9 +52,7 @@ public final class ConsumerProtocol {
         this.classicMembers = new ClassicMembers(config, ports, parts.members(), updates, targets, memberIds);
     }
 
-    /**
-     * Starts the rebalance timeouts of the members that must give up partitions. Call it for each group that was loaded.
-     */
+    /** Starts the rebalance timeouts of the members that must give up partitions. Call it for each group that was loaded. */
     public void onLoaded(ModernGroup group) {
         for (Member member : group.members()) {
             if (!member.isClassic() && member.progress().state() == Progress.State.UNREVOKED_PARTITIONS) {
@@ -64,7 +62,8 @@ public final class ConsumerProtocol {
     }
 
     /**
-     * Schedules the downgrade of a group that has only classic members, if the policy allows it. Call it for each group that was loaded, and after each of its later records.
+     * Schedules the downgrade of a group that has only classic members, if the policy allows it. Call it for each group that was loaded,
+     * and after each of its later records.
      */
     public void onChanged(ModernGroup group) {
         migration.maybeDowngrade(group);
@@ -92,9 +91,7 @@ public final class ConsumerProtocol {
         return classicMembers;
     }
 
-    /**
-     * Describes one group for ConsumerGroupDescribe, without its authorized operations.
-     */
+    /** Describes one group for ConsumerGroupDescribe, without its authorized operations. */
     public DescribedGroup describe(String groupId) {
         DescribedGroup described = new DescribedGroup().setGroupId(groupId);
         ModernGroup group;

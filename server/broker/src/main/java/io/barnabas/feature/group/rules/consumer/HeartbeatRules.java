@@ -17,9 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class HeartbeatRules {
     static final int JOIN_EPOCH = 0;
     static final int LEAVE_EPOCH = -1;
-    /**
-     * The member epoch of a static member that stops for a while. It keeps its partitions until its session ends.
-     */
+    /** The member epoch of a static member that stops for a while. It keeps its partitions until its session ends. */
     static final int PAUSE_EPOCH = -2;
 
     private static final int UNCHANGED = -1;
@@ -69,9 +67,7 @@ final class HeartbeatRules {
         return request.subscribedTopicNames() != null || request.subscribedTopicRegex() != null;
     }
 
-    /**
-     * Whether a heartbeat has all fields. Clients send them when they join and after an error. They then need the assignment, too.
-     */
+    /** Whether a heartbeat has all fields. Clients send them when they join and after an error. They then need the assignment, too. */
     static boolean isFull(ConsumerGroupHeartbeatRequestData request) {
         return request.rebalanceTimeoutMs() != UNCHANGED
                 && hasSubscription(request)
@@ -93,7 +89,8 @@ final class HeartbeatRules {
     }
 
     /**
-     * Checks the member epoch of a heartbeat. The previous epoch passes if the member owns nothing foreign, because the last response may have been lost.
+     * Checks the member epoch of a heartbeat. The previous epoch passes if the member owns nothing foreign, because the last response may
+     * have been lost.
      *
      * @throws ApiException FENCED_MEMBER_EPOCH
      */

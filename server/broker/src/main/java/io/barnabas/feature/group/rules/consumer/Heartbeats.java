@@ -29,9 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles ConsumerGroupHeartbeat, with which a member joins, stays, acknowledges its assignment and leaves. */
 final class Heartbeats {
-    /**
-     * The heartbeat interval of a member that waits for others to give up its partitions. They take up to a normal interval.
-     */
+    /** The heartbeat interval of a member that waits for others to give up its partitions. They take up to a normal interval. */
     private static final long UNRELEASED_WAIT_MS = 500;
 
     private final ModernPorts ports;
@@ -186,15 +184,14 @@ final class Heartbeats {
     }
 
     /**
-     * The subscription that supplies the fields which a heartbeat omits. In a join, a field that is null is not set. Otherwise a restarted client would get the expression of its predecessor.
+     * The subscription that supplies the fields which a heartbeat omits. In a join, a field that is null is not set. Otherwise a restarted
+     * client would get the expression of its predecessor.
      */
     private static Subscription inherited(@Nullable Member before, int epoch) {
         return before == null || epoch == HeartbeatRules.JOIN_EPOCH ? Subscription.NONE : before.subscription();
     }
 
-    /**
-     * The heartbeat interval for a response. A member that waits for partitions comes back as soon as they can be there.
-     */
+    /** The heartbeat interval for a response. A member that waits for partitions comes back as soon as they can be there. */
     private int intervalMs(ModernGroup group, Update update, boolean resolvesRegex, long nowMs) {
         Progress progress = update.progress();
         if (progress.state() == State.UNRELEASED_PARTITIONS) {

@@ -55,8 +55,8 @@ public final class MemberCommits {
     }
 
     /**
-     * Checks the member epoch of a commit. A commit can cross a heartbeat that raises the epoch. So an older epoch passes for partitions that the member has had ever
-     * since (KIP-1251).
+     * Checks the member epoch of a commit. A commit can cross a heartbeat that raises the epoch. So an older epoch passes for partitions
+     * that the member has had ever since (KIP-1251).
      */
     private static Errors check(@Nullable Member member, int epoch, Supplier<Stream<PartitionId>> partitions) {
         if (member == null) {
@@ -79,9 +79,7 @@ public final class MemberCommits {
         return member.isClassic() ? Errors.ILLEGAL_GENERATION : Errors.STALE_MEMBER_EPOCH;
     }
 
-    /**
-     * Returns NONE if the sender may read the offsets. A client that does not claim to be a member always may.
-     */
+    /** Returns NONE if the sender may read the offsets. A client that does not claim to be a member always may. */
     public static Errors check(ModernGroup group, OffsetFetchRequestData.OffsetFetchRequestGroup request) {
         if (!group.isConsumerGroup() || (request.memberId() == null && request.memberEpoch() < 0)) {
             return Errors.NONE;

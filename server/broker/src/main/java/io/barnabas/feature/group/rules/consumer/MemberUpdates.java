@@ -110,9 +110,7 @@ final class MemberUpdates {
                 || !Objects.equals(old.assignor(), next.assignor());
     }
 
-    /**
-     * The partitions that a member should have. A target that is out of date must not give the member topics that it has left.
-     */
+    /** The partitions that a member should have. A target that is out of date must not give the member topics that it has left. */
     private Set<PartitionId> target(
             ModernGroup group, @Nullable Member member, Subscription subscription, boolean resubscribed) {
         if (member == null) {

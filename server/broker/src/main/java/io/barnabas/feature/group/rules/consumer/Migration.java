@@ -153,7 +153,8 @@ final class Migration {
     }
 
     /**
-     * Schedules the conversion to a classic group if only classic members are left and the policy allows it. Call it after each change of a group.
+     * Schedules the conversion to a classic group if only classic members are left and the policy allows it. Call it after each change of a
+     * group.
      */
     void maybeDowngrade(ModernGroup group) {
         if (group.hasOnlyClassicMembers() && ports.limits().downgrade()) {
@@ -161,9 +162,7 @@ final class Migration {
         }
     }
 
-    /**
-     * Converts a consumer group to a classic one. The classic record names no leader, so that its coordinator starts a rebalance.
-     */
+    /** Converts a consumer group to a classic one. The classic record names no leader, so that its coordinator starts a rebalance. */
     private void downgrade(GroupDecision decision, ModernGroup group) {
         if (groups.find(group.id()) != group || !group.hasOnlyClassicMembers()) {
             return;

@@ -15,7 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the topics of regular expressions up to date. The shard does not match them itself: that can take long, and it needs the permissions of a member. So it requests the matching in the outcome of a heartbeat.
+ * Keeps the topics of regular expressions up to date. The shard does not match them itself: that can take long, and it needs the
+ * permissions of a member. So it requests the matching in the outcome of a heartbeat.
  */
 final class RegexSubscriptions {
     private static final long MIN_INTERVAL_MS = 1_000;

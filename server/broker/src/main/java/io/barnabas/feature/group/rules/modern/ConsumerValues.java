@@ -131,9 +131,7 @@ final class ConsumerValues implements Values {
                 read(value.partitionsPendingRevocation(), value.memberEpoch()));
     }
 
-    /**
-     * Reads partitions with the epochs of their assignment. That field is optional, and defaults to the member epoch.
-     */
+    /** Reads partitions with the epochs of their assignment. That field is optional, and defaults to the member epoch. */
     private static SortedMap<PartitionId, Integer> read(List<TopicPartitions> topics, int memberEpoch) {
         SortedMap<PartitionId, Integer> epochs = new TreeMap<>();
         for (TopicPartitions topic : topics) {

@@ -4,13 +4,9 @@ import java.util.Locale;
 
 /** The protocols of Kafka 4's groups. */
 public enum GroupType {
-    /**
-     * A consumer group (KIP-848).
-     */
+    /** A consumer group (KIP-848). */
     CONSUMER,
-    /**
-     * A share group (KIP-932).
-     */
+    /** A share group (KIP-932). */
     SHARE;
 
     /** The type and the protocol type in ListGroups. */

@@ -15,14 +15,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Manages the sessions of members, their removal, and the errors and heartbeat intervals of their responses.
- */
+/** Manages the sessions of members, their removal, and the errors and heartbeat intervals of their responses. */
 public final class Members {
     private static final long RETRY_MS = 1_000;
-    /**
-     * The shortest wait of a member that expects partitions, and so sends its next heartbeat early.
-     */
+    /** The shortest wait of a member that expects partitions, and so sends its next heartbeat early. */
     private static final long MIN_WAIT_MS = 100;
 
     private final ModernGroups groups;
@@ -178,7 +174,8 @@ public final class Members {
     }
 
     /**
-     * The heartbeat interval for a member that expects partitions. It lasts until the next target can be there and {@code waitMs} has passed, but at most the normal interval.
+     * The heartbeat interval for a member that expects partitions. It lasts until the next target can be there and {@code waitMs} has
+     * passed, but at most the normal interval.
      */
     public int heartbeatIntervalMs(ModernGroup group, long waitMs, long nowMs) {
         return (int)

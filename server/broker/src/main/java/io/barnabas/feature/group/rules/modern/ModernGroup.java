@@ -13,9 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A consumer group of KIP-848 or a share group, as its records describe it. Only {@link ModernRecords#replay} changes it. */
 public final class ModernGroup implements Group {
-    /**
-     * The epoch of a new group, as in Apache Kafka 4.4. Epoch 0 would mean "joining" in a heartbeat.
-     */
+    /** The epoch of a new group, as in Apache Kafka 4.4. Epoch 0 would mean "joining" in a heartbeat. */
     public static final int FIRST_EPOCH = 1;
 
     // Estimates of the heap, with the indexes. That of a share partition includes its entry at a share coordinator.
@@ -40,15 +38,11 @@ public final class ModernGroup implements Group {
 
     StateTopics stateTopics = StateTopics.NONE;
     int epoch = FIRST_EPOCH;
-    /**
-     * The hash of the subscribed topics when the target was computed.
-     */
+    /** The hash of the subscribed topics when the target was computed. */
     long metadataHash;
 
     int targetEpoch = FIRST_EPOCH;
-    /**
-     * The time of the last target in ms since the epoch; 0 if there has been none.
-     */
+    /** The time of the last target in ms since the epoch; 0 if there has been none. */
     long targetTimestampMs;
 
     /** The estimated heap of the whole group. */
@@ -95,9 +89,7 @@ public final class ModernGroup implements Group {
         return targetEpoch;
     }
 
-    /**
-     * The partitions for which a share group has state.
-     */
+    /** The partitions for which a share group has state. */
     public StateTopics stateTopics() {
         return stateTopics;
     }
@@ -129,9 +121,7 @@ public final class ModernGroup implements Group {
         return classicMembers > 0 && classicMembers == members.size();
     }
 
-    /**
-     * The topics that a regular expression has matched; null until it has been resolved.
-     */
+    /** The topics that a regular expression has matched; null until it has been resolved. */
     public @Nullable Set<String> topicsOf(String regex) {
         return regexTopics.get(regex);
     }
@@ -180,9 +170,7 @@ public final class ModernGroup implements Group {
         return MEMBER_BYTES + id.length();
     }
 
-    /**
-     * Returns a member, and adds it if necessary. After compaction, any of a member's records can be its first.
-     */
+    /** Returns a member, and adds it if necessary. After compaction, any of a member's records can be its first. */
     Member getOrAdd(String memberId) {
         return members.computeIfAbsent(memberId, Member::new);
     }
@@ -208,9 +196,7 @@ public final class ModernGroup implements Group {
         classicMembers += subscription.classic() == null ? 0 : change;
     }
 
-    /**
-     * Changes the count of a name, and returns whether it is still counted.
-     */
+    /** Changes the count of a name, and returns whether it is still counted. */
     private static boolean add(Map<String, Integer> counts, String name, int change) {
         return counts.merge(name, change, (count, more) -> count + more == 0 ? null : count + more) != null;
     }
@@ -296,9 +282,7 @@ public final class ModernGroup implements Group {
                 .anyMatch(matched -> matched == null || matched.contains(topic));
     }
 
-    /**
-     * The start of the retention time of the offsets. The last target of an empty group was written when its last member left.
-     */
+    /** The start of the retention time of the offsets. The last target of an empty group was written when its last member left. */
     @Override
     public Basis retentionBasis() {
         return isEmpty() && targetTimestampMs > 0

@@ -80,9 +80,7 @@ public final class ModernGroups {
         return group;
     }
 
-    /**
-     * Ends a group, because a record of another type of group has been replayed. Its records become leftovers.
-     */
+    /** Ends a group, because a record of another type of group has been replayed. Its records become leftovers. */
     public void end(String groupId) {
         ModernGroup ended = groups.remove(groupId);
         if (ended != null) {

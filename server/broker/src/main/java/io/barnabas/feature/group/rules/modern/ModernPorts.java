@@ -51,8 +51,8 @@ public record ModernPorts(
         /**
          * Runs work in the background.
          *
-         * @param work runs on another thread, so it may use only what does not change. It returns an event, which runs in the
-         *     shard afterwards unless that has been unloaded
+         * @param work runs on another thread, so it may use only what does not change. It returns an event, which runs in the shard
+         *     afterwards unless that has been unloaded
          */
         void execute(Supplier<Consumer<GroupDecision>> work);
 

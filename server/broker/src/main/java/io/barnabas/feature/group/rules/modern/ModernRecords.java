@@ -84,7 +84,8 @@ public final class ModernRecords {
     }
 
     /**
-     * The keys of a member's records in the order of their deletion, which may be interrupted. The key that stands for the member is the last.
+     * The keys of a member's records in the order of their deletion, which may be interrupted. The key that stands for the member is the
+     * last.
      */
     private static List<RecordKey> keys(ModernGroup group, Member member) {
         return Stream.of(Part.PROGRESS, Part.TARGET, Part.SUBSCRIPTION)

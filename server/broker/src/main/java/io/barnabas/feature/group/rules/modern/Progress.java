@@ -22,15 +22,11 @@ public record Progress(
         State state,
         SortedMap<PartitionId, Integer> assigned,
         SortedMap<PartitionId, Integer> revoking) {
-    /**
-     * The progress of a member that is about to join.
-     */
+    /** The progress of a member that is about to join. */
     public static final Progress NONE =
             new Progress(0, 0, State.STABLE, Collections.emptySortedMap(), Collections.emptySortedMap());
 
-    /**
-     * The state of a member's reconciliation. The ordinals are the numbers in Kafka's records.
-     */
+    /** The state of a member's reconciliation. The ordinals are the numbers in Kafka's records. */
     public enum State {
         /** It has the whole target of its epoch. */
         STABLE,

@@ -22,22 +22,16 @@ import org.jspecify.annotations.Nullable;
  * @param name the member id or the regular expression; empty if the record is about the whole group
  */
 record RecordKey(GroupType type, Part part, String groupId, String name) {
-    /**
-     * The part of a group that a record describes.
-     */
+    /** The part of a group that a record describes. */
     enum Part {
         GROUP,
         TARGET_EPOCH,
         SUBSCRIPTION,
         TARGET,
         PROGRESS,
-        /**
-         * The topics of a regular expression; only in consumer groups.
-         */
+        /** The topics of a regular expression; only in consumer groups. */
         REGEX,
-        /**
-         * The partitions that have state; only in share groups.
-         */
+        /** The partitions that have state; only in share groups. */
         STATE_TOPICS
     }
 
@@ -45,9 +39,7 @@ record RecordKey(GroupType type, Part part, String groupId, String name) {
         return new RecordKey(group.groupType(), part, group.id(), name);
     }
 
-    /**
-     * Converts a key message. Returns null for the keys of offsets and classic groups.
-     */
+    /** Converts a key message. Returns null for the keys of offsets and classic groups. */
     static @Nullable RecordKey of(ApiMessage message) {
         if (message instanceof ConsumerGroupCurrentMemberAssignmentKey key) {
             return new RecordKey(GroupType.CONSUMER, Part.PROGRESS, key.groupId(), key.memberId());

@@ -26,9 +26,7 @@ public record Subscription(
         int rebalanceTimeoutMs,
         @Nullable String assignor,
         @Nullable Classic classic) {
-    /**
-     * The subscription of a member that has sent nothing yet.
-     */
+    /** The subscription of a member that has sent nothing yet. */
     public static final Subscription NONE =
             new Subscription(null, new Client("", "", null), List.of(), "", -1, null, null);
 
@@ -53,9 +51,7 @@ public record Subscription(
 
     /** A client-side assignor, with the subscription in the consumer protocol's format. */
     public record Protocol(String name, ByteBuffer metadata) {
-        /**
-         * Creates a protocol. It wraps the bytes in a buffer only so that they are compared by their content.
-         */
+        /** Creates a protocol. It wraps the bytes in a buffer only so that they are compared by their content. */
         public static Protocol of(String name, byte[] metadata) {
             return new Protocol(name, ByteBuffer.wrap(metadata));
         }
@@ -85,9 +81,7 @@ public record Subscription(
                                 .sum());
     }
 
-    /**
-     * Creates the subscription of a member of a share group.
-     */
+    /** Creates the subscription of a member of a share group. */
     public static Subscription ofShare(Client client, List<String> topics) {
         return new Subscription(null, client, topics, "", -1, null, null);
     }

@@ -38,9 +38,7 @@ public final class TargetAssignments {
 
     private Preparation preparation = (decision, group, done) -> false;
 
-    /**
-     * A step that must happen before a group's partitions can be assigned.
-     */
+    /** A step that must happen before a group's partitions can be assigned. */
     @FunctionalInterface
     public interface Preparation {
         /**
@@ -51,14 +49,10 @@ public final class TargetAssignments {
         boolean begin(GroupDecision decision, ModernGroup group, Runnable done);
     }
 
-    /**
-     * A computation's input for one member.
-     */
+    /** A computation's input for one member. */
     private record Input(String memberId, Subscription subscription, NavigableSet<PartitionId> target) {}
 
-    /**
-     * A computation's input for one group. Nothing in it changes.
-     */
+    /** A computation's input for one group. Nothing in it changes. */
     private record Job(
             int epoch,
             Assignor assignor,
@@ -86,9 +80,7 @@ public final class TargetAssignments {
         preparation = newPreparation;
     }
 
-    /**
-     * The assignor that most members request, or the default one.
-     */
+    /** The assignor that most members request, or the default one. */
     public Assignor assignor(ModernGroup group) {
         if (!group.isConsumerGroup()) {
             return Assignor.SIMPLE;
@@ -122,7 +114,8 @@ public final class TargetAssignments {
     }
 
     /**
-     * Whether the metadata has the cluster's topics. A broker that starts can lead partitions before it knows the topics. It must not take them for deleted.
+     * Whether the metadata has the cluster's topics. A broker that starts can lead partitions before it knows the topics. It must not take
+     * them for deleted.
      */
     public static boolean isComplete(MetadataImage image) {
         return image.topic(InternalTopics.GROUP_METADATA) != null;
@@ -144,9 +137,7 @@ public final class TargetAssignments {
         return Math.max(0, Math.min(intervalMs, group.targetTimestampMs + intervalMs - nowMs));
     }
 
-    /**
-     * Schedules a computation if the group's target is out of date and none is pending. Call it after each change of a group.
-     */
+    /** Schedules a computation if the group's target is out of date and none is pending. Call it after each change of a group. */
     public void update(ModernGroup group, long nowMs) {
         if (group.isAssigning() && pending.add(group.id())) {
             schedule(group.id(), delayMs(group, nowMs));
@@ -190,9 +181,7 @@ public final class TargetAssignments {
         }
     }
 
-    /**
-     * Computes the target assignment, in the background. Of the group, it uses only the id and the type.
-     */
+    /** Computes the target assignment, in the background. Of the group, it uses only the id and the type. */
     private static Result compute(ModernGroup group, Job job) {
         // Most members of a group have the same subscription.
         Map<List<Object>, SortedMap<Uuid, Integer>> resolved = new HashMap<>();
@@ -230,8 +219,8 @@ public final class TargetAssignments {
     /**
      * The partition counts of the topics that exist, by topic id.
      *
-     * @param stateTopics if not null, only initialized partitions count. If any is missing, the hash then differs from that of the
-     *     topics, so that the next heartbeat starts another attempt
+     * @param stateTopics if not null, only initialized partitions count. If any is missing, the hash then differs from that of the topics,
+     *     so that the next heartbeat starts another attempt
      */
     private static SortedMap<Uuid, Integer> partitionCounts(
             Set<String> names, MetadataImage image, @Nullable StateTopics stateTopics) {
@@ -247,8 +236,8 @@ public final class TargetAssignments {
     }
 
     /**
-     * Writes a computed target. The records may need several batches. If only some are written, two members can have a partition in their targets, but never
-     * in their assignments. The epoch comes last, so that the target is then computed again.
+     * Writes a computed target. The records may need several batches. If only some are written, two members can have a partition in their
+     * targets, but never in their assignments. The epoch comes last, so that the target is then computed again.
      */
     private void write(GroupDecision decision, ModernGroup group, Result result) {
         if (groups.find(group.id()) != group || result.epoch <= group.targetEpoch) {

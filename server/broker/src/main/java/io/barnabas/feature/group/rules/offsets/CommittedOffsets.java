@@ -19,9 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class CommittedOffsets {
     private static final long GROUP_BYTES = 200;
 
-    /**
-     * The heap that open transactions may hold while it is full, which is about 5,000 offsets.
-     */
+    /** The heap that open transactions may hold while it is full, which is about 5,000 offsets. */
     private static final long RESERVED_PENDING_BYTES = 2 << 20;
 
     private final Map<String, Map<TopicPartition, OffsetAndMetadata>> byGroup = new HashMap<>();
@@ -44,9 +42,7 @@ public final class CommittedOffsets {
         uncommitted.add(offset.recordOffset(), groupId, partition, put(groupId, partition, offset), false);
     }
 
-    /**
-     * Stores an offset, and returns the one that it replaces.
-     */
+    /** Stores an offset, and returns the one that it replaces. */
     private @Nullable OffsetAndMetadata put(String groupId, TopicPartition partition, OffsetAndMetadata offset) {
         Map<TopicPartition, OffsetAndMetadata> offsets = byGroup.computeIfAbsent(groupId, id -> new HashMap<>());
         long ofGroup = offsets.isEmpty() ? bytesOfGroup(groupId) : 0;
@@ -96,9 +92,7 @@ public final class CommittedOffsets {
         pending.remove(producerId, groupId, partition);
     }
 
-    /**
-     * Applies the end of a producer's transaction. Only for replay.
-     */
+    /** Applies the end of a producer's transaction. Only for replay. */
     public void replayMarker(long producerId, long markerOffset, boolean committed) {
         pending.take(producerId, (groupId, partition, offset) -> {
             if (committed) {
@@ -114,9 +108,7 @@ public final class CommittedOffsets {
         uncommitted.onHighWatermark(highWatermark);
     }
 
-    /**
-     * Whether the result of {@link #committedOf} is valid now. If not, it is after the high watermark has moved.
-     */
+    /** Whether the result of {@link #committedOf} is valid now. If not, it is after the high watermark has moved. */
     public boolean areCommittedKnown() {
         return uncommitted.areComplete();
     }

@@ -26,9 +26,7 @@ public record OffsetAndMetadata(
     /** The heap of an offset without metadata, with its entry in a map. */
     private static final long BYTES = 140;
 
-    /**
-     * The least length that non-empty metadata counts as, so that it may vary while the heap is full.
-     */
+    /** The least length that non-empty metadata counts as, so that it may vary while the heap is full. */
     private static final int MIN_METADATA_LENGTH = 32;
 
     /** Converts a record of any version. */
@@ -55,9 +53,7 @@ public record OffsetAndMetadata(
         return offset == null ? 0 : bytes(offset.metadata);
     }
 
-    /**
-     * Returns the offset that was written later.
-     */
+    /** Returns the offset that was written later. */
     static OffsetAndMetadata newer(OffsetAndMetadata one, OffsetAndMetadata other) {
         return one.recordOffset > other.recordOffset ? one : other;
     }

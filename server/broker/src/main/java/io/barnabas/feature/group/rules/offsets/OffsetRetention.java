@@ -20,30 +20,25 @@ public record OffsetRetention(long retentionMs) {
      * @param inUse topics whose offsets do not expire at all now
      */
     public record Basis(long sinceMs, Predicate<String> inUse) {
-        /**
-         * The basis of an empty group: the time when it became empty, or the commit time if that is unknown.
-         */
+        /** The basis of an empty group: the time when it became empty, or the commit time if that is unknown. */
         public static Basis emptySince(long timestampMs) {
             return new Basis(timestampMs, topic -> false);
         }
 
-        /**
-         * The basis of a group that only stores offsets. The retention of each offset starts with its commit.
-         */
+        /** The basis of a group that only stores offsets. The retention of each offset starts with its commit. */
         public static Basis sinceCommit() {
             return new Basis(OffsetAndMetadata.NO_TIMESTAMP, topic -> false);
         }
 
         /**
-         * The basis of a group with known subscriptions. Offsets of subscribed topics do not expire. For the others, the retention starts with the commit.
+         * The basis of a group with known subscriptions. Offsets of subscribed topics do not expire. For the others, the retention starts
+         * with the commit.
          */
         public static Basis sinceCommitExcept(Predicate<String> subscribed) {
             return new Basis(OffsetAndMetadata.NO_TIMESTAMP, subscribed);
         }
 
-        /**
-         * The basis of a group that is in a rebalance, or whose subscription is unknown: no offset expires.
-         */
+        /** The basis of a group that is in a rebalance, or whose subscription is unknown: no offset expires. */
         public static Basis everythingInUse() {
             return new Basis(OffsetAndMetadata.NO_TIMESTAMP, topic -> true);
         }

@@ -17,9 +17,7 @@ import org.jspecify.annotations.Nullable;
  * the high watermark can still be lost.
  */
 final class UncommittedChanges {
-    /**
-     * The most changes that are tracked. With more, readers wait for the high watermark.
-     */
+    /** The most changes that are tracked. With more, readers wait for the high watermark. */
     static final int MAX_CHANGES = 100_000;
 
     /**
@@ -36,19 +34,13 @@ final class UncommittedChanges {
             @Nullable OffsetAndMetadata before,
             boolean byTransaction) {}
 
-    /**
-     * The changes, oldest first as in {@link #byGroup}.
-     */
+    /** The changes, oldest first as in {@link #byGroup}. */
     private final Deque<Change> all = new ArrayDeque<>();
 
     private final Map<String, Deque<Change>> byGroup = new HashMap<>();
-    /**
-     * The last known high watermark. Records that are replayed before the first high watermark is known count as committed.
-     */
+    /** The last known high watermark. Records that are replayed before the first high watermark is known count as committed. */
     private long highWatermark = Long.MAX_VALUE;
-    /**
-     * The offset below which changes are committed or no longer tracked.
-     */
+    /** The offset below which changes are committed or no longer tracked. */
     private long forgottenEnd;
 
     void add(

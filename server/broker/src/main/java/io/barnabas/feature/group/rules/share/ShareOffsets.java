@@ -77,9 +77,7 @@ public final class ShareOffsets {
         return group == null ? Set.of() : group.stateTopics().partitions();
     }
 
-    /**
-     * Creates the missing state of the subscribed partitions, as a {@link TargetAssignments.Preparation}.
-     */
+    /** Creates the missing state of the subscribed partitions, as a {@link TargetAssignments.Preparation}. */
     boolean initialize(GroupDecision decision, ModernGroup group, Runnable done) {
         if (group.isConsumerGroup() || busy.contains(group.id())) {
             return false;
@@ -137,9 +135,7 @@ public final class ShareOffsets {
                                 failed)));
     }
 
-    /**
-     * Deletes the state of topics for DeleteShareGroupOffsets. A topic without state fails with UNKNOWN_TOPIC_OR_PARTITION.
-     */
+    /** Deletes the state of topics for DeleteShareGroupOffsets. A topic without state fails with UNKNOWN_TOPIC_OR_PARTITION. */
     public void delete(
             GroupDecision decision,
             String groupId,
@@ -247,9 +243,7 @@ public final class ShareOffsets {
                 });
     }
 
-    /**
-     * Calls the share coordinators. The future never fails. Its steps run on any thread, so they use nothing of the shard.
-     */
+    /** Calls the share coordinators. The future never fails. Its steps run on any thread, so they use nothing of the shard. */
     private CompletableFuture<Failures> call(String groupId, Operation operation, MetadataImage image) {
         Set<PartitionId> doomed = new TreeSet<>();
         operation.announced.deleting().forEach(topicId -> doomed.addAll(partitionsOf(topicId, image)));

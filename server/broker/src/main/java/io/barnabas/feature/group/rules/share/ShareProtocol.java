@@ -31,9 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class ShareProtocol {
     private static final int JOIN_EPOCH = 0;
     private static final int LEAVE_EPOCH = -1;
-    /**
-     * The longest member id, which is the length of a UUID. Leaders keep the id in sessions and locks.
-     */
+    /** The longest member id, which is the length of a UUID. Leaders keep the id in sessions and locks. */
     private static final int MAX_MEMBER_ID_LENGTH = 36;
 
     private final ShareGroups groups;
@@ -58,9 +56,7 @@ public final class ShareProtocol {
         return offsets;
     }
 
-    /**
-     * Handles ShareGroupHeartbeat, with which a member joins, stays and leaves.
-     */
+    /** Handles ShareGroupHeartbeat, with which a member joins, stays and leaves. */
     public void heartbeat(
             GroupDecision decision,
             GroupRequest from,
@@ -115,7 +111,8 @@ public final class ShareProtocol {
     }
 
     /**
-     * Finds the sender of a heartbeat and checks its epoch; null for a new member. The previous epoch passes, because the last response may have been lost.
+     * Finds the sender of a heartbeat and checks its epoch; null for a new member. The previous epoch passes, because the last response may
+     * have been lost.
      */
     private @Nullable Member sender(ModernGroup group, String memberId, int epoch) {
         if (epoch == JOIN_EPOCH) {
@@ -186,9 +183,7 @@ public final class ShareProtocol {
         }
     }
 
-    /**
-     * Describes one group for ShareGroupDescribe, without its authorized operations.
-     */
+    /** Describes one group for ShareGroupDescribe, without its authorized operations. */
     public DescribedGroup describe(String groupId) {
         DescribedGroup described = new DescribedGroup().setGroupId(groupId);
         ModernGroup group;

@@ -11,9 +11,7 @@ import java.util.List;
  * on. Nothing else may change the records meanwhile.
  */
 public final class Acquisition {
-    /**
-     * The most records that rounding up to the end of a batch adds. A compressed batch can have millions.
-     */
+    /** The most records that rounding up to the end of a batch adds. A compressed batch can have millions. */
     static final int MAX_EXCESS = 10_000;
 
     private final InFlightRecords records;
@@ -40,9 +38,10 @@ public final class Acquisition {
     }
 
     /**
-     * The offset at which an acquisition stops, to isolate records that fail repeatedly. A record that crashes its consumer fails all records that come with it. So records that have used half of their deliveries
-     * come without others and in smaller portions, and for the last delivery one by one. As in Apache Kafka, a limit of 2 has no
-     * such protection: one lost connection would slow down all its records.
+     * The offset at which an acquisition stops, to isolate records that fail repeatedly. A record that crashes its consumer fails all
+     * records that come with it. So records that have used half of their deliveries come without others and in smaller portions, and for
+     * the last delivery one by one. As in Apache Kafka, a limit of 2 has no such protection: one lost connection would slow down all its
+     * records.
      */
     private static long stopOffset(InFlightRecords records, int maxDeliveries) {
         int suspectCount = Math.max(2, (maxDeliveries + 1) / 2);
@@ -63,9 +62,7 @@ public final class Acquisition {
         return wanted > 0 && position < stopOffset && (position < firstNewOffset || room > 0);
     }
 
-    /**
-     * Skips the offsets from the last batch up to this one, for which the log has nothing to deliver.
-     */
+    /** Skips the offsets from the last batch up to this one, for which the log has nothing to deliver. */
     public void skipTo(long offset) {
         if (offset > position) {
             records.skip(position, offset);

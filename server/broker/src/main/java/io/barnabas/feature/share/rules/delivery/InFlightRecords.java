@@ -228,9 +228,7 @@ public final class InFlightRecords {
                 .sum();
     }
 
-    /**
-     * Archives the records whose dead letters have been written.
-     */
+    /** Archives the records whose dead letters have been written. */
     public void archive(List<GivenUp> written) {
         for (GivenUp record : written) {
             runs.between(record.offset(), record.offset() + 1)
@@ -270,9 +268,7 @@ public final class InFlightRecords {
         return new ShareState(stateEpoch, leaderEpoch, runs.start(), (int) Math.min(done, Integer.MAX_VALUE), batches);
     }
 
-    /**
-     * Marks the whole state as changed, because the changes that were taken may not have been stored.
-     */
+    /** Marks the whole state as changed, because the changes that were taken may not have been stored. */
     public void onStoreFailure() {
         changedFrom = runs.start();
         changedTo = endOffset();

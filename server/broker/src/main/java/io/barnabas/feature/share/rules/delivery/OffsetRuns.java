@@ -17,9 +17,7 @@ final class OffsetRuns<T> {
         }
     }
 
-    /**
-     * The value of each run, by its first offset. Never empty.
-     */
+    /** The value of each run, by its first offset. Never empty. */
     private final TreeMap<Long, T> values = new TreeMap<>();
 
     OffsetRuns(long start, T value) {

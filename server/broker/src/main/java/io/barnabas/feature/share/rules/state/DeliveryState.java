@@ -2,9 +2,7 @@ package io.barnabas.feature.share.rules.state;
 
 import java.util.List;
 
-/**
- * The state of a record in its delivery to a share group. The ordinals are the numbers in Kafka's messages and records.
- */
+/** The state of a record in its delivery to a share group. The ordinals are the numbers in Kafka's messages and records. */
 public enum DeliveryState {
     AVAILABLE,
     /** Locked by a member. This is never stored: after a change of the leader, the record is available. */

@@ -11,14 +11,10 @@ import java.util.function.Predicate;
 
 /** Keeps a shard and its log bounded: it removes deleted keys, renews old snapshots, and prunes the log. */
 final class ShareCleanup {
-    /**
-     * The time for which a topic must be unknown before it counts as deleted, because the metadata of a broker can be behind.
-     */
+    /** The time for which a topic must be unknown before it counts as deleted, because the metadata of a broker can be behind. */
     static final long TOPIC_GRACE_MS = 60 * 60 * 1000;
 
-    /**
-     * The number of keys and batches at which the records of one round stop, which is a few MB.
-     */
+    /** The number of keys and batches at which the records of one round stop, which is a few MB. */
     private static final int MAX_ROUND_SIZE = 100_000;
 
     private final ShareConfig config;
@@ -26,9 +22,7 @@ final class ShareCleanup {
     private final Predicate<Uuid> isUnknownTopic;
     private final LongConsumer prune;
 
-    /**
-     * The start of the range of records that had the whole state in the last round. The next field is its end.
-     */
+    /** The start of the range of records that had the whole state in the last round. The next field is its end. */
     private long plannedStartOffset;
 
     private long plannedEndOffset;

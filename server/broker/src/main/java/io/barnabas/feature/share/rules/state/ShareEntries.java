@@ -19,9 +19,7 @@ final class ShareEntries {
         final int snapshotEpoch;
         ShareState state;
 
-        /**
-         * The number of updates since the snapshot.
-         */
+        /** The number of updates since the snapshot. */
         int updates;
 
         /** For how long this broker has not known the key's topic. It is not stored, and a change of the key resets it. */
@@ -39,9 +37,7 @@ final class ShareEntries {
         }
     }
 
-    /**
-     * The entries, in the order of their snapshots.
-     */
+    /** The entries, in the order of their snapshots. */
     final Map<ShareKey, Entry> byKey = new LinkedHashMap<>();
 
     /** The highest state epoch that any key has had or reserved. Every snapshot has it as its snapshot epoch. */
@@ -77,9 +73,7 @@ final class ShareEntries {
         }
     }
 
-    /**
-     * The first offset that a load needs.
-     */
+    /** The first offset that a load needs. */
     long firstNeededOffset() {
         return byKey.isEmpty() ? 0 : byKey.values().iterator().next().snapshotOffset;
     }

@@ -21,22 +21,16 @@ public record ShareOperation(Kind kind, ShareKey key, ShareState argument) {
     public enum Kind {
         /** Creates the state unless there is one. */
         ENSURE,
-        /**
-         * Returns a state epoch that was never used, for {@link #REPLACE}.
-         */
+        /** Returns a state epoch that was never used, for {@link #REPLACE}. */
         RESERVE,
         /**
          * Sets the reserved state epoch and a start offset, or {@link #DELETED}, and drops the batches. Any other operation on the
          * key since the reservation fences it, except a summary. So a delayed request undoes nothing.
          */
         REPLACE,
-        /**
-         * Raises the leader epoch, and returns the state.
-         */
+        /** Raises the leader epoch, and returns the state. */
         READ,
-        /**
-         * Returns the state without its batches.
-         */
+        /** Returns the state without its batches. */
         SUMMARY,
         /** Merges start offset and batches, if state epoch and leader epoch are current. */
         WRITE

@@ -11,9 +11,7 @@ import java.util.List;
 public record ShareOutcome(Errors error, ShareState state) {
     private static final ShareState NO_STATE = new ShareState(0, 0, ShareState.NOT_STARTED, 0, List.of());
 
-    /**
-     * A result without a state.
-     */
+    /** A result without a state. */
     public ShareOutcome(Errors error) {
         this(error, NO_STATE);
     }

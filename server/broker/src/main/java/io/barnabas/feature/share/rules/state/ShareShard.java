@@ -117,9 +117,7 @@ public final class ShareShard implements CoordinatorShard {
         return decision.snapshot(epoch, empty(epoch, former, ShareState.NOT_STARTED), DONE);
     }
 
-    /**
-     * Reserves the next state epoch. The snapshot stores the epoch, so that no later coordinator hands it out again.
-     */
+    /** Reserves the next state epoch. The snapshot stores the epoch, so that no later coordinator hands it out again. */
     private CoordinatorResult reserve(Decision decision, ShareState state) {
         int epoch = entries.lastEpoch + 1;
         reserved.put(decision.key(), epoch);
