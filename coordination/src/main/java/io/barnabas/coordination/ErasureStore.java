@@ -93,7 +93,9 @@ public interface ErasureStore {
      */
     CompletableFuture<Map<String, FinishedErasures>> finished();
 
-    /** The topics as they are now, without end offsets. It fails with UNKNOWN_TOPIC_OR_PARTITION if one is missing. */
+    /**
+     * Reads the topics as they are now, without end offsets. The future fails with UNKNOWN_TOPIC_OR_PARTITION if one is missing. An invalid name throws INVALID_TOPIC_EXCEPTION at once.
+     */
     CompletableFuture<List<Erasure.Topic>> topics(Set<String> names);
 
     /** Stores a new erasure. It fails with INVALID_REQUEST if its user has too many open ones, or if the id is that of another one. */

@@ -6,7 +6,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one of our brokers publishes together with its registration.
+ * The data that a Barnabas broker publishes together with its registration.
  *
  * @param minIsr min.insync.replicas in its server.properties
  * @param logDirs all of them, offline ones included
@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record BrokerStart(int minIsr, List<LogDir> logDirs, List<String> features) {
     /**
+     * A log directory as the broker has found it at its start.
+     *
      * @param path absolute
      * @param mayHaveLost whether it may have lost records or whole logs
      * @param brokerEpoch of the broker that shut it down cleanly; -1 if that is unknown

@@ -5,7 +5,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broker has stopped cleanly while it led partitions whose logs end above the high watermark. It may have acknowledged
+ * The record of a broker that has stopped cleanly while it led partitions whose logs end above the high watermark. It may have acknowledged
  * those records with acks=1, and no other replica need have them.
  *
  * @param brokerEpoch of the registration that ended with this stop

@@ -4,7 +4,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that carries dynamic configuration: a topic, a broker, a user, a client id, an ip, a group.
+ * The owner of a dynamic configuration: a topic, a broker, a user, a client id, an IP address or a group.
  *
  * @param path the entity as the znodes and change notifications name it: {@code topics/orders}, {@code brokers/1},
  *     {@code brokers/<default>}, {@code users/alice/clients/app} (names of users, clients and groups are percent-encoded)
@@ -73,7 +73,9 @@ public record ConfigEntity(String path) {
         return new ConfigEntity(FEATURES + "/cluster");
     }
 
-    /** {@code topics}, {@code brokers}, {@code users}, {@code clients}, {@code ips}, {@code groups} or {@code features}. */
+    /**
+     * The first part of the path: {@code topics}, {@code brokers}, {@code users}, {@code clients}, {@code ips}, {@code groups} or {@code features}.
+     */
     public String type() {
         return path.substring(0, path.indexOf('/'));
     }
@@ -87,6 +89,7 @@ public record ConfigEntity(String path) {
      * The plain name of a user, client id or group in a path.
      *
      * @return null for {@link #DEFAULT}
+     * @throws IllegalArgumentException if the percent-encoding is malformed
      */
     public static @Nullable String plainName(String encoded) {
         return encoded.equals(DEFAULT) ? null : Sanitizer.desanitize(encoded);

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The replicas that may have all committed records of a partition, besides its in-sync set (KIP-966). It exists only while
+ * The replicas that may have all committed records of a partition, besides its ISR (KIP-966). It exists only while
  * the partition has no leader or fewer in-sync replicas than its minimum, and only if that minimum is above 1. No record
  * is committed in that time, so a replica that has left the in-sync set stays complete.
  *
@@ -32,7 +32,9 @@ public record EligibleReplicas(
         uncounted = BrokerIds.copyOf(uncounted);
     }
 
-    /** All candidates count, and the last leader is not awaited. */
+    /**
+     * Creates an instance in which all candidates count, and the last leader is not awaited.
+     */
     public EligibleReplicas(
             int leader, int minIsr, int configVersion, List<Integer> eligible, List<Integer> unverified) {
         this(leader, minIsr, configVersion, eligible, unverified, List.of(), false);
@@ -44,15 +46,16 @@ public record EligibleReplicas(
     }
 
     /**
-     * For a partition whose state is from a backup of ZooKeeper. Its last leader and its minimum are unknown, and any replica
-     * may be the most complete. A majority of them has to answer.
+     * Returns the candidates of a partition whose state is from a backup of ZooKeeper. Its last leader and its minimum are unknown, and any replica may be the most complete. A majority of them has to report their logs.
      */
     public static EligibleReplicas afterRestore(List<Integer> replicas, List<Integer> uncounted) {
         return new EligibleReplicas(
                 LeaderAndIsr.NO_LEADER, replicas.size() / 2 + 1, 0, List.of(), replicas, uncounted, false);
     }
 
-    /** See {@link #afterRestore}. */
+    /**
+     * Whether the partition's state is from a backup of ZooKeeper. See {@link #afterRestore}.
+     */
     public boolean isRestored() {
         return leader == LeaderAndIsr.NO_LEADER;
     }

@@ -29,7 +29,11 @@ public final class EncodedUpdateMetadata implements ApiMessage {
         this.shared = shared;
     }
 
-    /** @param version 5 or later, because older ones have no broker epoch */
+    /**
+     * Encodes a request.
+     *
+     * @param version 5 or later, because older ones have no broker epoch
+     */
     static EncodedUpdateMetadata of(UpdateMetadataRequestData request, short version) {
         byte[] body = MessageWriter.toBytes(writer -> request.write(writer, version));
         int headBytes = 2 * Integer.BYTES + (version >= KRAFT_FLAG_VERSION ? 1 : 0) + Long.BYTES;

@@ -26,13 +26,19 @@ public record Erasure(
         State state,
         long createdMs,
         long endedMs) {
-    /** An end offset that is not fixed yet. */
+    /**
+     * An end offset that is not pinned yet.
+     */
     public static final long UNFIXED = -1;
 
-    /** Whether the work goes on. */
+    /**
+     * The state of an erasure.
+     */
     public enum State {
         OPEN,
-        /** Every replica has signed. */
+        /**
+         * Every replica has confirmed the erasure.
+         */
         DONE,
         /** An operator has ended it without all receipts. */
         ABANDONED
@@ -47,13 +53,15 @@ public record Erasure(
     public record Topic(String name, Uuid id, List<Long> endOffsets) {}
 
     /**
-     * What a replica reports.
+     * The progress that one replica reports.
      *
      * @param signedMs when it had read all its files without finding a key; -1 if it has not
      * @param problem why it fails, as a sentence; else empty
      */
     public record Receipt(long signedMs, long removedRecords, long readBytes, String problem) {
-        /** Of a replica that has not begun. */
+        /**
+         * The receipt of a replica that has not begun.
+         */
         public static final Receipt NONE = new Receipt(-1, 0, 0, "");
 
         public boolean isSigned() {
@@ -62,13 +70,15 @@ public record Erasure(
     }
 
     /**
-     * What a broker reports.
+     * The receipts of one broker's replicas.
      *
      * @param revision rises with each change of the receipts
      * @param confirms the revision of the whole erasure at which the broker saw all receipts, and its own still held; -1 for none
      */
     public record Report(SortedMap<TopicPartition, Receipt> receipts, long revision, long confirms) {
-        /** Of a broker that has written nothing. */
+        /**
+         * The report of a broker that has written nothing.
+         */
         public static final Report NONE = new Report(Collections.emptySortedMap(), 0, -1);
     }
 
@@ -76,7 +86,9 @@ public record Erasure(
         return topics.stream().map(Topic::name).toList();
     }
 
-    /** By partition, in their order. */
+    /**
+     * The end offsets by partition, in their order.
+     */
     public SortedMap<TopicPartition, Long> endOffsets() {
         SortedMap<TopicPartition, Long> all = new TreeMap<>();
         for (Topic topic : topics) {
@@ -87,7 +99,9 @@ public record Erasure(
         return all;
     }
 
-    /** Fixes further end offsets. One that is fixed never changes. */
+    /**
+     * Returns a copy with further end offsets pinned. One that is pinned never changes.
+     */
     public Erasure withEndOffsets(Map<TopicPartition, Long> found) {
         List<Topic> fixed = new ArrayList<>();
         for (Topic topic : topics) {

@@ -3,7 +3,7 @@ package io.barnabas.metadata;
 import java.util.List;
 
 /**
- * The leader and the in-sync replicas of a partition.
+ * The leader and the in-sync replicas (ISR) of a partition.
  *
  * @param leader broker id, or {@link #NO_LEADER}, or {@link #LEADER_DURING_DELETE}
  * @param leaderEpoch counts the elections of this partition, 0 or more
@@ -21,7 +21,7 @@ public record LeaderAndIsr(
     public static final byte RECOVERING = 1;
 
     /**
-     * An election that has not heard all candidates raises the leader epoch by this much. So a replica whose log is that
+     * The increase of the leader epoch in an election that has not heard from all candidates. So a replica whose log is that
      * many epochs behind knows that the leader may lack acknowledged records, however late it returns.
      */
     public static final int DOUBTFUL_EPOCH_GAP = 10_000;
@@ -51,7 +51,9 @@ public record LeaderAndIsr(
         return new LeaderAndIsr(newLeader, leaderEpoch + 1, newIsr, RECOVERING, partitionEpoch);
     }
 
-    /** See {@link #DOUBTFUL_EPOCH_GAP}. */
+    /**
+     * Returns the state with a leader that may lack records, alone in the ISR. The leader epoch rises by {@link #DOUBTFUL_EPOCH_GAP}.
+     */
     public LeaderAndIsr newDoubtfulLeader(int newLeader) {
         return new LeaderAndIsr(
                 newLeader, leaderEpoch + DOUBTFUL_EPOCH_GAP, List.of(newLeader), leaderRecoveryState, partitionEpoch);

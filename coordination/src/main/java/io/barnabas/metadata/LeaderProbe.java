@@ -13,16 +13,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The requests that show whether leaders really serve their partitions, and the meaning of their answers. The metadata
+ * Builds the ListOffsets requests that show whether leaders really serve their partitions, and evaluates the responses. The metadata
  * cannot show it: it stays as it was when a broker is fenced, or when a leader cannot open its log. The console and the
  * doctor send the requests. Not thread-safe.
  */
 public final class LeaderProbe {
-    /** A larger request would hold up a network thread of the leader. */
+    /**
+     * The most partitions in one request. A larger request would hold up a network thread of the leader.
+     */
     private static final int MAX_IN_REQUEST = 10_000;
 
     private static final int CONSUMER = -1;
-    /** Leaders know it without a read. Unlike the end, they also tell it right after an election. */
+    /**
+     * The timestamp that requests the log start offset. Leaders know that without a read, and unlike the end also return it right after an election.
+     */
     private static final long EARLIEST = -2;
 
     private final Map<Integer, List<ListOffsetsRequestData>> requests = new TreeMap<>();
@@ -73,7 +77,9 @@ public final class LeaderProbe {
         return requests;
     }
 
-    /** Takes an answer. A missing permission is no failure of the partition. */
+    /**
+     * Records the errors in a response. A missing permission is no failure of the partition.
+     */
     public void onResponse(int leader, ListOffsetsResponseData response) {
         response.topics().forEach(topic -> topic.partitions().forEach(partition -> {
             Errors error = Errors.forCode(partition.errorCode());
@@ -83,7 +89,9 @@ public final class LeaderProbe {
         }));
     }
 
-    /** Notes that a request got no answer. */
+    /**
+     * Records that a request got no response.
+     */
     public void onSilence(int leader, ListOffsetsRequestData request) {
         request.topics().forEach(topic -> topic.partitions()
                 .forEach(each -> fail(leader, Errors.REQUEST_TIMED_OUT, topic.name(), each.partitionIndex())));

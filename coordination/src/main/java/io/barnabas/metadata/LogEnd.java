@@ -21,8 +21,7 @@ import java.util.TreeMap;
  */
 public record LogEnd(int brokerId, int lastEpoch, long endOffset) {
     /**
-     * OffsetForLeaderEpoch with this replica id asks for the last epoch and the end offset, and any replica answers. Apache's
-     * brokers do not know that.
+     * The replica id with which OffsetForLeaderEpoch requests the last epoch and the end offset from any replica. Apache's brokers do not know it.
      */
     public static final int QUERY_REPLICA_ID = -100;
 
@@ -45,7 +44,9 @@ public record LogEnd(int brokerId, int lastEpoch, long endOffset) {
         return request;
     }
 
-    /** A broker's answers to a {@link #query}, without those that are errors. */
+    /**
+     * Returns the log ends in a broker's response to a {@link #query}, without the partitions that have an error.
+     */
     public static Map<TopicPartition, LogEnd> answers(int brokerId, OffsetForLeaderEpochResponseData response) {
         Map<TopicPartition, LogEnd> ends = new TreeMap<>();
         response.topics().forEach(topic -> topic.partitions().forEach(answer -> {

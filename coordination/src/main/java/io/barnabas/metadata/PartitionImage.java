@@ -18,13 +18,21 @@ public record PartitionImage(
         @Nullable PartitionRegistration registration,
         List<Integer> offlineReplicas,
         long zxid) {
-    /** Topics keep their partitions in arrays, so a huge number must not get in. */
+    /**
+     * The highest partition number. Topics keep their partitions in arrays, so a huge number must not get in.
+     */
     public static final int MAX_INDEX = 999_999;
 
-    /** Later than every transaction. */
+    /**
+     * The zxid of a state that was not read from ZooKeeper. It is later than every transaction.
+     */
     public static final long NO_ZXID = Long.MAX_VALUE;
 
-    /** @throws IllegalArgumentException if the index is out of range */
+    /**
+     * Checks the index, and copies the offline replicas.
+     *
+     * @throws IllegalArgumentException if the index is out of range
+     */
     public PartitionImage {
         if (partitionIndex < 0 || partitionIndex > MAX_INDEX) {
             throw new IllegalArgumentException("not a partition number: " + partitionIndex);
@@ -50,7 +58,9 @@ public record PartitionImage(
         return assignment.replicas();
     }
 
-    /** A broker id, or {@link LeaderAndIsr#NO_LEADER}. */
+    /**
+     * The leader's broker id, or {@link LeaderAndIsr#NO_LEADER}.
+     */
     public int leader() {
         return registration == null
                 ? LeaderAndIsr.NO_LEADER

@@ -25,12 +25,16 @@ public record ReplicaAssignment(List<Integer> replicas, List<Integer> addingRepl
         return !addingReplicas.isEmpty() || !removingReplicas.isEmpty();
     }
 
-    /** What the assignment will be once the running reassignment is done. */
+    /**
+     * The replicas after the running reassignment.
+     */
     public List<Integer> targetReplicas() {
         return without(replicas, removingReplicas);
     }
 
-    /** What the assignment was before the running reassignment. */
+    /**
+     * The replicas before the running reassignment.
+     */
     public List<Integer> originReplicas() {
         return without(replicas, addingReplicas);
     }

@@ -5,15 +5,25 @@ package io.barnabas.metadata;
  * and the broker has a rate. Rates are in bytes per second, and count only as dynamic settings.
  */
 public final class ReplicationThrottles {
-    /** Of a broker: for what it sends as a leader. */
+    /**
+     * The broker setting for the rate at which it sends as a leader.
+     */
     public static final String LEADER_RATE = "leader.replication.throttled.rate";
-    /** Of a broker: for what it fetches as a follower. */
+    /**
+     * The broker setting for the rate at which it fetches as a follower.
+     */
     public static final String FOLLOWER_RATE = "follower.replication.throttled.rate";
-    /** Of a broker: for all copies between its log directories. */
+    /**
+     * The broker setting for the rate of all copies between its log directories.
+     */
     public static final String LOG_DIRS_RATE = "replica.alter.log.dirs.io.max.bytes.per.second";
-    /** Of a topic: the replicas from which a move may copy. */
+    /**
+     * The topic setting with the replicas from which a move may copy.
+     */
     public static final String LEADER_REPLICAS = "leader.replication.throttled.replicas";
-    /** Of a topic: the replicas that a move adds. */
+    /**
+     * The topic setting with the replicas that a move adds.
+     */
     public static final String FOLLOWER_REPLICAS = "follower.replication.throttled.replicas";
 
     private ReplicationThrottles() {}

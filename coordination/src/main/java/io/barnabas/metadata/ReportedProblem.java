@@ -13,14 +13,16 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * One kind of problem from the answers of all brokers to DescribeProblems. The console and the doctor show it.
+ * One kind of problem from the DescribeProblems responses of all brokers. The console and the doctor show it.
  *
  * @param byBroker not empty
  */
 public record ReportedProblem(String kind, SortedMap<Integer, DescribedProblem> byBroker) {
     private static final int MAX_EXAMPLES = 5;
 
-    /** Merges the answers, which are by broker id. */
+    /**
+     * Merges the responses, which are by broker id, into one problem for each kind.
+     */
     public static List<ReportedProblem> of(SortedMap<Integer, DescribeProblemsResponseData> answers) {
         Map<String, ReportedProblem> kinds = new LinkedHashMap<>();
         answers.forEach((id, answer) -> answer.problems().forEach(problem -> kinds.computeIfAbsent(
@@ -42,7 +44,7 @@ public record ReportedProblem(String kind, SortedMap<Integer, DescribedProblem> 
     }
 
     /**
-     * The first cases, and then the way out.
+     * Returns the first examples, and then the advice.
      *
      * @param isVisible whether the user may see a topic
      */
@@ -61,7 +63,7 @@ public record ReportedProblem(String kind, SortedMap<Integer, DescribedProblem> 
     }
 
     /**
-     * The commands of the way out.
+     * Returns the commands that the advice recommends.
      *
      * @param connection follows {@code --bootstrap-server}
      */

@@ -14,7 +14,11 @@ public final class Sanitizer {
                 .replace("*", "%2A");
     }
 
-    /** @throws IllegalArgumentException if a percent sign is not followed by two hexadecimal digits */
+    /**
+     * Decodes a name.
+     *
+     * @throws IllegalArgumentException if a percent sign is not followed by two hexadecimal digits
+     */
     public static String desanitize(String sanitized) {
         return URLDecoder.decode(sanitized, StandardCharsets.UTF_8);
     }

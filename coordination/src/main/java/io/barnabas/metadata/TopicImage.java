@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 public final class TopicImage {
     private final String name;
     private final Uuid topicId;
-    /** A broker can learn of a partition before those with lower numbers. */
+    /**
+     * The partitions by number, with null for gaps. A broker can learn of a partition before those with lower numbers.
+     */
     private final @Nullable PartitionImage[] byIndex;
 
     private final List<PartitionImage> partitions;

@@ -5,7 +5,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broker has started, and may have lost records. The mark stays in the store until a controller has acted on it.
+ * The mark of a broker that has started and may have lost records. The mark stays in the store until a controller has acted on it.
  *
  * @param name of its znode
  * @param brokerEpoch of the registration that it came with

@@ -22,13 +22,21 @@ final class ClientLogin {
 
     private ClientLogin() {}
 
-    /** @throws CoordinationException if the file cannot be used */
+    /**
+     * Whether SASL is enabled for the client, and the JAAS file has its section.
+     *
+     * @throws CoordinationException if the file cannot be used
+     */
     static boolean isConfigured() {
         return Boolean.parseBoolean(System.getProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "true"))
                 && hasSection(section());
     }
 
-    /** @throws CoordinationException if the file cannot be used */
+    /**
+     * Whether the JAAS file has this section.
+     *
+     * @throws CoordinationException if the file cannot be used
+     */
     static boolean hasSection(String name) {
         try {
             return Configuration.getConfiguration().getAppConfigurationEntry(name) != null;
@@ -53,7 +61,9 @@ final class ClientLogin {
                         : "The login with " + section + " failed: " + localFailure() + ". Correct the section.");
     }
 
-    /** Logs in once more, because ZooKeeper's client does not pass the reason on. */
+    /**
+     * Returns the reason why the login fails. It logs in once more, because ZooKeeper's client does not pass the reason on.
+     */
     private static @Nullable String localFailure() {
         try {
             new LoginContext(section(), new SaslClientCallbackHandler(null, "Client")).login();
@@ -71,7 +81,9 @@ final class ClientLogin {
         return System.getProperty(FILE_PROPERTY);
     }
 
-    /** The JVM's message about a syntax error quotes the file. The quoted word may be a password. */
+    /**
+     * Describes an error in the JAAS file. The JVM's message about a syntax error is replaced, because it may quote a password.
+     */
     private static @Nullable String reason(SecurityException e) {
         String text = e.getCause() == null ? e.getMessage() : e.getCause().getMessage();
         Matcher line = LINE.matcher(String.valueOf(text));

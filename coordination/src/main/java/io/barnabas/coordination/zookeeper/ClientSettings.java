@@ -13,7 +13,11 @@ import org.apache.zookeeper.common.ZKConfig;
 record ClientSettings(ZKClientConfig client, boolean tls, boolean login) {
     private static final String MAX_ANSWER_BYTES = "4194304";
 
-    /** @throws io.barnabas.coordination.CoordinationException if the JAAS file cannot be used */
+    /**
+     * Derives the client's settings from the broker's and from the system properties.
+     *
+     * @throws io.barnabas.coordination.CoordinationException if the JAAS file cannot be used
+     */
     static ClientSettings of(ZooKeeperConfig config) {
         boolean tls = config.tls();
         boolean login = System.getProperty(ClientLogin.FILE_PROPERTY) != null && ClientLogin.isConfigured();

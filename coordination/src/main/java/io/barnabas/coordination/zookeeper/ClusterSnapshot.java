@@ -70,10 +70,18 @@ public record ClusterSnapshot(
             .distinct()
             .toList();
 
-    /** @param isr the in-sync replicas; none if the controller has not started the partition yet */
+    /**
+     * A partition with its replicas and its ISR.
+     *
+     * @param isr the in-sync replicas; none if the controller has not started the partition yet
+     */
     public record Partition(TopicPartition name, ReplicaAssignment assignment, List<Integer> isr) {}
 
-    /** @throws CoordinationException if a broker could not use ZooKeeper, or it has no cluster; the message says why */
+    /**
+     * Connects to ZooKeeper and reads the cluster's state. Blocks.
+     *
+     * @throws CoordinationException if a broker could not use ZooKeeper, or it has no cluster; the message says why
+     */
     public static ClusterSnapshot read(ZooKeeperConfig config) {
         ZooKeeperConnector.throwIfAnonymous(config, ClientSettings.of(config));
         try (ZooKeeperMetadataStore store = ZooKeeperConnector.connectOnce(config)) {

@@ -78,6 +78,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
      * Starts a server that forgets its data when it stops.
      *
      * @param directory ZooKeeper insists on one, but nothing is written to it
+     * @throws IOException if no port can be opened or the directory cannot be used
      */
     public static EmbeddedZooKeeper startInMemory(Path directory) throws IOException {
         return new EmbeddedZooKeeper(new Forgetful(directory.toFile())).listen(0);

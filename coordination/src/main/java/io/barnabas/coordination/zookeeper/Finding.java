@@ -41,12 +41,18 @@ record Finding(boolean answers, int patienceMs, String reason, @Nullable String 
         return new Finding(false, NO_LIMIT, reason, null);
     }
 
-    /** @param usual the usual advice: a sentence */
+    /**
+     * Returns the reason and the advice, for the operator.
+     *
+     * @param usual the usual advice: a sentence
+     */
     String text(String usual) {
         return reason + ". " + (advice == null ? usual : advice);
     }
 
-    /** Asks a connected server whether it serves. */
+    /**
+     * Sends {@code srvr} to a connected server, to find out whether it serves.
+     */
     static Finding ask(Socket socket, String name) throws IOException {
         String answer;
         try {

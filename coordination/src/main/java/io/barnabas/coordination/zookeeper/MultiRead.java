@@ -14,7 +14,11 @@ final class MultiRead {
     /** Gets the reply on ZooKeeper's event thread. */
     @FunctionalInterface
     interface Callback {
-        /** @param results one for each path, or null if the request has failed as a whole with this code */
+        /**
+         * Receives the response.
+         *
+         * @param results one for each path, or null if the request has failed as a whole with this code
+         */
         void onReply(int code, @Nullable List<OpResult> results);
     }
 

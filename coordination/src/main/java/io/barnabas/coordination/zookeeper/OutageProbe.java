@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Asks the servers why a session has no connection. The client cannot tell: a server with older data than the client
+ * Probes the servers to find out why a session has no connection. The client cannot tell: a server with older data than the client
  * has seen only closes the connection.
  */
 final class OutageProbe {

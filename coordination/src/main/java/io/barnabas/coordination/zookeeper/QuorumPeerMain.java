@@ -27,7 +27,11 @@ public final class QuorumPeerMain {
 
     private QuorumPeerMain() {}
 
-    /** @param args the properties file */
+    /**
+     * Runs the server. Exits with 2 for a mistake in the configuration, and with 1 if it cannot start.
+     *
+     * @param args the properties file
+     */
     public static void main(String[] args) {
         if (args.length != 1) {
             exit("USAGE: zookeeper-server-start.sh [-daemon] zookeeper.properties", EXIT_MISTAKE);

@@ -99,7 +99,9 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
             return cnxn.getLastZxid();
         }
 
-        /** Curator calls this only to inject an expiry. After a call of ours, a refused session is merely tried once more. */
+        /**
+         * Notes that the client is given up. Curator calls this only to inject an expiry. After a call of ours, a refused session is merely tried once more.
+         */
         @Override
         public Testable getTestable() {
             givenUp = true;
@@ -108,7 +110,9 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
     }
 
     private final Connector connector;
-    /** Each client has its own event thread. This lock holds back the events of a new client until the old one's last is handled. */
+    /**
+     * The lock that holds back the events of a new client until the old one's last is handled. Each client has its own event thread.
+     */
     private final Object events = new Object();
 
     private volatile Runnable disconnectListener = () -> {};
@@ -121,7 +125,11 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
 
     private boolean closed;
 
-    /** @param timeoutMs the session timeout to ask for */
+    /**
+     * Creates a factory that has no session yet.
+     *
+     * @param timeoutMs the session timeout to ask for
+     */
     ResumingZooKeeperFactory(Connector connector, int timeoutMs) {
         this.connector = connector;
         this.session = none(timeoutMs, 0);
@@ -167,7 +175,9 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
                 event.getState() == null ? new WatchedEvent(EventType.None, KeeperState.AuthFailed, null) : event);
     }
 
-    /** A client gives up after the session timeout or later. If a resuming one has ended earlier, a server has refused it. */
+    /**
+     * Forgets the session if a server has refused it. A client gives up after the session timeout or later. If a resuming one has ended earlier, a server has refused it.
+     */
     private synchronized void forgetIfRefused() {
         boolean givenUp = client instanceof Client own && own.givenUp;
         if (!givenUp

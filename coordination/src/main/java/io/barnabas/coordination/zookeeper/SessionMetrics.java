@@ -37,7 +37,11 @@ final class SessionMetrics {
         events.put(state, metrics.meter(metric, name.toLowerCase(Locale.ROOT)));
     }
 
-    /** @param state the state of ZooKeeper's client, such as {@code CONNECTED} */
+    /**
+     * Registers the gauge {@code SessionState}.
+     *
+     * @param state the state of ZooKeeper's client, such as {@code CONNECTED}
+     */
     void showState(Supplier<String> state) {
         metrics.gauge(MetricName.of("kafka.server", LISTENER, "SessionState"), state::get);
     }
@@ -49,7 +53,11 @@ final class SessionMetrics {
         }
     }
 
-    /** @param latencyNs the time since the request was sent */
+    /**
+     * Records the latency of a request.
+     *
+     * @param latencyNs the time since the request was sent
+     */
     void onReply(long latencyNs) {
         latency.update(latencyNs / 1_000);
     }

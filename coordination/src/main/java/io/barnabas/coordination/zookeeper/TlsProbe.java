@@ -26,7 +26,11 @@ final class TlsProbe {
     private final ZKClientConfig client;
     private final SSLContextAndOptions context;
 
-    /** @throws CoordinationException if a key store or trust store cannot be used */
+    /**
+     * Loads the key store and the trust store.
+     *
+     * @throws CoordinationException if a key store or trust store cannot be used
+     */
     TlsProbe(ZKClientConfig client) {
         this.client = client;
         this.context = new TlsStores(KEY_STORE, TRUST_STORE).load(client);
@@ -50,7 +54,9 @@ final class TlsProbe {
         }
     }
 
-    /** Asks a server whether it serves, after the handshake. */
+    /**
+     * Completes the handshake, and checks whether the server serves.
+     */
     Finding ask(Socket socket, String server) throws IOException {
         SocketAddress address = socket.getRemoteSocketAddress();
         int timeoutMs = socket.getSoTimeout();
@@ -70,7 +76,9 @@ final class TlsProbe {
         }
     }
 
-    /** Null if the server has only closed the connection. */
+    /**
+     * Explains a failed handshake. Returns null if the server has only closed the connection.
+     */
     private @Nullable Finding explainHandshake(IOException failure, String server) {
         if (TlsStores.find(failure, CertificateExpiredException.class) != null) {
             return hopeless("the certificate of " + server + " has expired", "Renew it.");
@@ -103,7 +111,9 @@ final class TlsProbe {
         return null;
     }
 
-    /** A server without TLS closes the connection. One that refuses the client certificate may do the same. */
+    /**
+     * Explains a connection that was closed in the handshake, by trying one without TLS. A server without TLS closes the connection. One that refuses the client certificate may do the same.
+     */
     private Finding explainClosed(SocketAddress address, int timeoutMs, String server) throws IOException {
         try (Socket plain = new Socket()) {
             plain.connect(address, timeoutMs);

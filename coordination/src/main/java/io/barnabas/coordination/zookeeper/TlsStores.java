@@ -19,7 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param trustStore the same for the trust store
  */
 record TlsStores(String keyStore, String trustStore) {
-    /** @throws CoordinationException if a file cannot be used; the message names its setting */
+    /**
+     * Creates the TLS context from the stores.
+     *
+     * @throws CoordinationException if a file cannot be used; the message names its setting
+     */
     SSLContextAndOptions load(ZKConfig config) {
         try (ClientX509Util tls = new ClientX509Util()) {
             return tls.createSSLContextAndOptionsFromConfig(config);

@@ -46,12 +46,13 @@ public final class ZnodeAclMigration implements AutoCloseable {
     private static final Set<String> WITH_DATA = Set.of("/controller", "/controller_epoch", "/migration", "/feature");
 
     /**
-     * The reports of the failure detectors, and settings of topics. Who can write the reports can remove brokers from the
-     * cluster.
+     * The root of our own znodes, such as the reports of the failure detectors. A client that can write those can remove brokers from the cluster.
      */
     private static final String OF_BARNABAS = "/barnabas";
 
-    /** Requests that may be on their way at the same time. */
+    /**
+     * The most requests that are in flight at a time.
+     */
     private static final int BATCH = 500;
 
     private final ZooKeeperMetadataStore store;
@@ -62,7 +63,11 @@ public final class ZnodeAclMigration implements AutoCloseable {
         this.store = ZooKeeperConnector.connectOnce(config);
     }
 
-    /** Whether ZooKeeper will know who the client is. Without that, nothing can be secured. */
+    /**
+     * Whether ZooKeeper will know who the client is. Without that, nothing can be secured.
+     *
+     * @throws CoordinationException if the JAAS file cannot be used
+     */
     public static boolean isIdentified(ZooKeeperConfig config) {
         return ClientSettings.of(config).identified();
     }

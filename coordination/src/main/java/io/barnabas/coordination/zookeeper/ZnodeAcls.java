@@ -12,7 +12,9 @@ import org.apache.zookeeper.data.ACL;
  * creator may change it, and everybody may read it unless it contains secrets.
  */
 final class ZnodeAcls implements ACLProvider {
-    /** Consumers of Kafka 0.8 write below it. They do not log in. */
+    /**
+     * The folder that stays open, because consumers of Kafka 0.8 write below it without logging in.
+     */
     private static final String CONSUMERS = "/consumers";
 
     private static final List<String> SENSITIVE =
@@ -31,7 +33,11 @@ final class ZnodeAcls implements ACLProvider {
         return getAclForPath("/");
     }
 
-    /** @param absolutePath with the chroot */
+    /**
+     * Returns the ACL for a new znode.
+     *
+     * @param absolutePath with the chroot
+     */
     @Override
     public List<ACL> getAclForPath(String absolutePath) {
         String path = absolutePath.startsWith(chroot + "/") ? absolutePath.substring(chroot.length()) : "/";

@@ -19,7 +19,9 @@ public record ZooKeeperConfig(
         security = Map.copyOf(security);
     }
 
-    /** Does not show the passwords among the TLS settings. */
+    /**
+     * Describes the connection without the TLS settings, which contain passwords.
+     */
     @Override
     public String toString() {
         return "ZooKeeperConfig[connect=" + connect + ", sessionTimeoutMs=" + sessionTimeoutMs + "]";

@@ -57,6 +57,7 @@ public final class ZooKeeperConnector {
      *
      * @param metrics gets the values of the session
      * @param checkClusterId gets the stored cluster id, and throws if the broker must not start
+     * @throws CoordinationException if there is no session, or the path overlaps another cluster's; the message says why
      */
     public static ZooKeeperMetadataStore connectBroker(
             ZooKeeperConfig config, Metrics metrics, Consumer<Optional<String>> checkClusterId) {
@@ -184,7 +185,11 @@ public final class ZooKeeperConnector {
         return TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
     }
 
-    /** @param reason with its advice */
+    /**
+     * Returns the error for a connection that was not made in time.
+     *
+     * @param reason with its advice
+     */
     private CoordinationException unreachable(String reason) {
         return new CoordinationException("No connection to ZooKeeper at " + config.connect() + " within "
                 + config.connectionTimeoutMs() + " ms: " + reason);

@@ -15,7 +15,7 @@ public final class ZooKeeperElections {
     private ZooKeeperElections() {}
 
     /**
-     * Leaves out partitions whose state has changed.
+     * Reads the election facts of these partitions. Leaves out those whose state has changed.
      *
      * @param connect servers and optional chroot, as in zookeeper.connect
      * @param timeoutMs how long the servers may take to accept the connection, more than 0

@@ -39,7 +39,9 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     private static final int ANSWER_TIMEOUT_MS = 30_000;
     /** The room for each znode in the reply to a multi-read. A partition's state takes about 200 bytes. */
     private static final int BYTES_PER_READ = 2_048;
-    /** Fewer znodes are read one by one. So the tools of a small cluster never surprise an old server. */
+    /**
+     * The fewest znodes for a multi-read; fewer are read one by one. So the tools of a small cluster never surprise an old server.
+     */
     private static final int MIN_MULTI_READ = 8;
 
     private static final int MAX_LOST_NEW_REQUESTS = 2;
@@ -48,17 +50,25 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
             + " authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider in its zookeeper.properties";
 
     private final ZooKeeperSession session;
-    /** Added to paths here. Curator's namespace would create it as a container znode, which ZooKeeper deletes when it is empty. */
+    /**
+     * The prefix of all paths, which this class adds itself. Curator's namespace would create it as a container znode, which ZooKeeper deletes when it is empty.
+     */
     private final String chroot;
 
     private final RequestLimit limit;
-    /** A server before 3.6 closes the connection after a request that it does not know, so it gets no second one. */
+    /**
+     * Whether the server is older than 3.6. It closes the connection after a request that it does not know, so it gets no second one.
+     */
     private volatile boolean oldServer;
-    /** The client misses that server's refusal if it overtakes other replies. So lost connections count, too. */
+    /**
+     * The number of 3.6 requests that lost their connection. The client misses an old server's refusal if that overtakes other responses.
+     */
     private final AtomicInteger lostNewRequests = new AtomicInteger();
 
     private volatile boolean newServer;
-    /** Znodes were found that are too large to be read together. */
+    /**
+     * Whether znodes were found that are too large to be read together.
+     */
     private volatile boolean largeNodes;
     /** The last change of a persistent watch. A repeated request must not overtake the next one. */
     private CompletableFuture<?> treeWatches = CompletableFuture.completedFuture(null);
@@ -110,7 +120,9 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
         });
     }
 
-    /** It is not repeated: a reply that is too large would break every connection. */
+    /**
+     * Reads znodes with one request. It is not retried: a response that is too large would break every connection.
+     */
     private CompletableFuture<List<Optional<Node>>> multiRead(List<String> paths) {
         return session.send(
                 paths.get(0),

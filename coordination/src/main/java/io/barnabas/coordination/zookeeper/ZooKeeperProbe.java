@@ -17,7 +17,11 @@ final class ZooKeeperProbe {
     private final ConnectString connect;
     private final @Nullable TlsProbe tls;
 
-    /** @throws io.barnabas.coordination.CoordinationException if the settings of TLS cannot be used */
+    /**
+     * Creates a probe for the servers of a connect string.
+     *
+     * @throws io.barnabas.coordination.CoordinationException if the settings of TLS cannot be used
+     */
     ZooKeeperProbe(ConnectString connect, ClientSettings settings) {
         this.connect = connect;
         this.tls = settings.tls() ? new TlsProbe(settings.client()) : null;

@@ -8,7 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Asks the servers in zookeeper.connect for their roles. It needs no session, so it also works without a quorum. */
+/**
+ * Reads the roles of the servers in zookeeper.connect. It needs no session, so it also works without a quorum.
+ */
 public final class ZooKeeperRoles {
     private final ZooKeeperConfig config;
     private final ConnectString connect;
@@ -25,21 +27,30 @@ public final class ZooKeeperRoles {
      */
     public record Server(String address, String role, boolean answers, String reason) {}
 
-    /** @param timeoutMs how long {@link #read} blocks at most */
+    /**
+     * Creates a reader, which does not connect yet.
+     *
+     * @param timeoutMs how long {@link #read} blocks at most
+     * @throws CoordinationException if zookeeper.connect is malformed
+     */
     public ZooKeeperRoles(ZooKeeperConfig config, int timeoutMs) {
         this.config = config;
         this.connect = ConnectString.parse(config.connect());
         this.timeoutMs = timeoutMs;
     }
 
-    /** Asks all servers at the same time, and waits for them. */
+    /**
+     * Probes all servers at the same time, and waits for the results.
+     */
     public List<Server> read() {
         List<CompletableFuture<Server>> servers =
                 connect.addresses().stream().map(this::server).toList();
         return servers.stream().map(CompletableFuture::join).toList();
     }
 
-    /** Callers share an open question. So a server takes one thread at most, even if the lookup of its name hangs. */
+    /**
+     * Probes a server. Callers share a running probe, so a server takes one thread at most, even if the lookup of its name hangs.
+     */
     private CompletableFuture<Server> server(InetSocketAddress address) {
         return questions.computeIfAbsent(address, this::ask);
     }

@@ -61,7 +61,9 @@ final class ZooKeeperSession implements AutoCloseable {
 
     private static final String NO_CONNECTION = "No connection to ZooKeeper.";
 
-    /** What happens to a request without a connection. */
+    /**
+     * The handling of a request while there is no connection.
+     */
     enum Delivery {
         /** It waits, and it is repeated if its reply is lost. For reads and other idempotent requests. */
         REPEATED,
@@ -136,6 +138,8 @@ final class ZooKeeperSession implements AutoCloseable {
     private @Nullable Long refusedSinceNs;
 
     /**
+     * Creates a session that is not started yet.
+     *
      * @param servers without a chroot
      * @param login whether the client logs in
      */
@@ -191,7 +195,11 @@ final class ZooKeeperSession implements AutoCloseable {
         return known;
     }
 
-    /** @param newProbe gets the last zxid, and finds out why there is no connection. It may block */
+    /**
+     * Sets the probe that runs during an outage.
+     *
+     * @param newProbe gets the last zxid, and finds out why there is no connection. It may block
+     */
     void setProbe(LongFunction<Optional<String>> newProbe) {
         probe = newProbe;
     }
@@ -219,14 +227,20 @@ final class ZooKeeperSession implements AutoCloseable {
                         client, (same, event) -> onReply.accept(event.getResultCode(), () -> reply.apply(event))));
     }
 
-    /** The same for a request whose reply is no event of Curator. */
+    /**
+     * Sends a request whose response is no event of Curator, now or when there is a connection again.
+     */
     <T> CompletableFuture<T> send(String path, Delivery delivery, Call<T> call) {
         Request<T> request = new Request<>(path, delivery, call, new CompletableFuture<>());
         sendOrWait(request, -1);
         return request.answer();
     }
 
-    /** @param lostConnection the connection on which the request has failed, or -1 */
+    /**
+     * Sends a request, queues it until there is a connection, or fails it.
+     *
+     * @param lostConnection the connection on which the request has failed, or -1
+     */
     private void sendOrWait(Request<?> request, int lostConnection) {
         try {
             if (!trySendOrWait(request, lostConnection)) {
@@ -239,7 +253,9 @@ final class ZooKeeperSession implements AutoCloseable {
         }
     }
 
-    /** The lock keeps Curator from changing its connection or session between the check and the operation. */
+    /**
+     * Sends or queues a request, and returns false if neither is possible. The lock keeps Curator from changing its connection or session between the check and the operation.
+     */
     private synchronized <T> boolean trySendOrWait(Request<T> request, int lostConnection) throws Exception {
         int connection = connections;
         // The client reports failed requests before the lost connection, so that one may still count as open.
@@ -479,7 +495,9 @@ final class ZooKeeperSession implements AutoCloseable {
         listeners.forEach(SessionStateListener::onSuspended);
     }
 
-    /** Curator counts the session as lost, and has created the next client. The session is over only if that one does not resume it. */
+    /**
+     * Handles an expiry that Curator reports after it has created the next client. The session is over only if that one does not resume it.
+     */
     private void onExpired() {
         if (id() == 0) {
             onLost("Session expired.");

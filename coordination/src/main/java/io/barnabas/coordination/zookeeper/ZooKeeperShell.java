@@ -163,7 +163,9 @@ public final class ZooKeeperShell extends ZooKeeperMain {
         }
     }
 
-    /** News of the session and of watches, in the words of Apache Kafka 3.9's shell. */
+    /**
+     * Prints an event of the session or of a watch, in the format of Apache Kafka 3.9's shell.
+     */
     private void onEvent(WatchedEvent event) {
         if (getPrintWatches()) {
             System.out.println();

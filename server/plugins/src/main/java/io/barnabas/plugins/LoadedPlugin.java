@@ -48,7 +48,9 @@ public final class LoadedPlugin<T> {
         this.instance = instance;
     }
 
-    /** The plugin is configured. */
+    /**
+     * Registers the configured plugin with the host, for its closing and for dynamic changes.
+     */
     void onConfigured() {
         host.addCloser(closer);
         if (instance instanceof Reconfigurable) {
@@ -61,12 +63,16 @@ public final class LoadedPlugin<T> {
         return guard.className();
     }
 
-    /** See {@link Plugin#call}. */
+    /**
+     * Calls the plugin through {@link Plugin#call}, and returns the result.
+     */
     public <R> R call(Call<T, R> call) {
         return guard.call(() -> call.apply(instance));
     }
 
-    /** See {@link Plugin#call}. */
+    /**
+     * Calls the plugin through {@link Plugin#call}, without a result.
+     */
     public void run(Action<T> action) {
         call(plugin -> {
             action.apply(plugin);
@@ -82,7 +88,9 @@ public final class LoadedPlugin<T> {
         run(LoadedPlugin::closeInstance);
     }
 
-    /** Some of Apache's interfaces have a close method without being {@link AutoCloseable}. */
+    /**
+     * Closes a plugin that has a close method. Some of Apache's interfaces have a close method without being {@link AutoCloseable}.
+     */
     private static void closeInstance(Object plugin) throws Exception {
         if (plugin instanceof AutoCloseable closeable) {
             closeable.close();
@@ -94,7 +102,9 @@ public final class LoadedPlugin<T> {
     }
 
     private final class Changes implements ReconfigurablePlugin {
-        /** Kept, so that a plugin that hangs does not hold up the changes of other settings. */
+        /**
+         * The settings that the plugin follows. They are cached, so that a plugin that hangs does not hold up the changes of other settings.
+         */
         private volatile Set<String> names;
 
         void readNames() {

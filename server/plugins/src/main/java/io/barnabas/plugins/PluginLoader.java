@@ -75,7 +75,11 @@ public final class PluginLoader {
         }
     }
 
-    /** Throws what the constructor throws. */
+    /**
+     * Creates an instance of a plugin.
+     *
+     * @throws Exception the constructor's own exception, unwrapped
+     */
     public static <T> T create(Constructor<T> constructor) throws Exception {
         try {
             return constructor.newInstance();

@@ -31,7 +31,7 @@ public final class SchemaRegistry implements AutoCloseable {
     }
 
     /**
-     * Returns when the registry accepts requests.
+     * Starts the registry, and returns when it accepts requests.
      *
      * @return its listeners
      * @throws ApiException if the brokers do not answer or refuse this client

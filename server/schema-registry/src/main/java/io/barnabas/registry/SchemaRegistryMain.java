@@ -49,7 +49,9 @@ public final class SchemaRegistryMain {
         }
     }
 
-    /** Jackson and Netty take a third of a start without a class-data archive. Meanwhile, the topic is prepared. */
+    /**
+     * Loads Jackson and Netty while the topic is prepared. They take a third of a start without a class-data archive.
+     */
     private static void loadLibrariesInBackground() {
         CompletableFuture.runAsync(() -> {
             new ObjectMapper().createObjectNode();

@@ -33,7 +33,11 @@ import org.apache.kafka.common.security.scram.internals.ScramSaslServer;
 final class ApacheServers {
     private ApacheServers() {}
 
-    /** @throws IllegalArgumentException if Apache's server would have refused the message */
+    /**
+     * Returns a completed server of Apache's for an accepted login.
+     *
+     * @throws IllegalArgumentException if Apache's server would have refused the message
+     */
     static SaslServer of(SaslServer accepted, byte[] lastMessage, Map<String, Object> values) {
         if (accepted instanceof HandlerServer handled) {
             return handled.apacheServer();
@@ -103,7 +107,9 @@ final class ApacheServers {
         }
     }
 
-    /** A SCRAM exchange cannot be replayed. */
+    /**
+     * Presents an accepted SCRAM login as Apache's server, because a SCRAM exchange cannot be replayed.
+     */
     private static final class ScramView extends ScramSaslServer {
         private final SaslServer accepted;
 

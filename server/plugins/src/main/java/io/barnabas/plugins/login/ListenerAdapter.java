@@ -132,7 +132,9 @@ public final class ListenerAdapter implements LoginAdapter {
         return new PooledLogin(login, guard, host.pool("link-logins"));
     }
 
-    /** A JAAS module can install its own check of clients. Apache's broker would use that one, and ours would not. */
+    /**
+     * Refuses a third-party SASL server. A JAAS module can install its own check of clients. Apache's broker would use that one, and ours would not.
+     */
     private static void throwIfOwnServer(String mechanism, String className) {
         for (Provider provider : Security.getProviders()) {
             Provider.Service server = provider.getService("SaslServerFactory", mechanism);
@@ -171,7 +173,9 @@ public final class ListenerAdapter implements LoginAdapter {
             return pool.submit(() -> guard.call(() -> outcome(step))).thenCompose(Function.identity());
         }
 
-        /** The other broker's refusal is no failure of the plugin. */
+        /**
+         * Runs a step, and returns the other broker's refusal as a failed future, because it is no failure of the plugin.
+         */
         private static <T> CompletableFuture<T> outcome(Supplier<T> step) {
             try {
                 return CompletableFuture.completedFuture(step.get());

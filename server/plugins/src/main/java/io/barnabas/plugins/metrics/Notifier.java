@@ -6,7 +6,9 @@ import io.barnabas.server.plugin.Plugin;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells a plugin about metrics. An exception is only logged, because a plugin that fails on one metric must still get the others. */
+/**
+ * Notifies a plugin of metrics. An exception is only logged, because a plugin that fails on one metric must still get the others.
+ */
 final class Notifier {
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
 
@@ -17,7 +19,9 @@ final class Notifier {
         this.plugin = plugin;
     }
 
-    /** See {@link Plugin#call}. */
+    /**
+     * Runs a notification through {@link Plugin#call}, and logs its exception.
+     */
     void tell(Object metricName, Runnable notification) {
         plugin.call(() -> {
             try {

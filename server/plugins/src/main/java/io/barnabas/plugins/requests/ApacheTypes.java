@@ -27,7 +27,9 @@ final class ApacheTypes {
                 : new KafkaPrincipal(principal.type(), principal.name(), byToken);
     }
 
-    /** Apache's own class, not just its interface: plugins cast to it, or serialize its fields. */
+    /**
+     * Converts a request's context to Apache's own class, not just its interface: plugins cast to it, or serialize its fields.
+     */
     static RequestContext context(AuthorizableRequest request) {
         ApiKeys api = api(request.apiKey());
         RequestHeader header = new RequestHeader(api, api.latestVersion(), CONSOLE, 0);
@@ -53,7 +55,9 @@ final class ApacheTypes {
                 false);
     }
 
-    /** Plugins are built for Kafka 3.9. They see an API that it lacks as its counterpart for classic groups. */
+    /**
+     * Returns Apache's key of an API. Plugins are built for Kafka 3.9, and see an API that it lacks as its counterpart for classic groups.
+     */
     private static ApiKeys api(io.barnabas.common.protocol.ApiKeys ours) {
         return switch (ours) {
             case DESCRIBE_SHARE_GROUP_OFFSETS -> ApiKeys.OFFSET_FETCH;

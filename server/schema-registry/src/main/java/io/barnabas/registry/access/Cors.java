@@ -16,6 +16,8 @@ public final class Cors {
     private final HostNames ownNames;
 
     /**
+     * Creates the policy.
+     *
      * @param allowedOrigin the web site whose pages may use the registry; empty for none, an asterisk for all
      * @param allowedMethods the methods that they may use; empty for all
      * @param ownNames the names by which clients reach the registry; null if they are not known
@@ -26,7 +28,9 @@ public final class Cors {
         this.ownNames = ownNames;
     }
 
-    /** Why a request is refused, or null. */
+    /**
+     * Returns the reason to refuse a request, or null.
+     */
     public String refusal(Request request) {
         String host = request.header("Host");
         if (ownNames != null && !ownNames.areOwn(host)) {

@@ -19,7 +19,11 @@ final class StoredPassword {
     private final boolean isHashed;
     private final byte[] bytes;
 
-    /** @throws ConfigException if it is in a form that this registry cannot check */
+    /**
+     * Parses a password: in clear text, or with the prefix {@code MD5:} or {@code OBF:}.
+     *
+     * @throws ConfigException if it is in a form that this registry cannot check
+     */
     StoredPassword(String user, String text) {
         isHashed = text.startsWith(MD5);
         try {
@@ -39,7 +43,9 @@ final class StoredPassword {
         }
     }
 
-    /** Each character is a group of four digits to the base 36. A group with U holds a byte that is not ASCII. */
+    /**
+     * Decodes an obfuscated password. Each character is a group of four digits to the base 36. A group with U holds a byte that is not ASCII.
+     */
     private static byte[] clear(String groups) {
         byte[] clear = new byte[(groups.length() + GROUP - 1) / GROUP];
         int count = 0;
@@ -57,7 +63,9 @@ final class StoredPassword {
         return new String(clear, 0, count, ISO_8859_1).getBytes(ISO_8859_1);
     }
 
-    /** Takes the same time for every wrong password. */
+    /**
+     * Whether this is the password. The check takes the same time for every wrong one.
+     */
     boolean matches(String password) {
         byte[] given = password.getBytes(UTF_8);
         return MessageDigest.isEqual(bytes, isHashed ? md5(given) : given);

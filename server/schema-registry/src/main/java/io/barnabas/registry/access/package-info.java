@@ -1,2 +1,4 @@
-/** Who may use the REST API: users with passwords, and pages of web sites. */
+/**
+ * Access control for the REST API: users with passwords, and CORS.
+ */
 package io.barnabas.registry.access;

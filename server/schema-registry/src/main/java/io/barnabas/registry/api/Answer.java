@@ -13,7 +13,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Iterator;
 
-/** The content of a response, without its type. */
+/**
+ * The status and the body of a response, without its content type.
+ */
 record Answer(int status, Body body) {
     private static final ObjectMapper JSON = new ObjectMapper().disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
 
@@ -32,7 +34,9 @@ record Answer(int status, Body body) {
                         });
     }
 
-    /** Text that is the whole content, such as a schema. */
+    /**
+     * Returns a response whose whole body is this text, such as a schema.
+     */
     static Answer text(String text) {
         return new Answer(200, out -> {
             out.write(text.getBytes(UTF_8));
@@ -40,7 +44,9 @@ record Answer(int status, Body body) {
         });
     }
 
-    /** In the format of all errors. */
+    /**
+     * Returns an error response, in the JSON format of all errors.
+     */
     static Answer error(RegistryError error, String message) {
         return error(error.status(), error.code(), message);
     }

@@ -43,6 +43,8 @@ final class LeaderGate {
     private HttpClient client;
 
     /**
+     * Creates a gate that has no HTTP client yet.
+     *
      * @param election returns the leader, or waits for one at most for a time in ms
      * @param tls for connections to a leader with https; null for the certificates that the JVM trusts
      */
@@ -52,7 +54,9 @@ final class LeaderGate {
         this.tls = tls;
     }
 
-    /** A handler that works on the leader. Anywhere else, it returns the leader's answer. */
+    /**
+     * Wraps a handler so that it runs on the leader only. Other registries forward the request, and return the leader's response.
+     */
     Router.Handler only(Router.Handler handler) {
         return call -> {
             Leader leader = election.apply(ELECTION_TIMEOUT_MS)
@@ -76,7 +80,9 @@ final class LeaderGate {
         };
     }
 
-    /** The client may ask this registry for its change at once. */
+    /**
+     * Reads the leader's change from the topic, because the client may request it from this registry at once.
+     */
     private void catchUp() {
         try {
             store.catchUp();
@@ -110,7 +116,9 @@ final class LeaderGate {
         }
     }
 
-    /** A leader that is frozen keeps its connections open. Only the election tells that it is gone. */
+    /**
+     * Waits for the leader's response, and gives up if another leader is elected. A frozen leader keeps its connections open, so only the election shows that it is gone.
+     */
     private <T> T await(Future<T> response, Leader leader) throws IOException {
         for (long waitedMs = 0; waitedMs < ANSWER_TIMEOUT_MS; waitedMs += CHECK_INTERVAL_MS) {
             try {
@@ -129,7 +137,9 @@ final class LeaderGate {
         throw new IOException("no answer within " + ANSWER_TIMEOUT_MS + " ms");
     }
 
-    /** It starts a thread, which a registry that is alone never needs. */
+    /**
+     * Returns the HTTP client. It is created lazily, because it starts a thread that a single registry never needs.
+     */
     private synchronized HttpClient client() {
         if (client == null) {
             HttpClient.Builder builder =

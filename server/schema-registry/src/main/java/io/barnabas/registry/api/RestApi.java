@@ -19,7 +19,9 @@ import java.util.List;
 /** The listeners of the registry. */
 public final class RestApi implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 1_000;
-    /** More than the largest record that a topic accepts by default, because JSON escapes the schema twice. */
+    /**
+     * The largest body of a request. It exceeds the largest record that a topic accepts by default, because JSON escapes the schema twice.
+     */
     private static final int MAX_CONTENT_BYTES = 4 * 1024 * 1024;
 
     private static final long MAX_UPLOAD_BYTES = 32 * 1024 * 1024;
@@ -41,7 +43,9 @@ public final class RestApi implements AutoCloseable {
                 config.needsLogin() ? Users.ofRealm(config.realm(), config.roles()) : null);
     }
 
-    /** Known only if nothing but this machine can reach the registry. */
+    /**
+     * The host names of this registry, or null. They are known only if nothing but this machine can reach it.
+     */
     private HostNames ownNames() {
         return config.listeners().stream().allMatch(Listener::isLocal) ? new HostNames(config.ownNames()) : null;
     }
@@ -71,6 +75,7 @@ public final class RestApi implements AutoCloseable {
      * Opens a port.
      *
      * @return the listener with the port, which the system has chosen if it was 0
+     * @throws IOException if the port cannot be opened
      */
     public Listener bind(Listener listener) throws IOException {
         HttpServer server = new HttpServer(

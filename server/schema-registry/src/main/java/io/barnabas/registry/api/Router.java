@@ -11,7 +11,9 @@ import java.util.List;
 
 /** Finds the handler of a request by its method and path. */
 final class Router {
-    /** Answers the requests of one route. It may wait for Kafka. */
+    /**
+     * Handles the requests of one route. It may wait for Kafka.
+     */
     @FunctionalInterface
     interface Handler {
         Answer handle(Call call);
@@ -21,7 +23,9 @@ final class Router {
     private static final String CONTEXTS = "contexts";
 
     private record Route(String method, List<String> path, Handler handler) {
-        /** Null if the path is another one. */
+        /**
+         * Returns the arguments in a path, or null if it is not this route's.
+         */
         List<String> arguments(List<String> segments) {
             if (segments.size() != path.size()) {
                 return null;
@@ -41,12 +45,18 @@ final class Router {
     private final List<Route> routes = new ArrayList<>();
     private volatile boolean isComplete;
 
-    /** @param path with an asterisk for each argument. The first route that fits is taken. */
+    /**
+     * Adds a route.
+     *
+     * @param path with an asterisk for each argument. The first route that fits is taken.
+     */
     void add(String method, String path, Handler handler) {
         routes.add(new Route(method, segments(path), handler));
     }
 
-    /** All routes are added. Until now, requests got an error that clients retry. */
+    /**
+     * Notes that all routes are added. Until then, requests get an error that clients retry.
+     */
     void complete() {
         isComplete = true;
     }
@@ -58,7 +68,11 @@ final class Router {
                 .toList();
     }
 
-    /** @throws RegistryException if there is no such route */
+    /**
+     * Passes a request to the handler of its route.
+     *
+     * @throws RegistryException if there is no such route
+     */
     Answer handle(Request request) {
         if (!isComplete) {
             throw new RegistryException(
@@ -86,7 +100,9 @@ final class Router {
                 : new RegistryException(RegistryError.NOT_FOUND, "HTTP 404 Not Found");
     }
 
-    /** From {@code :.name:}, {@code .name} or {@code name}. */
+    /**
+     * Returns the context that {@code :.name:}, {@code .name} or {@code name} stands for.
+     */
     private static String context(String text) {
         String name = text.replace(":", "");
         return name.startsWith(".") ? name : "." + name;

@@ -23,7 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Schemas in requests and responses. */
+/**
+ * Converts schemas from and to the JSON of requests and responses.
+ */
 final class SchemaJson {
     private static final String AVRO = "AVRO";
     private static final String FIELD = "sr_field";
@@ -118,7 +120,11 @@ final class SchemaJson {
         return texts;
     }
 
-    /** @param wanted the tags to list; an asterisk for all */
+    /**
+     * Returns the tagged parts of a schema as JSON.
+     *
+     * @param wanted the tags to list; an asterisk for all
+     */
     static ArrayNode of(Map<SchemaEntity, Set<String>> tags, Collection<String> wanted) {
         ArrayNode json = array();
         tags.forEach((entity, all) -> {

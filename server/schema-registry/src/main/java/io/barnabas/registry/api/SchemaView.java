@@ -13,7 +13,9 @@ import java.util.function.Function;
 
 /** Shows a stored schema as the parameters {@code format}, {@code referenceFormat} and {@code findTags} ask. */
 record SchemaView(SchemaTexts texts) {
-    /** A format that the type does not have keeps the stored text. */
+    /**
+     * Returns the schema's text in the requested format, or as it is stored if its type has no such format.
+     */
     String text(Call call, SchemaVersion version) {
         Content stored = version.content();
         return switch (stored.type() + " " + call.request().parameter("format")) {
@@ -23,7 +25,11 @@ record SchemaView(SchemaTexts texts) {
         };
     }
 
-    /** @param fields chooses the fields of the answer */
+    /**
+     * Returns a version as the JSON of a response.
+     *
+     * @param fields chooses the fields of the answer
+     */
     ObjectNode json(Call call, SchemaVersion version, Function<SchemaVersion, ObjectNode> fields) {
         boolean qualifies = call.request().parameter("referenceFormat").equals("qualified");
         ObjectNode json = fields.apply(qualifies ? qualified(version) : version).put("schema", text(call, version));
@@ -33,7 +39,9 @@ record SchemaView(SchemaTexts texts) {
                 : json.set("schemaTags", SchemaJson.of(parse(version).tags(), wanted));
     }
 
-    /** With references that name their contexts. */
+    /**
+     * Returns the version with references that name their contexts.
+     */
     static SchemaVersion qualified(SchemaVersion version) {
         List<SchemaReference> references = version.content().references().stream()
                 .map(reference -> version.subject().isInDefaultContext()

@@ -152,7 +152,9 @@ final class SubjectRoutes {
         return registered(call, schema, registrations.register(call.subject(), schema));
     }
 
-    /** A client gets the schema back if the registry may have added to it. */
+    /**
+     * Builds the response to a registration. It includes the schema if the registry may have added to it.
+     */
     private Answer registered(Call call, NewSchema schema, SchemaVersion version) {
         ObjectNode json = SchemaJson.object().put("id", version.id());
         return Answer.json(

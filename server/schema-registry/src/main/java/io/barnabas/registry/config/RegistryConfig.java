@@ -29,7 +29,9 @@ public final class RegistryConfig {
     private static final int ZOOKEEPER_TIMEOUT_MS = 6_000;
     private static final String ENGINE = "ssl.engine.factory.class";
 
-    /** Settings of Confluent's registry that add authentication, authorization, TLS, encryption, checks, limits or protections for browsers. */
+    /**
+     * Matches the settings of Confluent's registry that add authentication, authorization, TLS, encryption, checks, limits or protections for browsers.
+     */
     private static final Pattern PROTECTION = Pattern.compile("^(?!config\\.providers|authentication\\.skip\\.paths"
             + "|inter\\.instance\\.listener\\.name$|(schema|subject)\\.search\\.\\w+\\.limit$).*"
             + "(auth|ssl|secur|initializor|extension|public\\.key|listener\\.|\\.limit|dos\\.filter"
@@ -40,7 +42,11 @@ public final class RegistryConfig {
     private final Set<String> clientKeys;
     private final Set<String> unknown = new TreeSet<>();
 
-    /** @throws ConfigException if a value cannot be used */
+    /**
+     * Resolves and parses the settings.
+     *
+     * @throws ConfigException if a value cannot be used
+     */
     public RegistryConfig(Map<String, String> settings) {
         this.settings = ConfigProviders.resolve(settings);
         ConfigDef keys = RegistryKeys.all();
@@ -70,7 +76,9 @@ public final class RegistryConfig {
         }
     }
 
-    /** Settings without effect. */
+    /**
+     * The names of the configured settings that have no effect.
+     */
     public Set<String> unknown() {
         return unknown;
     }
@@ -174,7 +182,11 @@ public final class RegistryConfig {
         return string(RegistryKeys.GROUP_ID);
     }
 
-    /** Where to accept requests; only on this machine unless configured otherwise. */
+    /**
+     * The addresses at which the registry accepts requests; only on this machine unless configured otherwise.
+     *
+     * @throws ConfigException if a listener is malformed
+     */
     public List<Listener> listeners() {
         List<String> texts = strings(RegistryKeys.LISTENERS);
         if (texts.isEmpty()) {
@@ -186,9 +198,10 @@ public final class RegistryConfig {
     }
 
     /**
-     * How other registries reach this one.
+     * The address at which other registries reach this one.
      *
      * @param bound the listeners with their real ports
+     * @throws ConfigException if no listener has the scheme between registries, or this machine has no name
      */
     public Identity identity(List<Listener> bound) {
         String configured = string(RegistryKeys.SCHEME, RegistryKeys.OLD_SCHEME);
@@ -244,7 +257,11 @@ public final class RegistryConfig {
         return flag(RegistryKeys.MODES_CAN_CHANGE);
     }
 
-    /** The certificates of this registry and of those that it trusts. */
+    /**
+     * The certificates of this registry and of those that it trusts.
+     *
+     * @throws ConfigException if the setting for client certificates is invalid
+     */
     public TlsConfig tls() {
         String text = string(RegistryKeys.CLIENT_CERTIFICATE);
         TlsConfig.ClientAuth clientAuth =
@@ -260,7 +277,11 @@ public final class RegistryConfig {
         return TlsConfig.of(tlsValues).withClientAuth(clientAuth);
     }
 
-    /** Whether clients need a name and a password. */
+    /**
+     * Whether clients need a name and a password.
+     *
+     * @throws ConfigException if authentication.method is neither BASIC nor NONE
+     */
     public boolean needsLogin() {
         String method = string(RegistryKeys.AUTHENTICATION).toUpperCase(Locale.ROOT);
         if (!method.equals("BASIC") && !method.equals("NONE")) {
@@ -292,7 +313,11 @@ public final class RegistryConfig {
         return string(RegistryKeys.ALLOWED_METHODS);
     }
 
-    /** @throws ConfigException if a rule for headers cannot be used */
+    /**
+     * The headers that are added to every response.
+     *
+     * @throws ConfigException if a rule for headers cannot be used
+     */
     public ResponseHeaders responseHeaders() {
         return new ResponseHeaders(string(RegistryKeys.RESPONSE_HEADERS));
     }

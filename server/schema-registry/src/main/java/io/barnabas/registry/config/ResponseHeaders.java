@@ -20,7 +20,9 @@ public final class ResponseHeaders {
 
     private static final Pattern RULE =
             Pattern.compile("(?i)(set|add)(date)?\\s+([\\w!#$%&'*+.^`|~-]+)\\s*:\\s*([\\t -~]*)");
-    /** Clients could not read a response with another value in one of these. */
+    /**
+     * The headers that only the registry sets. Clients could not read a response with another value in one of them.
+     */
     private static final Set<String> RESERVED =
             Set.of("connection", "content-encoding", "content-length", "content-type", "transfer-encoding");
 
@@ -28,12 +30,20 @@ public final class ResponseHeaders {
                     "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
             .withZone(ZoneOffset.UTC);
 
-    /** @param isDate whether the value is a time from now, in ms */
+    /**
+     * A rule that sets a header, or adds to it.
+     *
+     * @param isDate whether the value is a time from now, in ms
+     */
     private record Rule(boolean adds, boolean isDate, String name, String value) {}
 
     private final List<Rule> rules = new ArrayList<>();
 
-    /** @throws ConfigException if a rule cannot be used */
+    /**
+     * Parses the value of response.http.headers.config.
+     *
+     * @throws ConfigException if a rule cannot be used
+     */
     public ResponseHeaders(String setting) {
         ELEMENT.matcher(setting)
                 .results()

@@ -28,7 +28,9 @@ public final class Election implements AutoCloseable {
     private static final int MAX_IN_FLIGHT = 5;
     private static final int SESSION_TIMEOUT_MS = 10_000;
     private static final int HEARTBEAT_INTERVAL_MS = 3_000;
-    /** Registries answer at once. A longer time would only delay the election when one has died. */
+    /**
+     * The time for members to rejoin the group. Registries rejoin at once, so a longer one would only delay the election when one has died.
+     */
     private static final int REBALANCE_TIMEOUT_MS = 10_000;
 
     private static final long RETRY_PAUSE_MS = 200;
@@ -42,7 +44,7 @@ public final class Election implements AutoCloseable {
     private Leader leader;
 
     /**
-     * Takes part from now on.
+     * Joins the election, and starts its thread.
      *
      * @param clientSettings of Kafka clients
      */
@@ -115,7 +117,9 @@ public final class Election implements AutoCloseable {
         leave();
     }
 
-    /** The others elect a new leader at once, and not after the session's time-out. */
+    /**
+     * Leaves the group, so that the others elect a new leader at once, and not after the session's time-out.
+     */
     private void leave() {
         try {
             membership.leave("the registry shuts down");

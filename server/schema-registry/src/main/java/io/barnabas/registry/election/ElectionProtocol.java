@@ -32,7 +32,11 @@ final class ElectionProtocol implements GroupProtocol {
     private final Identity self;
     private final Consumer<Leader> onResult;
 
-    /** @param onResult gets the leader after each election, and null when one begins or there is no leader */
+    /**
+     * Creates the protocol for one member.
+     *
+     * @param onResult gets the leader after each election, and null when one begins or there is no leader
+     */
     ElectionProtocol(Identity self, Consumer<Leader> onResult) {
         this.self = self;
         this.onResult = onResult;

@@ -4,7 +4,7 @@ import io.barnabas.schema.SchemaReference;
 import java.util.List;
 
 /**
- * All that makes a schema differ from others. In a context, equal contents have the same id.
+ * The parts that make a schema differ from others. In a context, equal contents have the same id.
  *
  * @param type such as {@code AVRO}; a name, because another registry may have stored types that this one does not know
  * @param references the versions that it uses directly

@@ -74,7 +74,9 @@ final class ContextSchemas {
         return byGuid.getOrDefault(guid, List.of());
     }
 
-    /** Null if no version has this content. */
+    /**
+     * The id of this content, or null if no version has it.
+     */
     Integer idOf(Content content) {
         return ids.get(content);
     }

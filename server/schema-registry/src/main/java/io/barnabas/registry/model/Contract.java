@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What makes a schema a data contract. Both parts are in a normal form, without nulls and empty lists, so that contracts with the
+ * The metadata and the rules that make a schema a data contract. Both parts are in a normal form, without nulls and empty lists, so that contracts with the
  * same meaning are equal. They must not be changed.
  *
  * @param metadata has {@code tags}, {@code properties} and {@code sensitive}; null if it is not given
@@ -24,19 +24,25 @@ public record Contract(ObjectNode metadata, ObjectNode ruleSet) {
 
     private static final String PROPERTIES = "properties";
 
-    /** From a request or a record. */
+    /**
+     * Reads the contract of a request or a record.
+     */
     public static Contract read(JsonNode fields) {
         return of(fields.get("metadata"), fields.get("ruleSet"));
     }
 
-    /** Anything but an object counts as not given. */
+    /**
+     * Returns a contract in the normal form. A part that is not a JSON object counts as not given.
+     */
     public static Contract of(JsonNode metadata, JsonNode ruleSet) {
         return new Contract(
                 metadata instanceof ObjectNode object ? sorted(object) : null,
                 ruleSet instanceof ObjectNode object ? normalRules(object) : null);
     }
 
-    /** All lists of metadata and of a rule are sets, and all their values are texts. */
+    /**
+     * Returns metadata or a rule in the normal form. All lists of metadata and of a rule are sets, and all their values are texts.
+     */
     private static ObjectNode sorted(ObjectNode object) {
         Map<String, JsonNode> sorted = new TreeMap<>();
         object.forEachEntry((key, value) -> {
@@ -84,7 +90,9 @@ public record Contract(ObjectNode metadata, ObjectNode ruleSet) {
         return normal;
     }
 
-    /** Adds the parts that are given to an answer or a record. */
+    /**
+     * Adds the parts that are given to a response or a record.
+     */
     public ObjectNode addTo(ObjectNode json) {
         if (metadata != null) {
             json.set("metadata", metadata);
@@ -97,7 +105,11 @@ public record Contract(ObjectNode metadata, ObjectNode ruleSet) {
         return metadata == null ? null : metadata.path(PROPERTIES).path(name).textValue();
     }
 
-    /** @param value null to remove the property */
+    /**
+     * Returns the contract with a property of the metadata set or removed.
+     *
+     * @param value null to remove the property
+     */
     public Contract withProperty(String name, String value) {
         if (value == null && property(name) == null) {
             return this;
@@ -114,14 +126,18 @@ public record Contract(ObjectNode metadata, ObjectNode ruleSet) {
         return new Contract(metadata == null ? other.metadata : metadata, ruleSet == null ? other.ruleSet : ruleSet);
     }
 
-    /** As it is stored. In a request, an empty part says that nothing is to be inherited. */
+    /**
+     * Returns the contract as it is stored: without empty parts. In a request, an empty part says that nothing is to be inherited.
+     */
     public Contract withoutEmptyParts() {
         return new Contract(
                 metadata == null || metadata.isEmpty() ? null : metadata,
                 ruleSet == null || ruleSet.isEmpty() ? null : ruleSet);
     }
 
-    /** All of both. The later one wins for each path with tags, each property, and each name of a rule. */
+    /**
+     * Merges this contract with a later one. The later one wins for each path with tags, each property, and each name of a rule.
+     */
     public Contract mergedWith(Contract later) {
         return of(merged(metadata, later.metadata), merged(ruleSet, later.ruleSet));
     }
@@ -156,7 +172,9 @@ public record Contract(ObjectNode metadata, ObjectNode ruleSet) {
                         .anyMatch(rule -> rule.path("type").asText().equals(type));
     }
 
-    /** Without the rules of these names. */
+    /**
+     * Returns the contract without the rules of these names.
+     */
     public Contract withoutRules(Set<String> names) {
         ObjectNode rest = ruleSet == null ? null : ruleSet.deepCopy();
         if (rest != null) {

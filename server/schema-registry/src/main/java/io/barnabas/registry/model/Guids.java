@@ -25,7 +25,9 @@ public final class Guids {
 
     private Guids() {}
 
-    /** Empty unless the text is a GUID. */
+    /**
+     * Parses a GUID. Empty if the text is none.
+     */
     public static Optional<UUID> parse(String text) {
         return FORMAT.matcher(text).matches() ? Optional.of(UUID.fromString(text)) : Optional.empty();
     }

@@ -50,12 +50,20 @@ public final class RegistryState {
         }
     }
 
-    /** @param config as in the record; null to remove it */
+    /**
+     * Sets the configuration of a subject, a context or the registry.
+     *
+     * @param config as in the record; null to remove it
+     */
     public void setConfig(Subject scope, ObjectNode config) {
         set(configs, scope, config);
     }
 
-    /** @param mode null to remove it */
+    /**
+     * Sets the mode of a subject, a context or the registry.
+     *
+     * @param mode null to remove it
+     */
     public void setMode(Subject scope, Mode mode) {
         set(modes, scope, mode);
     }

@@ -51,7 +51,9 @@ public record Subject(String context, String name) implements Comparable<Subject
         return ORDER.compare(this, other);
     }
 
-    /** As in URLs and records. */
+    /**
+     * Returns the name as URLs and records have it, with the context unless that is the default one.
+     */
     @Override
     public String toString() {
         return isInDefaultContext() ? name : ":" + context + ":" + name;

@@ -26,14 +26,18 @@ final class Compatibility {
     private final SchemaTexts texts;
     private final boolean validatesAvroDefaults;
 
-    /** @param validatesAvroDefaults whether to check them also without normalization */
+    /**
+     * Creates a checker.
+     *
+     * @param validatesAvroDefaults whether to check them also without normalization
+     */
     Compatibility(SchemaTexts texts, boolean validatesAvroDefaults) {
         this.texts = texts;
         this.validatesAvroDefaults = validatesAvroDefaults;
     }
 
     /**
-     * Why a schema is not allowed in its subject.
+     * Returns the reasons why a schema is not allowed in its subject.
      *
      * @param previous the versions to compare it with, the oldest first
      * @return the reasons, followed by the version that they are about; empty if it is allowed
@@ -79,7 +83,9 @@ final class Compatibility {
         return schema;
     }
 
-    /** The versions that lack the property are a group too. */
+    /**
+     * Returns the versions in the contract's compatibility group. Those that lack the property are a group too.
+     */
     private static List<SchemaVersion> inGroup(List<SchemaVersion> versions, String property, Contract contract) {
         String group = contract.property(property);
         return versions.stream()

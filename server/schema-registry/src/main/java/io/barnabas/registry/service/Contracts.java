@@ -16,7 +16,11 @@ public final class Contracts {
 
     private Contracts() {}
 
-    /** @throws RegistryException if a part has the wrong shape */
+    /**
+     * Checks the metadata and the rule set of a request, and returns them as a contract.
+     *
+     * @throws RegistryException if a part has the wrong shape
+     */
     public static Contract checked(JsonNode metadata, JsonNode ruleSet) {
         if (!isMap(metadata, any -> true)
                 || !isMap(metadata.path("tags"), Contracts::isList)

@@ -6,7 +6,7 @@ import io.barnabas.registry.model.Contract;
 import io.barnabas.registry.model.Subject;
 
 /**
- * What a request means in the present state of its subject.
+ * A requested schema, completed from the present state of its subject.
  *
  * @param content with numbers in its references, with its tags, and with the contract that a new version would get
  * @param sent the contract of the request

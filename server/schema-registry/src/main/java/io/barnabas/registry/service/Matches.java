@@ -31,7 +31,9 @@ final class Matches {
     private static final Fingerprint UNREADABLE = new Fingerprint(null, null, null, null, false);
 
     private final SchemaTexts texts;
-    /** Each stored version is parsed once. An entry goes when the registry's state forgets its version. */
+    /**
+     * The fingerprints of stored versions, so that each is parsed once. An entry goes when the registry's state forgets its version.
+     */
     private final Map<SchemaVersion, Fingerprint> fingerprints = Collections.synchronizedMap(new WeakHashMap<>());
 
     /**
@@ -62,7 +64,9 @@ final class Matches {
                 .or(() -> byContract(draft, withReferences(draft, versions), isComplete(draft)));
     }
 
-    /** The answer to a lookup. It creates nothing, so it takes more versions. */
+    /**
+     * Finds the version for a lookup. That creates nothing, so more versions match than for a registration.
+     */
     Optional<SchemaVersion> lookUp(Draft draft, List<SchemaVersion> versions) {
         return inSameForm(draft, versions)
                 .or(() -> byContract(draft, withSameSchema(draft, versions, true), contract -> true))
@@ -82,7 +86,11 @@ final class Matches {
         return contract -> draft.config().complete(contract).equals(contract);
     }
 
-    /** @param suffices whether a version with another contract will do for a request without one */
+    /**
+     * Chooses among versions with the same schema by their contracts.
+     *
+     * @param suffices whether a version with another contract will do for a request without one
+     */
     private static Optional<SchemaVersion> byContract(
             Draft draft, List<SchemaVersion> versions, Predicate<Contract> suffices) {
         return withContract(versions, draft.sent())
@@ -94,7 +102,9 @@ final class Matches {
                         .findFirst());
     }
 
-    /** Those with exactly this contract come before those that differ in {@link Contract#VERSION}. */
+    /**
+     * Returns the versions with this contract. Exact matches come before those that differ in {@link Contract#VERSION}.
+     */
     private static Stream<SchemaVersion> withContract(List<SchemaVersion> versions, Contract contract) {
         Contract wanted = unnumbered(contract);
         return versions.stream()

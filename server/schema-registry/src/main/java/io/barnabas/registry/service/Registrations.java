@@ -88,13 +88,21 @@ public final class Registrations {
         return text != null && text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : 0;
     }
 
-    /** The version of a subject that has a schema. */
+    /**
+     * The version of a subject that has a schema.
+     *
+     * @throws RegistryException if the subject or the schema is invalid
+     */
     public Optional<SchemaVersion> lookUp(Subject subject, NewSchema schema, boolean includeDeleted) {
         Draft draft = draft(subject, schema);
         return matches.lookUp(draft, candidates(subject, statedVersion(draft), includeDeleted));
     }
 
-    /** The answer to a registration that changes nothing. Every registry can give it. */
+    /**
+     * Returns the version that makes a registration unnecessary, if there is one. Any registry can find it, not only the leader.
+     *
+     * @throws RegistryException if the subject or the schema is invalid
+     */
     public Optional<SchemaVersion> existing(Subject subject, NewSchema schema) {
         return existing(draft(subject, schema), schema);
     }
@@ -119,7 +127,9 @@ public final class Registrations {
         return schema.version() > 0 ? named : named.or(() -> among.apply(other -> other > number));
     }
 
-    /** A number in the request is a compare-and-set, except in an import, which may be repeated. */
+    /**
+     * Whether a request must create a version even if an equal one exists. A number in the request is a compare-and-set, except in an import, which may be repeated.
+     */
     private static boolean demandsNewVersion(Draft draft, NewSchema schema) {
         String stated = draft.sent().property(Contract.VERSION);
         return schema.id() < 0 && (schema.version() > 0 || stated != null && stated.matches("0|-[0-9]+"));
@@ -136,6 +146,7 @@ public final class Registrations {
      * Registers a schema, unless the subject has it already.
      *
      * @param named the subject, or an alias of it
+     * @throws RegistryException if the schema is invalid or incompatible, or the subject's mode does not allow it
      */
     public SchemaVersion register(Subject named, NewSchema schema) {
         for (int i = 0; i < MAX_ATTEMPTS; i++) {
@@ -262,9 +273,10 @@ public final class Registrations {
     }
 
     /**
-     * Why a schema could not follow versions of its subject.
+     * Returns the reasons why a schema could not follow these versions of its subject; none if it could.
      *
      * @param previous the oldest first
+     * @throws RegistryException if the subject or the schema is invalid
      */
     public List<String> reasonsAgainst(Subject subject, NewSchema schema, List<SchemaVersion> previous) {
         return compatibility.reasonsAgainst(draft(subject, schema), previous);

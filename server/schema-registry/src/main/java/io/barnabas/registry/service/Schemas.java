@@ -53,7 +53,9 @@ public final class Schemas {
                 state.versions(subject).values().stream().anyMatch(version -> includeDeleted || !version.isDeleted()));
     }
 
-    /** Another registry may have written a moment ago what this one does not know yet. */
+    /**
+     * Runs a lookup, and repeats it after catching up with the topic if it finds nothing. Another registry may have written a moment ago.
+     */
     public <T> Optional<T> orElseCaughtUp(Supplier<Optional<T>> question) {
         Optional<T> answer = question.get();
         if (answer.isEmpty()) {
@@ -75,7 +77,9 @@ public final class Schemas {
                 .orElseThrow(() -> RegistryException.schemaNotFound(id));
     }
 
-    /** A consumer knows only the subject of its topic. The schema may be in another context, copied there with its id. */
+    /**
+     * Finds the versions with an id. A consumer knows only the subject of its topic. The schema may be in another context, copied there with its id.
+     */
     private static List<SchemaVersion> byId(RegistryState state, int id, Subject subject) {
         if (subject.isInDefaultContext() && !subject.isContext()) {
             for (String context : state.contexts()) {

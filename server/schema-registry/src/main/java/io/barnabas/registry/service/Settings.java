@@ -37,7 +37,11 @@ public final class Settings {
     private final boolean validatesAvroDefaults;
     private final boolean modesCanChange;
 
-    /** @param validatesFields the default of {@link Config#VALIDATE_FIELDS} */
+    /**
+     * Creates the settings with the registry's defaults.
+     *
+     * @param validatesFields the default of {@link Config#VALIDATE_FIELDS}
+     */
     public Settings(
             Store store,
             CompatibilityLevel defaultLevel,
@@ -79,6 +83,7 @@ public final class Settings {
      * The configuration of a subject, a context or the registry.
      *
      * @param orInherited whether to add the settings that apply where it has none of its own
+     * @throws RegistryException COMPATIBILITY_NOT_SET if a subject or context has none of its own, and inherited ones are not requested
      */
     public ObjectNode config(Subject scope, boolean orInherited) {
         if (orInherited || scope.equals(Subject.GLOBAL)) {
@@ -93,7 +98,9 @@ public final class Settings {
         return store.read(state -> withLevel(state, scope, own));
     }
 
-    /** Clients expect a level in every configuration, also if it is inherited. */
+    /**
+     * Returns a copy of a configuration with the effective level. Clients expect one in every configuration.
+     */
     private ObjectNode withLevel(RegistryState state, Subject scope, ObjectNode config) {
         return copyOf(config).put(Config.LEVEL, effective(state, scope).level().name());
     }
@@ -107,6 +114,7 @@ public final class Settings {
      *
      * @param request in the format of the REST API
      * @return its fields that are settings. Confluent's registry also drops the others without an error
+     * @throws RegistryException if a value is invalid, or the scope is read-only
      */
     public ObjectNode changeConfig(Subject scope, ObjectNode request) {
         ObjectNode accepted = copyOf(null);
@@ -137,7 +145,9 @@ public final class Settings {
         return accepted;
     }
 
-    /** Only one alias is followed, so a write at the start of a chain would skip the checks of its end. */
+    /**
+     * Refuses a chain of aliases. Only one alias is followed, so a write at the start of a chain would skip the checks of its end.
+     */
     private static void throwIfChained(RegistryState state, Subject alias, JsonNode name) {
         if (!name.asText().isEmpty()) {
             Subject target = alias.resolve(name.asText());
@@ -151,7 +161,11 @@ public final class Settings {
         }
     }
 
-    /** @throws RegistryException if the value could not have its effect */
+    /**
+     * Checks a field of a request, and returns whether it is a known setting.
+     *
+     * @throws RegistryException if the value could not have its effect
+     */
     private static boolean isSetting(Subject scope, String name, JsonNode value) {
         switch (name) {
             case LEVEL_IN_REQUESTS -> {}
@@ -187,7 +201,11 @@ public final class Settings {
         }
     }
 
-    /** Removes a configuration and returns it. */
+    /**
+     * Removes a configuration and returns it.
+     *
+     * @throws RegistryException if a subject or context has none, or the scope is read-only
+     */
     public ObjectNode deleteConfig(Subject scope) {
         return store.write(() -> store.read(state -> {
             ObjectNode old = state.config(scope);
@@ -202,7 +220,12 @@ public final class Settings {
         }));
     }
 
-    /** @param orInherited whether to return the mode that applies if it has none of its own */
+    /**
+     * Returns the mode of a subject, a context or the registry.
+     *
+     * @param orInherited whether to return the mode that applies if it has none of its own
+     * @throws RegistryException MODE_NOT_SET if a subject or context has none of its own, and the inherited one is not requested
+     */
     public Mode mode(Subject scope, boolean orInherited) {
         Mode own = store.read(state -> orInherited || state.mode(Subject.GLOBAL) == Mode.READONLY_OVERRIDE
                 ? state.modeFor(scope)
@@ -219,6 +242,7 @@ public final class Settings {
      *
      * @param name null to remove the mode
      * @param force whether to import schemas although there are some already
+     * @throws RegistryException if the name is invalid, modes cannot change, or existing schemas prevent an import
      */
     public void changeMode(Subject scope, String name, boolean force) {
         Mode mode = name == null
@@ -266,7 +290,11 @@ public final class Settings {
         }
     }
 
-    /** Removes the mode of a subject or context, and returns it. */
+    /**
+     * Removes the mode of a subject or context, and returns it.
+     *
+     * @throws RegistryException if modes cannot change, or a subject or context has none
+     */
     public Mode deleteMode(Subject scope) {
         throwIfFixed();
         return store.write(() -> store.read(state -> {

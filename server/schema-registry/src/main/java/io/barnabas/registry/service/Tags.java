@@ -11,10 +11,16 @@ import java.util.Set;
 
 /** Changes the tags in the text of a schema. */
 record Tags(SchemaTexts texts, Subject subject) {
-    /** Finding the tagged parts that are gone takes a pass over the schema for each tagged part. */
+    /**
+     * The most characters that are scanned to propagate tags. Finding the tagged parts that are gone takes a pass over the schema for each tagged part.
+     */
     private static final long MAX_PASSED_CHARS = 100_000_000;
 
-    /** @param latest the schema of the subject's latest version, or null */
+    /**
+     * Returns the content with the changes of its tags applied.
+     *
+     * @param latest the schema of the subject's latest version, or null
+     */
     Content apply(NewSchema.TagChanges changes, Content content, Content latest) {
         if (changes.isEmpty()) {
             return content;

@@ -73,12 +73,20 @@ public record Change(byte[] key, byte[] value) {
         return new Change(key("CLEAR_SUBJECT", scope, NO_VERSION), bytes(putSubject(value, scope)));
     }
 
-    /** @param config null to remove it */
+    /**
+     * Sets the configuration of a subject, a context or the registry.
+     *
+     * @param config null to remove it
+     */
     public static Change config(Subject scope, ObjectNode config) {
         return new Change(key("CONFIG", scope, NO_VERSION), config == null ? null : bytes(config));
     }
 
-    /** @param mode null to remove it */
+    /**
+     * Sets the mode of a subject, a context or the registry.
+     *
+     * @param mode null to remove it
+     */
     public static Change mode(Subject scope, Mode mode) {
         return new Change(
                 key("MODE", scope, NO_VERSION), mode == null ? null : bytes(object().put("mode", mode.name())));
@@ -103,7 +111,9 @@ public record Change(byte[] key, byte[] value) {
         return bytes(key.put("magic", version == NO_VERSION ? 0 : 1));
     }
 
-    /** Global settings have no subject. */
+    /**
+     * Adds the field {@code subject}, which is null for global settings.
+     */
     private static ObjectNode putSubject(ObjectNode into, Subject scope) {
         return into.put("subject", scope.equals(Subject.GLOBAL) ? null : scope.toString());
     }

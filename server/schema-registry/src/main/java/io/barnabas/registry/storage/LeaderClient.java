@@ -30,7 +30,11 @@ final class LeaderClient implements AutoCloseable {
     private final Metadata metadata;
     private final NetworkClient client;
 
-    /** @param settings of a Kafka client */
+    /**
+     * Creates a client for one partition.
+     *
+     * @param settings of a Kafka client
+     */
     LeaderClient(Map<String, String> settings, TopicPartition partition, String clientId) {
         Map<String, Object> values = ConfigDef.of(
                         ClientConfigs.keys(clientId, REQUEST_TIMEOUT_MS, SYSTEM_BUFFERS, SYSTEM_BUFFERS))
@@ -56,7 +60,7 @@ final class LeaderClient implements AutoCloseable {
     }
 
     /**
-     * The leader's response.
+     * Sends a request to the leader, and waits for the response.
      *
      * @param response reads it
      * @param versions the versions in which the request means the same
@@ -103,7 +107,9 @@ final class LeaderClient implements AutoCloseable {
         client.poll(Math.min(LONGEST_POLL_MS, leftMs));
     }
 
-    /** The leader has said that it leads no longer. */
+    /**
+     * Requests new metadata, because the leader may have changed.
+     */
     void forgetLeader() {
         metadata.requestUpdate();
     }

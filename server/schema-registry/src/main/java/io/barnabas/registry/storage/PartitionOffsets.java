@@ -11,7 +11,9 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import java.util.List;
 
-/** Asks for the first and the last offset of a partition. */
+/**
+ * Reads the first and the last offset of a partition with ListOffsets.
+ */
 final class PartitionOffsets {
     static final long LATEST = -1;
     static final long EARLIEST = -2;
@@ -27,6 +29,8 @@ final class PartitionOffsets {
     }
 
     /**
+     * Requests an offset from the leader.
+     *
      * @param which {@link #LATEST}: the end of what consumers can read; or {@link #EARLIEST}
      * @throws io.barnabas.common.protocol.ApiException if the leader does not say it
      */

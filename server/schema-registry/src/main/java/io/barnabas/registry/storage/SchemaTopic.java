@@ -29,7 +29,11 @@ public final class SchemaTopic {
     private final String name;
     private final int replicationFactor;
 
-    /** @param replicationFactor of a new topic, if there are as many brokers */
+    /**
+     * Creates an instance for one topic, without sending a request.
+     *
+     * @param replicationFactor of a new topic, if there are as many brokers
+     */
     public SchemaTopic(Admin admin, String name, int replicationFactor) {
         this.admin = admin;
         this.name = name;
@@ -37,7 +41,7 @@ public final class SchemaTopic {
     }
 
     /**
-     * Returns when the topic exists and can be used.
+     * Creates or checks the topic, and returns when it can be used.
      *
      * @param timeoutMs how long to retry while the brokers have no metadata for the topic
      * @return the cluster's id
@@ -58,7 +62,9 @@ public final class SchemaTopic {
                 "The brokers have no metadata for the topic " + name + ". Check that the cluster has a controller.");
     }
 
-    /** Returns false if another registry creates the topic at this moment. */
+    /**
+     * Creates or checks the topic once. Returns false if another registry creates it at this moment.
+     */
     private boolean isPrepared(int brokers) {
         try {
             TopicDescription topic = describe();

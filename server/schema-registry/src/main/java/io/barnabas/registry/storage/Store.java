@@ -18,12 +18,16 @@ import org.slf4j.LoggerFactory;
 /** The state of the registry, as its topic says. Thread-safe. */
 public final class Store implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Store.class);
-    /** A client that only reads rather gets an error than waits longer. */
+    /**
+     * The longest wait of a read for the end of the topic. A client that only reads is better served by an error than by a longer wait.
+     */
     private static final long READ_TIMEOUT_MS = 2_000;
 
     /** A change that is decided, or none. */
     public record Decision<T>(List<Change> changes, T answer) {
-        /** Nothing is to be written. */
+        /**
+         * Returns a decision that writes nothing.
+         */
         public static <T> Decision<T> unchanged(T answer) {
             return new Decision<>(List.of(), answer);
         }
@@ -110,7 +114,11 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** Waits until the whole topic has been read once. */
+    /**
+     * Waits until the whole topic has been read once.
+     *
+     * @throws TimeoutException if that takes longer than this time
+     */
     public void awaitLoaded(long waitMs) {
         try {
             if (!loaded.await(waitMs, TimeUnit.MILLISECONDS)) {
@@ -122,7 +130,9 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** Asks about the present state. The function must not keep references to parts that can change. */
+    /**
+     * Applies a function to the present state, under the read lock. The function must not keep references to parts that can change.
+     */
     public <T> T read(Function<RegistryState, T> question) {
         stateLock.readLock().lock();
         try {
