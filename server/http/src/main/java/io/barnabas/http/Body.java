@@ -23,7 +23,8 @@ public interface Body {
     }
 
     /**
-     * Releases the body's resources. It is called once when no more parts are needed, also if the client has left early.
+     * Releases the body's resources. It is called once when no more parts are needed, also if the client has left
+     * early.
      */
     default void close() {}
 }

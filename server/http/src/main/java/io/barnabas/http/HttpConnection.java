@@ -31,7 +31,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     private static final long RESPONSE_MS = 60_000;
     /**
-     * The delay before closing a connection whose content was too large. A client that still sends when its connection is closed does not get the response.
+     * The delay before closing a connection whose content was too large. A client that still sends when its connection
+     * is closed does not get the response.
      */
     private static final long REST_OF_CONTENT_MS = 2_000;
 

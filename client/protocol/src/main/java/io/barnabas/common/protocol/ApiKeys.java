@@ -109,7 +109,8 @@ public enum ApiKeys {
     public static final String OWN_CLIENT_SOFTWARE = "barnabas-java";
 
     /**
-     * The first API key of Barnabas's own APIs. It is far above Apache's numbers, and above those from 10,000 on that Confluent uses.
+     * The first API key of Barnabas's own APIs. It is far above Apache's numbers, and above those from 10,000 on that
+     * Confluent uses.
      */
     private static final int FIRST_PRIVATE_ID = 30_000;
 

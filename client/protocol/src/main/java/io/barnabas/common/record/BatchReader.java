@@ -281,7 +281,8 @@ public final class BatchReader implements AutoCloseable {
     }
 
     /**
-     * The record's time stamp in milliseconds since the epoch; the batch's append time where the broker sets timestamps; -1 for none.
+     * The record's time stamp in milliseconds since the epoch; the batch's append time where the broker sets
+     * timestamps; -1 for none.
      */
     public long timestamp() {
         return timestamp;

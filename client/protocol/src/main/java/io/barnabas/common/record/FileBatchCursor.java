@@ -9,7 +9,8 @@ import java.nio.ByteBuffer;
  */
 public final class FileBatchCursor {
     /**
-     * The size of a read among large batches. It is enough for one header, because the bytes between headers are not worth reading.
+     * The size of a read among large batches. It is enough for one header, because the bytes between headers are not
+     * worth reading.
      */
     private static final int SMALL_CHUNK = 64;
     /** The size of a read among small batches, which brings many headers. */

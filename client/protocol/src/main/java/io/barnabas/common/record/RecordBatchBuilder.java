@@ -88,7 +88,8 @@ public final class RecordBatchBuilder {
     }
 
     /**
-     * Sets the producer of the batch. It may change until the batch is built, because a producer can restart its sequence
+     * Sets the producer of the batch. It may change until the batch is built, because a producer can restart its
+     * sequence
      * numbers.
      */
     public RecordBatchBuilder producerState(long id, short epoch, int firstSequence) {

@@ -109,7 +109,8 @@ final class LocalLog {
     }
 
     /**
-     * Refuses a write to an encrypted log that has no key yet. The setting arrives on one thread, and another then has to get the key.
+     * Refuses a write to an encrypted log that has no key yet. The setting arrives on one thread, and another then has
+     * to get the key.
      */
     void throwIfKeyIsMissing() {
         if (config.encrypted() && key == null) {

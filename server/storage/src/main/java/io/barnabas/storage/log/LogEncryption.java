@@ -89,7 +89,8 @@ public final class LogEncryption {
     }
 
     /**
-     * Whether the key file is damaged or differs from the expected one. A missing file is left to the repair of the log, because its directory may be missing too.
+     * Whether the key file is damaged or differs from the expected one. A missing file is left to the repair of the
+     * log, because its directory may be missing too.
      */
     private boolean isChanged(TopicKeyFile expected) throws IOException {
         try {
@@ -167,7 +168,8 @@ public final class LogEncryption {
     }
 
     /**
-     * Flushes the unflushed segments and the directory, so that no removed header and no deleted segment comes back after a power failure.
+     * Flushes the unflushed segments and the directory, so that no removed header and no deleted segment comes back
+     * after a power failure.
      */
     private void flushHeaders() throws IOException {
         for (LogSegment segment : local.segments().between(local.recoveryPoint(), Long.MAX_VALUE)) {

@@ -90,7 +90,8 @@ final class RecoveryFiles {
     }
 
     /**
-     * Deletes the segments that each {@code .swap} file covers, from its base offset to its last batch, and renames the file.
+     * Deletes the segments that each {@code .swap} file covers, from its base offset to its last batch, and renames the
+     * file.
      */
     private void completeSwaps() throws IOException {
         TreeMap<Long, Path> swaps = new TreeMap<>();

@@ -30,7 +30,8 @@ public interface LogCleaning {
     boolean isEnabled();
 
     /**
-     * Reports that a log was truncated, so that what is appended next counts as dirty. It is called under the log's lock.
+     * Reports that a log was truncated, so that what is appended next counts as dirty. It is called under the log's
+     * lock.
      */
     void onTruncated(UnifiedLog log);
 

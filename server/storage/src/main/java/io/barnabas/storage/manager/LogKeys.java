@@ -85,7 +85,8 @@ public final class LogKeys {
     }
 
     /**
-     * Makes the keyring forget a deleted topic. Its stray directories stay, so a rotation may still need their keys from memory.
+     * Makes the keyring forget a deleted topic. Its stray directories stay, so a rotation may still need their keys
+     * from memory.
      */
     public void forget(String topic) {
         boolean hasStrays = strays.all().stream()

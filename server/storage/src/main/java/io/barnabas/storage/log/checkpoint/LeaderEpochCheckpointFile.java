@@ -20,7 +20,8 @@ public final class LeaderEpochCheckpointFile implements LeaderEpochCheckpoint {
     }
 
     /**
-     * Reads the entries. It returns none if the file is malformed: a log whose epochs are lost finds them in its batches.
+     * Reads the entries. It returns none if the file is malformed: a log whose epochs are lost finds them in its
+     * batches.
      */
     @Override
     public List<Line> read() throws IOException {

@@ -58,7 +58,8 @@ final class CleanerManager {
     }
 
     /**
-     * The most by which a log exceeded {@code max.compaction.lag.ms} when the cleaner last looked for work. Thread-safe.
+     * The most by which a log exceeded {@code max.compaction.lag.ms} when the cleaner last looked for work.
+     * Thread-safe.
      */
     long maxCompactionDelayMs() {
         return maxCompactionDelayMs;
@@ -106,7 +107,8 @@ final class CleanerManager {
     }
 
     /**
-     * Whether the volume has space for a cleaned segment, which is needed until the old ones are deleted. The coordinators need the remaining space more.
+     * Whether the volume has space for a cleaned segment, which is needed until the old ones are deleted. The
+     * coordinators need the remaining space more.
      */
     private static boolean hasRoomFor(UnifiedLog log) {
         long bytes = Math.min(log.size(), log.config().segmentBytes());
@@ -244,7 +246,8 @@ final class CleanerManager {
     }
 
     /**
-     * Passes the cleaned offset to the copy of a moved log. It still holds, because the original was not cleaned during the move.
+     * Passes the cleaned offset to the copy of a moved log. It still holds, because the original was not cleaned during
+     * the move.
      */
     void onMoved(UnifiedLog from, UnifiedLog to) {
         OptionalLong known = checkpoints.get(from.logDir(), from.topicPartition());

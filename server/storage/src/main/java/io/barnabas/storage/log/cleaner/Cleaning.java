@@ -113,7 +113,8 @@ final class Cleaning {
     }
 
     /**
-     * Flushes the cleanable range, or aborts the cleaning. Recovery takes a gap at the end of an unflushed segment for lost records.
+     * Flushes the cleanable range, or aborts the cleaning. Recovery takes a gap at the end of an unflushed segment for
+     * lost records.
      */
     private void flushCleanable() {
         if (log.recoveryPoint() < cleanable.firstUncleanableOffset()) {
@@ -237,7 +238,8 @@ final class Cleaning {
     }
 
     /**
-     * Derives a delete horizon from the age of the log's clean part, for tombstones of the old formats, which have none.
+     * Derives a delete horizon from the age of the log's clean part, for tombstones of the old formats, which have
+     * none.
      */
     private long legacyDeleteHorizonMs() throws IOException {
         List<LogSegment> clean = segmentsBelow(cleanable.firstDirtyOffset());

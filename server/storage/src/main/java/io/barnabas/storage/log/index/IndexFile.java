@@ -40,7 +40,8 @@ abstract class IndexFile {
     private volatile Path file;
 
     /**
-     * The number of entries; -1 until the file has been checked. Written after the entries that it counts, so that readers see them.
+     * The number of entries; -1 until the file has been checked. Written after the entries that it counts, so that
+     * readers see them.
      */
     private volatile int entries = -1;
 
@@ -335,7 +336,8 @@ abstract class IndexFile {
     }
 
     /**
-     * Counts the entries of the file. An index that was never cut to size, as after a crash, ends in zeros, which are not entries.
+     * Counts the entries of the file. An index that was never cut to size, as after a crash, ends in zeros, which are
+     * not entries.
      */
     private int validEntries(FileChannel channel) throws IOException {
         int count = (int) (Math.min(channel.size(), Integer.MAX_VALUE - entrySize) / entrySize);
@@ -363,7 +365,8 @@ abstract class IndexFile {
     }
 
     /**
-     * Writes the entries that the file lacks, or returns false and keeps them in memory if the disk is full. The log refuses appends long before they become many.
+     * Writes the entries that the file lacks, or returns false and keeps them in memory if the disk is full. The log
+     * refuses appends long before they become many.
      */
     private boolean writeTailIfThereIsRoom() throws IOException {
         try {
