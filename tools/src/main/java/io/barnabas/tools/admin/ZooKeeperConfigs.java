@@ -40,7 +40,7 @@ import java.util.concurrent.TimeoutException;
  */
 final class ZooKeeperConfigs implements AutoCloseable {
     private static final int SESSION_TIMEOUT_MS = 30_000;
-    private static final int CONNECTION_TIMEOUT_MS = 6_000;
+    private static final int CONNECTION_TIMEOUT_MS = 30_000;
     private static final int SALT_BYTES = 16;
     private static final String NOT_RUNNING =
             "A running broker must check its settings itself, so --zookeeper works only while it is stopped.";
