@@ -63,7 +63,7 @@ final class ResponseWriter {
     }
 
     private static boolean acceptsGzip(String encodings) {
-        return encodings != null && encodings.contains("gzip") && !encodings.contains("gzip;q=0");
+        return encodings != null && encodings.contains("gzip") && !encodings.matches(".*gzip *; *q=0[.0]* *(,.*)?");
     }
 
     /** Sends the response. Call once, on any thread. */

@@ -189,6 +189,13 @@ class HttpServerTest {
     }
 
     @Test
+    void shouldTakeOnlyTheWeightZeroForARefusalOfGzip() throws IOException {
+        String request = "GET /one HTTP/1.0\r\nAccept-Encoding: gzip;q=%s, br\r\n\r\n";
+        assertTrue(exchange(request.formatted("0.8")).contains("content-encoding: gzip"));
+        assertTrue(exchange(request.formatted("0.0")).endsWith("GET /one false\n"));
+    }
+
+    @Test
     void shouldSendLongResponsesCompletely() throws IOException {
         String response = exchange("GET /long HTTP/1.0\r\n\r\n");
         assertEquals(LONG_RESPONSE_PARTS * PART.length(), response.length() - response.indexOf("\r\n\r\n") - 4);
