@@ -24,9 +24,9 @@ import java.util.TreeSet;
 final class BrokerRequests {
     private final BrokerChannel channel;
     private final TermContext term;
-    private final UnansweredRequests unanswered;
+    private final OutstandingRequests unanswered;
 
-    BrokerRequests(BrokerChannel channel, TermContext term, UnansweredRequests unanswered) {
+    BrokerRequests(BrokerChannel channel, TermContext term, OutstandingRequests unanswered) {
         this.unanswered = unanswered;
         this.channel = channel;
         this.term = term;

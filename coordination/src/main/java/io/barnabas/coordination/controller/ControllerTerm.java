@@ -153,7 +153,7 @@ final class ControllerTerm {
         dropTasks();
         LoadedTerm current = new LoadedTerm(generation);
         term = current;
-        UnansweredRequests unanswered = new UnansweredRequests();
+        OutstandingRequests unanswered = new OutstandingRequests();
         requests = new BrokerRequests(dependencies.channel(), current, unanswered);
         pacer = new FullStatePacer(current, unanswered, this::onStalled);
         ClusterReader reader = new ClusterReader(

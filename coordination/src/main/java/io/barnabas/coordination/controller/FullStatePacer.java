@@ -34,7 +34,7 @@ final class FullStatePacer {
     private static final int MIN_WAVE_SIZE = 2;
 
     private final TermContext term;
-    private final UnansweredRequests unanswered;
+    private final OutstandingRequests unanswered;
     private final IntConsumer onStalled;
     private int waves;
     private int timedWave = -1;
@@ -46,7 +46,7 @@ final class FullStatePacer {
      *
      * @param onStalled gets the id of a broker whose requests must be dropped to free memory
      */
-    FullStatePacer(TermContext term, UnansweredRequests unanswered, IntConsumer onStalled) {
+    FullStatePacer(TermContext term, OutstandingRequests unanswered, IntConsumer onStalled) {
         this.term = term;
         this.unanswered = unanswered;
         this.onStalled = onStalled;

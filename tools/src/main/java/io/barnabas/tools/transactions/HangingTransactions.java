@@ -96,7 +96,7 @@ final class HangingTransactions {
         }
         List<String> topics = topic != null
                 ? List.of(topic)
-                : new ArrayList<>(Answers.of(admin.listTopics(true), "Failed to list topics")
+                : new ArrayList<>(Responses.of(admin.listTopics(true), "Failed to list topics")
                         .keySet());
         List<TopicPartition> partitions = new ArrayList<>();
         for (int from = 0; from < topics.size(); from += MOST_AT_ONCE) {
@@ -104,7 +104,7 @@ final class HangingTransactions {
             String failed = "Failed to describe " + some.size() + " topics";
             for (CompletableFuture<TopicDescription> each :
                     admin.describeTopics(some).values()) {
-                TopicDescription description = Answers.of(each, failed);
+                TopicDescription description = Responses.of(each, failed);
                 for (TopicPartitionInfo info : description.partitions()) {
                     if (broker == null || hasReplica(info)) {
                         partitions.add(new TopicPartition(description.name(), info.partition()));
@@ -136,7 +136,7 @@ final class HangingTransactions {
                             : admin.describeProducersOn(broker, some, CallOptions.DEFAULT))
                     .forEach((partition, answer) -> inApachesOrder.put(new Hashed(partition), answer));
             for (Map.Entry<Hashed, CompletableFuture<List<ProducerState>>> each : inApachesOrder.entrySet()) {
-                for (ProducerState producer : Answers.of(each.getValue(), failed)) {
+                for (ProducerState producer : Responses.of(each.getValue(), failed)) {
                     if (producer.currentTransactionStartOffset() >= 0
                             && nowMs - producer.lastTimestamp() > olderThanMs) {
                         found.add(new Open(each.getKey().partition(), producer));
@@ -165,7 +165,7 @@ final class HangingTransactions {
     private Map<Long, String> idsOf(Set<Long> producers) throws InterruptedException {
         ListTransactionsOptions theirs = new ListTransactionsOptions(Set.of(), producers, -1);
         Map<Long, String> ids = new HashMap<>();
-        for (List<TransactionListing> ofBroker : Answers.of(
+        for (List<TransactionListing> ofBroker : Responses.of(
                         admin.listTransactions(theirs),
                         "Failed to list transactions for " + producers.size() + " producers")
                 .values()) {
@@ -187,7 +187,7 @@ final class HangingTransactions {
                 found.put(each.getKey(), each.getValue().get());
             } catch (ExecutionException e) {
                 if (Errors.forException(e) != Errors.TRANSACTIONAL_ID_NOT_FOUND) {
-                    throw Answers.failure("Failed to describe " + ids.size() + " transactions", e.getCause());
+                    throw Responses.failure("Failed to describe " + ids.size() + " transactions", e.getCause());
                 }
             }
         }

@@ -34,7 +34,7 @@ final class TransactionQueries {
     void list(long durationMs) throws InterruptedException {
         ListTransactionsOptions options = new ListTransactionsOptions(Set.of(), Set.of(), durationMs);
         Map<Integer, List<TransactionListing>> listings =
-                Answers.of(admin.listTransactions(options), "Failed to list transactions");
+                Responses.of(admin.listTransactions(options), "Failed to list transactions");
         Table table = new Table("TransactionalId", "Coordinator", "ProducerId", "TransactionState");
         listings.forEach((broker, ofBroker) -> {
             for (TransactionListing each : ofBroker) {
@@ -45,7 +45,7 @@ final class TransactionQueries {
     }
 
     void describe(String id, long nowMs) throws InterruptedException {
-        TransactionDescription found = Answers.of(
+        TransactionDescription found = Responses.of(
                 admin.describeTransactions(List.of(id)).get(id),
                 "Failed to describe transaction state of transactional-id `" + id + "`");
         long startMs = found.transactionStartTimeMs();
@@ -82,7 +82,7 @@ final class TransactionQueries {
         Map<TopicPartition, CompletableFuture<List<ProducerState>>> answers = ofBroker
                 ? admin.describeProducersOn(broker, List.of(partition), CallOptions.DEFAULT)
                 : admin.describeProducers(List.of(partition), CallOptions.DEFAULT);
-        List<ProducerState> producers = Answers.of(
+        List<ProducerState> producers = Responses.of(
                 answers.get(partition),
                 "Failed to describe producers for partition " + partition + " on "
                         + (ofBroker ? "broker " + broker : "leader"));
@@ -107,12 +107,12 @@ final class TransactionQueries {
     }
 
     void abort(AbortTransactionSpec spec) throws InterruptedException {
-        Answers.of(admin.abortTransaction(spec, CallOptions.DEFAULT), "Failed to abort transaction " + spec);
+        Responses.of(admin.abortTransaction(spec, CallOptions.DEFAULT), "Failed to abort transaction " + spec);
     }
 
     /** Asks the leader for the open transaction that starts at the offset. */
     AbortTransactionSpec startingAt(TopicPartition partition, long startOffset) throws InterruptedException {
-        List<ProducerState> producers = Answers.of(
+        List<ProducerState> producers = Responses.of(
                 admin.describeProducers(List.of(partition), CallOptions.DEFAULT).get(partition),
                 "Failed to validate producer state for partition " + partition);
         for (ProducerState each : producers) {

@@ -85,7 +85,7 @@ public final class TransactionsCommand extends AdminTool {
         try {
             return connect(bootstrapServer, commandConfig, null);
         } catch (IOException e) {
-            throw Answers.failure("Failed to load admin client properties", e);
+            throw Responses.failure("Failed to load admin client properties", e);
         }
     }
 

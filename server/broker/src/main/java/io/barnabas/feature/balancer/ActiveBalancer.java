@@ -17,7 +17,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.store.MetadataStoreException;
-import io.barnabas.feature.balancer.Reports.Preview;
+import io.barnabas.feature.balancer.DescribeBalancerMessages.Preview;
 import io.barnabas.feature.balancer.rules.Plan;
 import io.barnabas.feature.balancer.rules.Planner;
 import io.barnabas.feature.balancer.rules.Snapshot;
@@ -202,7 +202,7 @@ final class ActiveBalancer {
         Task task = stored.orders().task();
         Plan plan = plan(survey, goalsOf(task));
         begun = isBegun() && !survey.obstacles().isEmpty();
-        notes = Reports.notesOf(survey, plan);
+        notes = DescribeBalancerMessages.notesOf(survey, plan);
         // kafka-balance.sh checks the result of a task with a plan, which must not be older than this one.
         preview = null;
         obstacles = survey.obstacles();
@@ -377,7 +377,7 @@ final class ActiveBalancer {
                 .setDrained(List.copyOf(orders.drained()))
                 .setWaiting(waiting())
                 .setNotes(notes);
-        return Reports.addProgress(status, runner, overrides, loop.nowMs());
+        return DescribeBalancerMessages.addProgress(status, runner, overrides, loop.nowMs());
     }
 
     private List<String> waiting() {

@@ -14,11 +14,11 @@ import java.util.concurrent.CompletableFuture;
 /** Encryption at rest. It is created before the logs load, because a log needs its keys then. */
 public final class EncryptionFeature implements Feature {
     private final StorageContext context;
-    private final Encryption encryption;
+    private final EncryptionReconciler encryption;
 
     public EncryptionFeature(StorageContext context) {
         this.context = context;
-        this.encryption = new Encryption(context.keys(), context.rewrites(), context.metrics());
+        this.encryption = new EncryptionReconciler(context.keys(), context.rewrites(), context.metrics());
     }
 
     @Override

@@ -22,10 +22,10 @@ import java.util.function.Predicate;
 
 /** Handles DescribeEncryption and RewrapKeys. */
 public final class EncryptionHandlers {
-    private final Encryption encryption;
+    private final EncryptionReconciler encryption;
     private final Executor slowWork;
 
-    private EncryptionHandlers(Encryption encryption, Executor slowWork) {
+    private EncryptionHandlers(EncryptionReconciler encryption, Executor slowWork) {
         this.encryption = encryption;
         this.slowWork = slowWork;
     }
@@ -35,7 +35,7 @@ public final class EncryptionHandlers {
      *
      * @param slowWork may wait for the master key
      */
-    public static List<RequestHandler<?>> of(Encryption encryption, Executor slowWork) {
+    public static List<RequestHandler<?>> of(EncryptionReconciler encryption, Executor slowWork) {
         EncryptionHandlers handlers = new EncryptionHandlers(encryption, slowWork);
         return List.of(
                 new PrivateHandler<>(

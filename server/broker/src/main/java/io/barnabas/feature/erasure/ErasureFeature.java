@@ -11,11 +11,11 @@ import java.util.concurrent.CompletableFuture;
 /** Erasure of records by their keys. It is created before the logs load, because a replica that was away erases then. */
 public final class ErasureFeature implements Feature {
     private final StorageContext context;
-    private final Erasures erasures;
+    private final ErasureRunner erasures;
 
     public ErasureFeature(StorageContext context) {
         this.context = context;
-        this.erasures = new Erasures(
+        this.erasures = new ErasureRunner(
                 context.brokerId(),
                 context.coordination().erasureStore(),
                 context.rewrites(),

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * Serves the clients' requests about erasures. The caller has checked their permissions. Thread-safe. Refusals are {@link ApiException}s.
  */
 public final class ErasureRequests {
-    private static final Logger LOG = LoggerFactory.getLogger(Erasures.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ErasureRunner.class);
     private static final int MAX_TOPICS = 100;
     /** The most partitions of one erasure. The receipts of one broker must fit into a znode. */
     private static final int MAX_PARTITIONS = 10_000;
@@ -49,11 +49,11 @@ public final class ErasureRequests {
 
     private static final int PREVIEW_BYTES = 16 * 1024 * 1024;
 
-    private final Erasures erasures;
+    private final ErasureRunner erasures;
     private final ErasureStore store;
     private final LogRewrites rewrites;
 
-    public ErasureRequests(Erasures erasures, LogRewrites rewrites) {
+    public ErasureRequests(ErasureRunner erasures, LogRewrites rewrites) {
         this.erasures = erasures;
         this.store = erasures.store();
         this.rewrites = rewrites;

@@ -62,7 +62,7 @@ final class ReplicaFetcher {
     private final FetcherLogger log;
     private final FetcherMeters meters;
     private final FetchSessionClient session;
-    private final LeaderQuestions questions;
+    private final LeaderOffsetRequests questions;
 
     /** All partitions of this fetcher, fetched or not; by topic id or name, then index. */
     private final Map<Object, Map<Integer, FollowedPartition>> byTopic = new LinkedHashMap<>();
@@ -99,7 +99,7 @@ final class ReplicaFetcher {
         this.link = link;
         this.log = log;
         this.session = new FetchSessionClient(config);
-        this.questions = new LeaderQuestions(config);
+        this.questions = new LeaderOffsetRequests(config);
     }
 
     FetcherVersions versions() {
@@ -277,7 +277,7 @@ final class ReplicaFetcher {
     /**
      * Handles the response to OffsetForLeaderEpoch or ListOffsets.
      */
-    private final class AnswerHandler implements ResponseHandler, LeaderQuestions.Answers {
+    private final class AnswerHandler implements ResponseHandler, LeaderOffsetRequests.Answers {
         @Override
         public void onResponse(ApiMessage response, Runnable release) {
             beginApplying(release);

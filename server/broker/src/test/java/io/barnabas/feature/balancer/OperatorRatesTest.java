@@ -116,7 +116,7 @@ class OperatorRatesTest {
         // Given
         set(ConfigEntity.broker(1), sender == null ? Map.of() : Map.of(LEADER_RATE, sender));
         set(ConfigEntity.broker(2), receiver == null ? Map.of() : Map.of(FOLLOWER_RATE, receiver));
-        Reports.Preview preview = new Reports.Preview(
+        DescribeBalancerMessages.Preview preview = new DescribeBalancerMessages.Preview(
                 List.of(Moves.move(0, 8_000, List.of(1), List.of(2))), List.of(), List.of(), List.of());
 
         // When

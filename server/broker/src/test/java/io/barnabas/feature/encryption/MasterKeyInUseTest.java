@@ -51,7 +51,7 @@ class MasterKeyInUseTest {
     private ManualScheduler thread;
     private Metrics metrics;
     private RewrittenLogs logs;
-    private Encryption encryption;
+    private EncryptionReconciler encryption;
 
     @BeforeEach
     void write(@TempDir Path root) throws IOException {
@@ -72,7 +72,7 @@ class MasterKeyInUseTest {
         thread = new ManualScheduler();
         metrics = new Metrics();
         LogRewrites rewrites = new LogRewrites(logs.manager, logs.rewriter, thread, time);
-        encryption = new Encryption(logs.ring, rewrites, metrics);
+        encryption = new EncryptionReconciler(logs.ring, rewrites, metrics);
         encryption.load(zooKeeper).join();
         logs.load();
         rewrites.start();

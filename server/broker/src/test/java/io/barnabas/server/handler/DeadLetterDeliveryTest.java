@@ -13,7 +13,7 @@ import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.Header;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.common.record.Records;
-import io.barnabas.feature.share.rules.delivery.GivenUp;
+import io.barnabas.feature.share.rules.delivery.PendingDeadLetter;
 import io.barnabas.feature.share.rules.state.DeliveryState;
 import io.barnabas.feature.share.rules.state.StateBatch;
 import io.barnabas.metadata.ConfigEntity;
@@ -177,8 +177,8 @@ class DeadLetterDeliveryTest extends ShareDeliveryFixture {
         a.fetch(500);
 
         a.acknowledge(0, 0, REJECT);
-        CompletableFuture<Integer> attempt =
-                deadLetterWriter.write("g", broker.replicaManager.partition("t", 0), List.of(new GivenUp(0, 1, true)));
+        CompletableFuture<Integer> attempt = deadLetterWriter.write(
+                "g", broker.replicaManager.partition("t", 0), List.of(new PendingDeadLetter(0, 1, true)));
 
         String warning = assertThrows(CompletionException.class, attempt::join).getMessage();
         assertTrue(warning.contains("kafka-encryption.sh --enable --topic dlq.t"), warning);

@@ -48,7 +48,7 @@ public final class PermissionMatrix {
             "both_GroupDescribe_TopicDescribe");
 
     private final RecordedRequests requests;
-    private final RecordedAnswers answers;
+    private final RecordedResponses answers;
 
     /** Sends a request in the name of a client. */
     @FunctionalInterface
@@ -62,7 +62,7 @@ public final class PermissionMatrix {
         Map<String, Uuid> ids = new LinkedHashMap<>(topicIds);
         ids.put("unknown-id", new Uuid(8, 8));
         this.requests = new RecordedRequests(ids);
-        this.answers = new RecordedAnswers(ids);
+        this.answers = new RecordedResponses(ids);
     }
 
     /** The permissions of a client, for a broker with an authorizer. */

@@ -68,9 +68,9 @@ public final class ConnectorsPage implements Page {
         }
         try {
             List<ConnectorRow> rows = new ArrayList<>();
-            new TreeMap<>(Answers.object(connect.get("/connectors?expand=status")))
-                    .forEach((name, connector) -> rows.add(
-                            row(name, Answers.object(Answers.object(connector).get("status")))));
+            new TreeMap<>(JsonValues.object(connect.get("/connectors?expand=status")))
+                    .forEach((name, connector) -> rows.add(row(
+                            name, JsonValues.object(JsonValues.object(connector).get("status")))));
             return new Connectors(true, actions, "", rows);
         } catch (IOException e) {
             return new Connectors(true, actions, e.getMessage(), List.of());
@@ -78,19 +78,20 @@ public final class ConnectorsPage implements Page {
     }
 
     private static ConnectorRow row(String name, Map<String, Object> status) {
-        Map<String, Object> connector = Answers.object(status.get("connector"));
-        List<Map<String, Object>> tasks =
-                Answers.list(status.get("tasks")).stream().map(Answers::object).toList();
+        Map<String, Object> connector = JsonValues.object(status.get("connector"));
+        List<Map<String, Object>> tasks = JsonValues.list(status.get("tasks")).stream()
+                .map(JsonValues::object)
+                .toList();
         List<String> failures = new ArrayList<>();
         addFailure("", connector, failures);
-        tasks.forEach(task -> addFailure("Task " + Answers.text(task, "id") + ": ", task, failures));
+        tasks.forEach(task -> addFailure("Task " + JsonValues.text(task, "id") + ": ", task, failures));
         long running = tasks.stream()
-                .filter(task -> RUNNING.equals(Answers.text(task, "state")))
+                .filter(task -> RUNNING.equals(JsonValues.text(task, "state")))
                 .count();
-        String state = Answers.text(connector, "state");
+        String state = JsonValues.text(connector, "state");
         return new ConnectorRow(
                 name,
-                Answers.text(status, "type"),
+                JsonValues.text(status, "type"),
                 state,
                 state.equals(RUNNING) && running == tasks.size(),
                 running + " of " + tasks.size(),
@@ -98,7 +99,7 @@ public final class ConnectorsPage implements Page {
     }
 
     private static void addFailure(String part, Map<String, Object> status, List<String> failures) {
-        String trace = Answers.text(status, "trace");
+        String trace = JsonValues.text(status, "trace");
         if (!trace.isEmpty()) {
             failures.add(part + UrlSecrets.hide(trace.lines().findFirst().orElse("")));
         }

@@ -57,7 +57,7 @@ final class RestSource implements JsonSource {
             if (answer.status() == HttpURLConnection.HTTP_OK) {
                 return json;
             }
-            String message = Answers.text(Answers.object(json), "message");
+            String message = JsonValues.text(JsonValues.object(json), "message");
             if (!message.isEmpty()) {
                 throw new IOException(name + " refuses the request: " + message);
             }

@@ -103,29 +103,29 @@ public final class SubjectPage implements Page {
     private Subject subject(String name, String wanted) throws IOException {
         String encoded = URLEncoder.encode(name, UTF_8).replace("+", "%20");
         String versions = "/subjects/" + encoded + "/versions";
-        Map<String, Object> schema = Answers.object(
+        Map<String, Object> schema = JsonValues.object(
                 registry.get(versions + "/" + (wanted.isEmpty() ? LATEST : URLEncoder.encode(wanted, UTF_8))));
-        String shown = Answers.text(schema, VERSION);
+        String shown = JsonValues.text(schema, VERSION);
         List<VersionLink> links = new ArrayList<>();
-        for (String version : Answers.strings(registry.get(versions))) {
+        for (String version : JsonValues.strings(registry.get(versions))) {
             links.add(new VersionLink(version, address(name, version), version.equals(shown)));
         }
         Collections.reverse(links);
-        Map<String, Object> config = Answers.object(registry.get("/config/" + encoded + "?defaultToGlobal=true"));
-        String text = Answers.text(schema, "schema");
+        Map<String, Object> config = JsonValues.object(registry.get("/config/" + encoded + "?defaultToGlobal=true"));
+        String text = JsonValues.text(schema, "schema");
         String json = JsonText.format(text);
-        String type = Answers.text(schema, "schemaType");
+        String type = JsonValues.text(schema, "schemaType");
         return new Subject(
                 name,
                 "",
                 links,
-                Answers.text(schema, "id"),
+                JsonValues.text(schema, "id"),
                 type.isEmpty() ? "AVRO" : type,
-                Answers.text(config, "compatibilityLevel"),
-                Answers.list(schema.get("references")).stream()
-                        .map(Answers::object)
-                        .map(reference -> Answers.text(reference, "name") + ": " + Answers.text(reference, SUBJECT)
-                                + " " + Answers.text(reference, VERSION))
+                JsonValues.text(config, "compatibilityLevel"),
+                JsonValues.list(schema.get("references")).stream()
+                        .map(JsonValues::object)
+                        .map(reference -> JsonValues.text(reference, "name") + ": "
+                                + JsonValues.text(reference, SUBJECT) + " " + JsonValues.text(reference, VERSION))
                         .toList(),
                 json == null ? text : json);
     }

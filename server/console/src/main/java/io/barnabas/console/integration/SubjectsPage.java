@@ -52,7 +52,7 @@ public final class SubjectsPage implements Page {
         }
         String wanted = search.toLowerCase(Locale.ROOT);
         try {
-            List<String> found = Answers.strings(registry.get("/subjects")).stream()
+            List<String> found = JsonValues.strings(registry.get("/subjects")).stream()
                     .filter(name -> name.toLowerCase(Locale.ROOT).contains(wanted))
                     .filter(name -> SubjectPage.isVisible(name, user))
                     .sorted()

@@ -37,7 +37,7 @@ public final class OverviewPage implements Page {
 
     private final BrokerView broker;
     private final LeaderlessProblems leaderless;
-    private final LeaderAnswers leaders;
+    private final LeaderHealthCheck leaders;
     private final ReportedProblems reported;
     private final EncryptionProblems encryption;
     private final BalancerClient balancer;
@@ -68,7 +68,7 @@ public final class OverviewPage implements Page {
             Templates templates) {
         this.broker = broker;
         this.leaderless = new LeaderlessProblems(brokers, broker.storedElection());
-        this.leaders = new LeaderAnswers(brokers, broker.time());
+        this.leaders = new LeaderHealthCheck(brokers, broker.time());
         this.reported = new ReportedProblems(brokers);
         this.encryption = new EncryptionProblems(
                 new EncryptionClient(brokers, broker.broker().metadataCache()::image), broker.metrics());

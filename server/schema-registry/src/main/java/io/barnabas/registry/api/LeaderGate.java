@@ -68,7 +68,7 @@ final class LeaderGate {
                 throw new RegistryException(RegistryError.FORWARDING_FAILED, "The leader has changed. Try again.");
             }
             try {
-                Answer answer = forward(call.request(), leader);
+                ApiResponse answer = forward(call.request(), leader);
                 catchUp();
                 return answer;
             } catch (IOException e) {
@@ -91,7 +91,7 @@ final class LeaderGate {
         }
     }
 
-    private Answer forward(Request request, Leader leader) throws IOException {
+    private ApiResponse forward(Request request, Leader leader) throws IOException {
         HttpRequest.Builder copy = HttpRequest.newBuilder(
                         URI.create(leader.identity().url() + request.uri()))
                 .method(request.method(), BodyPublishers.ofByteArray(request.content()))
@@ -107,7 +107,7 @@ final class LeaderGate {
                         BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(bytes ->
                                 content.write(bytes, 0, Math.min(bytes.length, MAX_ANSWER_BYTES - content.size())))));
         try {
-            return new Answer(await(response, leader).statusCode(), out -> {
+            return new ApiResponse(await(response, leader).statusCode(), out -> {
                 content.writeTo(out);
                 return false;
             });

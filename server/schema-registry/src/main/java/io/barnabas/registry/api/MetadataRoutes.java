@@ -14,13 +14,13 @@ final class MetadataRoutes {
     }
 
     void addTo(Router router) {
-        router.add("GET", "/", call -> Answer.json(SchemaJson.object()));
-        router.add("POST", "/", call -> Answer.json(SchemaJson.object()));
-        router.add("GET", "/v1/metadata/id", call -> Answer.json(id()));
+        router.add("GET", "/", call -> ApiResponse.json(SchemaJson.object()));
+        router.add("POST", "/", call -> ApiResponse.json(SchemaJson.object()));
+        router.add("GET", "/v1/metadata/id", call -> ApiResponse.json(id()));
         router.add(
                 "GET",
                 "/v1/metadata/version",
-                call -> Answer.json(SchemaJson.object().put("version", AppInfo.barnabasVersion())));
+                call -> ApiResponse.json(SchemaJson.object().put("version", AppInfo.barnabasVersion())));
     }
 
     private ObjectNode id() {

@@ -76,10 +76,10 @@ final class RegistrySite implements Site, AutoCloseable {
 
     @Override
     public Response refusal(int status, String message) {
-        return response(Answer.error(status, status, message), TYPES.get(0));
+        return response(ApiResponse.error(status, status, message), TYPES.get(0));
     }
 
-    private Response response(Answer answer, String type) {
+    private Response response(ApiResponse answer, String type) {
         return new Response(answer.status(), type, headers.at(Instant.now()), answer.body());
     }
 
@@ -111,25 +111,26 @@ final class RegistrySite implements Site, AutoCloseable {
         return response(answer(request), type);
     }
 
-    private Answer answer(Request request) {
+    private ApiResponse answer(Request request) {
         try {
             return router.handle(request);
         } catch (RegistryException e) {
-            return Answer.error(e.error(), e.getMessage());
+            return ApiResponse.error(e.error(), e.getMessage());
         } catch (TimeoutException e) {
-            return Answer.error(RegistryError.TIMED_OUT, "The operation timed out: " + e.getMessage());
+            return ApiResponse.error(RegistryError.TIMED_OUT, "The operation timed out: " + e.getMessage());
         } catch (ApiException e) {
             return e.error() == Errors.MESSAGE_TOO_LARGE || e.error() == Errors.RECORD_LIST_TOO_LARGE
-                    ? Answer.error(
+                    ? ApiResponse.error(
                             RegistryError.SCHEMA_TOO_LARGE, "The schema is larger than the topic's max.message.bytes")
-                    : Answer.error(RegistryError.STORE_ERROR, "Error in the backend data store: " + e.getMessage());
+                    : ApiResponse.error(
+                            RegistryError.STORE_ERROR, "Error in the backend data store: " + e.getMessage());
         } catch (IllegalArgumentException e) {
-            return Answer.error(RegistryError.BAD_REQUEST, "Invalid request: " + e.getMessage());
+            return ApiResponse.error(RegistryError.BAD_REQUEST, "Invalid request: " + e.getMessage());
         } catch (StackOverflowError e) {
-            return Answer.error(RegistryError.INVALID_SCHEMA, "The schema is nested too deeply");
+            return ApiResponse.error(RegistryError.INVALID_SCHEMA, "The schema is nested too deeply");
         } catch (RuntimeException | Error e) {
             LOG.error("The request {} {} failed", request.method(), request.path(), e);
-            return Answer.error(RegistryError.INTERNAL_SERVER_ERROR, "Internal Server Error");
+            return ApiResponse.error(RegistryError.INTERNAL_SERVER_ERROR, "Internal Server Error");
         }
     }
 

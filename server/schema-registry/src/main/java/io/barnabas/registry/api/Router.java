@@ -16,7 +16,7 @@ final class Router {
      */
     @FunctionalInterface
     interface Handler {
-        Answer handle(Call call);
+        ApiResponse handle(Call call);
     }
 
     private static final String ARGUMENT = "*";
@@ -73,7 +73,7 @@ final class Router {
      *
      * @throws RegistryException if there is no such route
      */
-    Answer handle(Request request) {
+    ApiResponse handle(Request request) {
         if (!isComplete) {
             throw new RegistryException(
                     RegistryError.STARTING, "The schema registry is starting. Try again in a second.");

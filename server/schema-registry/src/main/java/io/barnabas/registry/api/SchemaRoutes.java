@@ -37,10 +37,10 @@ final class SchemaRoutes {
         router.add(
                 "GET",
                 "/schemas/types",
-                call -> Answer.json(
+                call -> ApiResponse.json(
                         SchemaJson.array().add("JSON").add("PROTOBUF").add("AVRO")));
         router.add("GET", "/schemas/ids/*", this::byId);
-        router.add("GET", "/schemas/ids/*/schema", call -> Answer.text(view.text(call, schema(call))));
+        router.add("GET", "/schemas/ids/*/schema", call -> ApiResponse.text(view.text(call, schema(call))));
         router.add("GET", "/schemas/ids/*/subjects", this::subjects);
         router.add("GET", "/schemas/ids/*/versions", this::subjectVersions);
         router.add("GET", "/schemas/guids/*", this::byGuid);
@@ -48,13 +48,13 @@ final class SchemaRoutes {
         router.add("GET", "/contexts", this::contexts);
     }
 
-    private Answer contexts(Call call) {
+    private ApiResponse contexts(Call call) {
         ArrayNode names = SchemaJson.array();
         call.page(store.read(RegistryState::contexts)).forEach(names::add);
-        return Answer.json(names);
+        return ApiResponse.json(names);
     }
 
-    private Answer list(Call call) {
+    private ApiResponse list(Call call) {
         boolean includeDeleted = call.flag("deleted");
         boolean onlyLatest = call.flag("latestOnly");
         List<SchemaVersion> found = new ArrayList<>();
@@ -81,7 +81,7 @@ final class SchemaRoutes {
                     .forEach(alias -> element.withArrayProperty("aliases").add(alias.toString()));
             json.add(element);
         }
-        return Answer.json(json);
+        return ApiResponse.json(json);
     }
 
     /**
@@ -117,14 +117,14 @@ final class SchemaRoutes {
         return schemas.byGuid(Guids.parse(text).orElseThrow(() -> RegistryException.schemaNotFound(text)));
     }
 
-    private Answer byGuid(Call call) {
+    private ApiResponse byGuid(Call call) {
         // A GUID does not tell the client in which context to look for the references.
         SchemaVersion version = SchemaView.qualified(versionsOfGuid(call).get(0));
-        return Answer.json(view.json(call, version, SchemaJson::withoutSubject));
+        return ApiResponse.json(view.json(call, version, SchemaJson::withoutSubject));
     }
 
-    private Answer idsOfGuid(Call call) {
-        return Answer.json(SchemaJson.array()
+    private ApiResponse idsOfGuid(Call call) {
+        return ApiResponse.json(SchemaJson.array()
                 .addAll(versionsOfGuid(call).stream()
                         .map(version -> SchemaJson.object()
                                 .put("context", version.subject().context())
@@ -133,13 +133,13 @@ final class SchemaRoutes {
                         .toList()));
     }
 
-    private Answer byId(Call call) {
+    private ApiResponse byId(Call call) {
         SchemaVersion schema = schema(call);
         ObjectNode json = view.json(call, schema, SchemaJson::withoutSubject);
         if (call.flag("fetchMaxId")) {
             json.put("maxId", schemas.maxId(schema.subject()));
         }
-        return Answer.json(json);
+        return ApiResponse.json(json);
     }
 
     private List<SchemaVersion> visible(Call call) {
@@ -149,21 +149,21 @@ final class SchemaRoutes {
                 .toList();
     }
 
-    private Answer subjects(Call call) {
+    private ApiResponse subjects(Call call) {
         ArrayNode names = SchemaJson.array();
         call.page(visible(call).stream()
                         .map(version -> version.subject().toString())
                         .distinct()
                         .toList())
                 .forEach(names::add);
-        return Answer.json(names);
+        return ApiResponse.json(names);
     }
 
-    private Answer subjectVersions(Call call) {
+    private ApiResponse subjectVersions(Call call) {
         ArrayNode json = SchemaJson.array();
         for (SchemaVersion version : call.page(visible(call))) {
             json.addObject().put("subject", version.subject().toString()).put("version", version.version());
         }
-        return Answer.json(json);
+        return ApiResponse.json(json);
     }
 }

@@ -19,27 +19,31 @@ final class SettingRoutes {
     void addTo(Router router) {
         for (String scope : new String[] {"", "/*"}) {
             router.add(
-                    "GET", "/config" + scope, call -> Answer.json(settings.config(call.scope(), call.flag(INHERIT))));
+                    "GET",
+                    "/config" + scope,
+                    call -> ApiResponse.json(settings.config(call.scope(), call.flag(INHERIT))));
             router.add("PUT", "/config" + scope, leader.only(this::changeConfig));
             router.add(
-                    "DELETE", "/config" + scope, leader.only(call -> Answer.json(settings.deleteConfig(call.scope()))));
+                    "DELETE",
+                    "/config" + scope,
+                    leader.only(call -> ApiResponse.json(settings.deleteConfig(call.scope()))));
             router.add("GET", "/mode" + scope, call -> mode(settings.mode(call.scope(), call.flag(INHERIT))));
             router.add("PUT", "/mode" + scope, leader.only(this::changeMode));
             router.add("DELETE", "/mode" + scope, leader.only(call -> mode(settings.deleteMode(call.scope()))));
         }
     }
 
-    private Answer changeConfig(Call call) {
-        return Answer.json(settings.changeConfig(call.scope(), call.content()));
+    private ApiResponse changeConfig(Call call) {
+        return ApiResponse.json(settings.changeConfig(call.scope(), call.content()));
     }
 
-    private Answer changeMode(Call call) {
+    private ApiResponse changeMode(Call call) {
         ObjectNode request = call.content();
         settings.changeMode(call.scope(), request.path("mode").asText(null), call.flag("force"));
-        return Answer.json(request.retain("mode"));
+        return ApiResponse.json(request.retain("mode"));
     }
 
-    private static Answer mode(Mode mode) {
-        return Answer.json(SchemaJson.object().put("mode", mode.name()));
+    private static ApiResponse mode(Mode mode) {
+        return ApiResponse.json(SchemaJson.object().put("mode", mode.name()));
     }
 }

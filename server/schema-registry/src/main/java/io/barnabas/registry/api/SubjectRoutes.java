@@ -48,7 +48,7 @@ final class SubjectRoutes {
         router.add("POST", "/subjects/*/versions", this::register);
         router.add("GET", "/subjects/*/versions/*", call -> answer(call, version(call)));
         router.add("DELETE", "/subjects/*/versions/*", leader.only(this::deleteVersion));
-        router.add("GET", "/subjects/*/versions/*/schema", call -> Answer.text(view.text(call, version(call))));
+        router.add("GET", "/subjects/*/versions/*/schema", call -> ApiResponse.text(view.text(call, version(call))));
         router.add("GET", "/subjects/*/versions/*/referencedby", this::referencedBy);
         router.add("POST", "/subjects/*/versions/*/tags", leader.only(this::changeTags));
         router.add("GET", "/subjects/*/metadata", this::latestWithMetadata);
@@ -60,8 +60,8 @@ final class SubjectRoutes {
         return settings.resolveAlias(call.subject());
     }
 
-    private Answer answer(Call call, SchemaVersion version) {
-        return Answer.json(view.json(call, version, SchemaJson::of));
+    private ApiResponse answer(Call call, SchemaVersion version) {
+        return ApiResponse.json(view.json(call, version, SchemaJson::of));
     }
 
     private static Predicate<SchemaVersion> visible(Call call) {
@@ -70,7 +70,7 @@ final class SubjectRoutes {
         return version -> onlyDeleted ? version.isDeleted() : includeDeleted || !version.isDeleted();
     }
 
-    private Answer list(Call call) {
+    private ApiResponse list(Call call) {
         boolean hasPrefix = call.request().parameters().containsKey("subjectPrefix");
         String prefix = hasPrefix || call.context() != null ? call.request().parameter("subjectPrefix") : ":*:";
         Predicate<Subject> isWanted = SchemaRoutes.startingWith(call, prefix);
@@ -83,10 +83,10 @@ final class SubjectRoutes {
                         .map(Subject::toString)
                         .toList())
                 .forEach(names::add);
-        return Answer.json(names);
+        return ApiResponse.json(names);
     }
 
-    private Answer versions(Call call) {
+    private ApiResponse versions(Call call) {
         List<SchemaVersion> found = store.read(state -> state.select(subject(call), visible(call)));
         if (found.isEmpty()) {
             // Another registry may have written it a moment ago.
@@ -98,21 +98,21 @@ final class SubjectRoutes {
         }
         ArrayNode numbers = SchemaJson.array();
         call.page(found).forEach(version -> numbers.add(version.version()));
-        return Answer.json(numbers);
+        return ApiResponse.json(numbers);
     }
 
     private SchemaVersion version(Call call) {
         return schemas.version(subject(call), call.version(), call.flag("deleted"));
     }
 
-    private Answer referencedBy(Call call) {
+    private ApiResponse referencedBy(Call call) {
         ArrayNode ids = SchemaJson.array();
         call.page(schemas.referencedBy(schemas.version(subject(call), call.version(), true)))
                 .forEach(ids::add);
-        return Answer.json(ids);
+        return ApiResponse.json(ids);
     }
 
-    private Answer latestWithMetadata(Call call) {
+    private ApiResponse latestWithMetadata(Call call) {
         List<String> keys = call.parameters("key");
         List<String> values = call.parameters("value");
         if (keys.size() != values.size()) {
@@ -125,7 +125,7 @@ final class SubjectRoutes {
         return answer(call, schemas.latestWith(subject(call), properties, call.flag("deleted")));
     }
 
-    private Answer lookUp(Call call) {
+    private ApiResponse lookUp(Call call) {
         NewSchema schema = SchemaJson.read(call);
         boolean includeDeleted = call.flag("deleted");
         return answer(
@@ -134,7 +134,7 @@ final class SubjectRoutes {
                         .orElseThrow(() -> schemas.notFoundIn(subject(call), includeDeleted)));
     }
 
-    private Answer register(Call call) {
+    private ApiResponse register(Call call) {
         NewSchema schema = SchemaJson.read(call);
         return registrations
                 .existing(subject(call), schema)
@@ -142,22 +142,22 @@ final class SubjectRoutes {
                 .orElseGet(() -> leader.only(onLeader -> register(call, schema)).handle(call));
     }
 
-    private Answer changeTags(Call call) {
+    private ApiResponse changeTags(Call call) {
         Content old = version(call).content();
         int next = schemas.version(subject(call), Schemas.LATEST, true).version() + 1;
         return register(call, SchemaJson.readTagging(call.content(), old, next));
     }
 
-    private Answer register(Call call, NewSchema schema) {
+    private ApiResponse register(Call call, NewSchema schema) {
         return registered(call, schema, registrations.register(call.subject(), schema));
     }
 
     /**
      * Builds the response to a registration. It includes the schema if the registry may have added to it.
      */
-    private Answer registered(Call call, NewSchema schema, SchemaVersion version) {
+    private ApiResponse registered(Call call, NewSchema schema, SchemaVersion version) {
         ObjectNode json = SchemaJson.object().put("id", version.id());
-        return Answer.json(
+        return ApiResponse.json(
                 version.content().contract().equals(Contract.NONE)
                                 && schema.tags().isEmpty()
                         ? json.put("guid", version.guid().toString())
@@ -165,22 +165,22 @@ final class SubjectRoutes {
                                 .setAll(view.json(call, version, SchemaJson::withoutSubject)));
     }
 
-    private Answer deleteSubject(Call call) {
+    private ApiResponse deleteSubject(Call call) {
         ArrayNode numbers = SchemaJson.array();
         deletions.deleteSubject(subject(call), call.flag("permanent")).forEach(numbers::add);
-        return Answer.json(numbers);
+        return ApiResponse.json(numbers);
     }
 
-    private Answer deleteVersion(Call call) {
+    private ApiResponse deleteVersion(Call call) {
         int deleted = deletions.deleteVersion(subject(call), call.version(), call.flag("permanent"));
-        return Answer.text(Integer.toString(deleted));
+        return ApiResponse.text(Integer.toString(deleted));
     }
 
-    private Answer checkAll(Call call) {
+    private ApiResponse checkAll(Call call) {
         return check(call, schemas.liveVersions(subject(call)));
     }
 
-    private Answer checkOne(Call call) {
+    private ApiResponse checkOne(Call call) {
         int number = call.version();
         List<SchemaVersion> live = schemas.liveVersions(subject(call));
         if (number == Schemas.LATEST) {
@@ -194,7 +194,7 @@ final class SubjectRoutes {
         return check(call, named);
     }
 
-    private Answer check(Call call, List<SchemaVersion> previous) {
+    private ApiResponse check(Call call, List<SchemaVersion> previous) {
         boolean isVerbose = call.flag("verbose");
         List<String> reasons;
         try {
@@ -210,6 +210,6 @@ final class SubjectRoutes {
             ArrayNode messages = json.putArray("messages");
             reasons.forEach(messages::add);
         }
-        return Answer.json(json);
+        return ApiResponse.json(json);
     }
 }

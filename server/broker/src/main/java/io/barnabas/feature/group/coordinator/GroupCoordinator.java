@@ -27,7 +27,7 @@ import io.barnabas.server.coordinator.runtime.RecordSerde;
 import io.barnabas.server.coordinator.runtime.ShardResponses;
 import io.barnabas.server.coordinator.runtime.ShardSettings;
 import io.barnabas.server.coordinator.runtime.ShardThreads;
-import io.barnabas.server.coordinator.runtime.TransactionQuestion;
+import io.barnabas.server.coordinator.runtime.VerificationRequest;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.ReplicaManager;
 import java.util.ArrayList;
@@ -202,7 +202,7 @@ public final class GroupCoordinator {
      */
     public void runInTransaction(
             String groupId,
-            TransactionQuestion question,
+            VerificationRequest question,
             BiFunction<GroupCoordinatorShard, TransactionalProducer, CoordinatorResult> event,
             Consumer<Errors> refused) {
         if (active) {

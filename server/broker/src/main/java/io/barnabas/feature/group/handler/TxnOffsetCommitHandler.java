@@ -18,7 +18,7 @@ import io.barnabas.feature.group.coordinator.GroupCoordinator;
 import io.barnabas.feature.group.rules.common.AppendErrors;
 import io.barnabas.feature.group.rules.common.GroupRequest;
 import io.barnabas.metadata.MetadataImage;
-import io.barnabas.server.coordinator.runtime.TransactionQuestion;
+import io.barnabas.server.coordinator.runtime.VerificationRequest;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
@@ -147,7 +147,7 @@ public final class TxnOffsetCommitHandler implements RequestHandler<TxnOffsetCom
         GroupRequest from = GroupHandler.requestOf(context, coordinator);
         coordinator.runInTransaction(
                 request.groupId(),
-                new TransactionQuestion(
+                new VerificationRequest(
                         request.transactionalId(),
                         request.producerId(),
                         request.producerEpoch(),

@@ -12,7 +12,7 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.common.record.Records;
 import io.barnabas.feature.share.deadletter.DeadLetterTopics.Target;
-import io.barnabas.feature.share.rules.delivery.GivenUp;
+import io.barnabas.feature.share.rules.delivery.PendingDeadLetter;
 import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.PartitionLog;
@@ -46,7 +46,7 @@ final class DeadLetterBatch {
     private final Partition source;
     private final boolean isFromDeadLetterTopic;
     private final Target target;
-    private final List<GivenUp> records;
+    private final List<PendingDeadLetter> records;
     private final long nowMs;
     private final RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE);
     private int done;
@@ -62,7 +62,7 @@ final class DeadLetterBatch {
             Partition source,
             boolean isFromDeadLetterTopic,
             Target target,
-            List<GivenUp> records,
+            List<PendingDeadLetter> records,
             long nowMs) {
         this.groupId = groupId;
         this.source = source;
@@ -165,7 +165,7 @@ final class DeadLetterBatch {
      * dead letter itself.
      */
     private Header[] withOurs(Header... first) {
-        GivenUp record = records.get(done);
+        PendingDeadLetter record = records.get(done);
         List<Header> headers = new ArrayList<>(Arrays.asList(first));
         headers.add(header(PREFIX + "topic", source.topicPartition().topic()));
         headers.add(header(PREFIX + "partition", source.topicPartition().partition()));

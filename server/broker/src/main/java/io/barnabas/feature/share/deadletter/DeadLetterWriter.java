@@ -8,7 +8,7 @@ import io.barnabas.common.message.ProduceResponseData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
-import io.barnabas.feature.share.rules.delivery.GivenUp;
+import io.barnabas.feature.share.rules.delivery.PendingDeadLetter;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.TopicImage;
@@ -79,7 +79,8 @@ public final class DeadLetterWriter implements AutoCloseable {
      * @param records in ascending order
      * @return the number of records that may be archived. That is all of them if the group has no dead-letter topic any more
      */
-    public synchronized CompletableFuture<Integer> write(String groupId, Partition source, List<GivenUp> records) {
+    public synchronized CompletableFuture<Integer> write(
+            String groupId, Partition source, List<PendingDeadLetter> records) {
         String topic = groupConfigs.get(groupId, GroupConfigKey.DEAD_LETTER_TOPIC_NAME);
         if (topic.isEmpty()) {
             return CompletableFuture.completedFuture(records.size());
@@ -92,7 +93,8 @@ public final class DeadLetterWriter implements AutoCloseable {
         return written;
     }
 
-    private CompletableFuture<Integer> write(String groupId, Partition source, List<GivenUp> records, String topic) {
+    private CompletableFuture<Integer> write(
+            String groupId, Partition source, List<PendingDeadLetter> records, String topic) {
         return topics.resolve(topic, groupConfigs.get(groupId, GroupConfigKey.DEAD_LETTER_COPY_RECORD), levels.get())
                 .thenCompose(
                         target -> topics.checkSource(source.topicPartition().topic(), target)

@@ -11,11 +11,11 @@ import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.feature.group.rules.modern.ShareKey;
 import io.barnabas.feature.share.rules.delivery.AcknowledgeType;
 import io.barnabas.feature.share.rules.delivery.Acknowledgement;
+import io.barnabas.feature.share.rules.delivery.AcquireRequest;
 import io.barnabas.feature.share.rules.delivery.Acquisition;
 import io.barnabas.feature.share.rules.delivery.DeliveryLimits;
-import io.barnabas.feature.share.rules.delivery.Demand;
-import io.barnabas.feature.share.rules.delivery.GivenUp;
 import io.barnabas.feature.share.rules.delivery.InFlightRecords;
+import io.barnabas.feature.share.rules.delivery.PendingDeadLetter;
 import io.barnabas.feature.share.rules.state.ShareState;
 import io.barnabas.feature.share.rules.state.StateBatch;
 import io.barnabas.storage.log.FetchDataInfo;
@@ -142,7 +142,7 @@ public final class SharePartition {
      * @param minOneBatch whether the first batch may exceed {@code maxBytes}
      * @throws ApiException if the partition cannot be read
      */
-    public synchronized Delivery acquire(Demand demand, int maxBytes, boolean minOneBatch) {
+    public synchronized Delivery acquire(AcquireRequest demand, int maxBytes, boolean minOneBatch) {
         throwIfClosed();
         usedMs = services.nowMs();
         DeliveryLimits limits = limits();
@@ -155,7 +155,7 @@ public final class SharePartition {
         }
     }
 
-    private Delivery acquire(FetchDataInfo read, Demand demand, DeliveryLimits limits) {
+    private Delivery acquire(FetchDataInfo read, AcquireRequest demand, DeliveryLimits limits) {
         Acquisition acquisition = new Acquisition(records, demand, limits, usedMs);
         setAlarm(usedMs + limits.lockMs());
         try {
@@ -307,14 +307,14 @@ public final class SharePartition {
      */
     private synchronized void writeDeadLetters() {
         if (isOpen()) {
-            List<GivenUp> givenUp = records.givenUp(MAX_DEAD_LETTERS_PER_WRITE, limits());
+            List<PendingDeadLetter> givenUp = records.givenUp(MAX_DEAD_LETTERS_PER_WRITE, limits());
             stored().thenCompose(nothing -> services.deadLetters()
                             .write(key.groupId(), log.watch().partition(), givenUp))
                     .whenCompleteAsync((count, failure) -> onDeadLetters(givenUp, count, failure), services::execute);
         }
     }
 
-    private synchronized void onDeadLetters(List<GivenUp> givenUp, Integer written, Throwable failure) {
+    private synchronized void onDeadLetters(List<PendingDeadLetter> givenUp, Integer written, Throwable failure) {
         if (failure == null) {
             records.archive(givenUp.subList(0, written));
             archiving = false;

@@ -9,7 +9,7 @@ import io.barnabas.feature.share.delivery.Delivery;
 import io.barnabas.feature.share.delivery.ShareSession;
 import io.barnabas.feature.share.delivery.WaitingFetches;
 import io.barnabas.feature.share.handler.PartitionResult.Outcome;
-import io.barnabas.feature.share.rules.delivery.Demand;
+import io.barnabas.feature.share.rules.delivery.AcquireRequest;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.replica.RequestTimer;
 import java.util.List;
@@ -158,7 +158,7 @@ final class ShareFetch implements WaitingFetches.Fetch {
         for (PartitionResult result : results) {
             if (isReadable(result) && recordsLeft > 0 && (bytes == 0 || bytes < maxBytes)) {
                 boolean isExact = request.shareAcquireMode() == RECORD_LIMIT;
-                Demand demand = new Demand(session, (int) recordsLeft, isExact, request.batchSize());
+                AcquireRequest demand = new AcquireRequest(session, (int) recordsLeft, isExact, request.batchSize());
                 try {
                     result.delivery = result.partition.acquire(demand, maxBytes - bytes, bytes == 0);
                 } catch (ApiException e) {

@@ -117,7 +117,7 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
      */
     public void runInTransaction(
             int partition,
-            TransactionQuestion question,
+            VerificationRequest question,
             BiFunction<S, TransactionalProducer, CoordinatorResult> event,
             Consumer<Errors> refused) {
         Hosted<S> target = hosted.get(partition);

@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes and replays the records of a {@link ModernGroup}. */
 public final class ModernRecords {
-    private static final Values CONSUMER = new ConsumerValues();
-    private static final Values SHARE = new ShareValues();
+    private static final GroupCodec CONSUMER = new ConsumerGroupCodec();
+    private static final GroupCodec SHARE = new ShareGroupCodec();
 
     private ModernRecords() {}
 
-    private static Values values(ModernGroup group) {
+    private static GroupCodec values(ModernGroup group) {
         return group.isConsumerGroup() ? CONSUMER : SHARE;
     }
 
@@ -71,7 +71,7 @@ public final class ModernRecords {
      * @param image must know all topics
      */
     public static CoordinatorRecord stateTopics(ModernGroup group, StateTopics topics, MetadataImage image) {
-        return RecordKey.of(group, Part.STATE_TOPICS, "").with(ShareValues.stateTopics(topics, image));
+        return RecordKey.of(group, Part.STATE_TOPICS, "").with(ShareGroupCodec.stateTopics(topics, image));
     }
 
     public static List<CoordinatorRecord> removal(ModernGroup group, Member member) {

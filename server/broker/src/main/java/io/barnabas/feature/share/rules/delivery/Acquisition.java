@@ -15,7 +15,7 @@ public final class Acquisition {
     static final int MAX_EXCESS = 10_000;
 
     private final InFlightRecords records;
-    private final Demand demand;
+    private final AcquireRequest demand;
     private final long deadlineMs;
     private final long firstNewOffset;
     private final long stopOffset;
@@ -26,7 +26,7 @@ public final class Acquisition {
     /** The number of new records that may still be put in flight. */
     private long room;
 
-    public Acquisition(InFlightRecords records, Demand demand, DeliveryLimits limits, long nowMs) {
+    public Acquisition(InFlightRecords records, AcquireRequest demand, DeliveryLimits limits, long nowMs) {
         this.records = records;
         this.demand = demand;
         this.deadlineMs = nowMs + limits.lockMs();

@@ -206,14 +206,14 @@ public final class InFlightRecords {
      * The records that wait for their dead letters, in ascending order. The store does not know why a record was given up, so a new
      * leader takes a rejected last delivery for a failed one.
      */
-    public List<GivenUp> givenUp(int maxRecords, DeliveryLimits limits) {
-        List<GivenUp> found = new ArrayList<>();
+    public List<PendingDeadLetter> givenUp(int maxRecords, DeliveryLimits limits) {
+        List<PendingDeadLetter> found = new ArrayList<>();
         for (Run<RecordStatus> run : inFlight()) {
             RecordStatus status = run.value();
             if (status.state() == DeliveryState.ARCHIVING) {
                 boolean isRejected = status.isRejected() || status.deliveryCount() < limits.maxDeliveries();
                 for (long offset = run.from(); offset < run.to() && found.size() < maxRecords; offset++) {
-                    found.add(new GivenUp(offset, status.deliveryCount(), isRejected));
+                    found.add(new PendingDeadLetter(offset, status.deliveryCount(), isRejected));
                 }
             }
         }
@@ -229,8 +229,8 @@ public final class InFlightRecords {
     }
 
     /** Archives the records whose dead letters have been written. */
-    public void archive(List<GivenUp> written) {
-        for (GivenUp record : written) {
+    public void archive(List<PendingDeadLetter> written) {
+        for (PendingDeadLetter record : written) {
             runs.between(record.offset(), record.offset() + 1)
                     .forEach(run -> change(run, run.value().to(DeliveryState.ARCHIVED)));
         }

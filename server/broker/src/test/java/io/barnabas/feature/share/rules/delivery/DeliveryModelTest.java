@@ -87,7 +87,7 @@ class DeliveryModelTest {
     }
 
     private void acquire(String member) {
-        Demand demand = new Demand(member, 1 + random.nextInt(20), random.nextBoolean(), 5);
+        AcquireRequest demand = new AcquireRequest(member, 1 + random.nextInt(20), random.nextBoolean(), 5);
         Acquisition acquisition = new Acquisition(records, demand, LIMITS, 0);
         for (int i = 0; i < batches.size() && acquisition.wantsMore(); i++) {
             acquisition.offer(batches.get(i)[0], batches.get(i)[1]);

@@ -22,7 +22,7 @@ class InFlightRecordsTest {
     private DeliveryLimits limits = new DeliveryLimits(5, 2000, 1000, true, false);
     private long[][] batches = {{0, 10}, {10, 20}, {20, 30}, {30, 40}, {40, 50}, {50, 60}};
 
-    private String acquire(Demand demand) {
+    private String acquire(AcquireRequest demand) {
         Acquisition acquisition = new Acquisition(records, demand, limits, 0);
         for (int i = 0; i < batches.length && acquisition.wantsMore(); i++) {
             acquisition.offer(batches[i][0], batches[i][1]);
@@ -33,11 +33,11 @@ class InFlightRecordsTest {
     }
 
     private String acquire(String owner, int maxRecords) {
-        return acquire(new Demand(owner, maxRecords, false, 500));
+        return acquire(new AcquireRequest(owner, maxRecords, false, 500));
     }
 
     private String acquireExactly(String owner, int maxRecords) {
-        return acquire(new Demand(owner, maxRecords, true, 1));
+        return acquire(new AcquireRequest(owner, maxRecords, true, 1));
     }
 
     private void acknowledge(String owner, long first, long last, AcknowledgeType type) {
@@ -55,7 +55,7 @@ class InFlightRecordsTest {
         acknowledge("a", 16, 16, RELEASE);
         assertEquals("16-16x2 20-21x1", acquireExactly("b", 3));
         assertEquals("22-29x1", acquire("b", 1));
-        assertEquals("30-49x1 50-59x1", acquire(new Demand("b", 500, false, 15)));
+        assertEquals("30-49x1 50-59x1", acquire(new AcquireRequest("b", 500, false, 15)));
     }
 
     @Test

@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class LeaderAnswersTest {
+class LeaderHealthCheckTest {
     private final FakeCluster cluster = new FakeCluster(1, 2);
-    private final LeaderAnswers answers = new LeaderAnswers(cluster.brokers, cluster.time);
+    private final LeaderHealthCheck answers = new LeaderHealthCheck(cluster.brokers, cluster.time);
 
     @Test
     void shouldFindThePartitionsOfALeaderThatDoesNotAnswer() {

@@ -5,4 +5,4 @@ package io.barnabas.feature.share.rules.delivery;
  *
  * @param isRejected whether a member has rejected it; otherwise its last delivery has failed
  */
-public record GivenUp(long offset, int deliveryCount, boolean isRejected) {}
+public record PendingDeadLetter(long offset, int deliveryCount, boolean isRejected) {}

@@ -9,4 +9,4 @@ package io.barnabas.feature.share.rules.delivery;
  *     records of the last batch
  * @param rangeSize unless the limits are exact, a range of acquired records ends with the batch in which it reaches this size
  */
-public record Demand(Object owner, int maxRecords, boolean isExact, int rangeSize) {}
+public record AcquireRequest(Object owner, int maxRecords, boolean isExact, int rangeSize) {}

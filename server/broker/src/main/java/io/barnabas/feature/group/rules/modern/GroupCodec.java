@@ -5,7 +5,7 @@ import io.barnabas.coordinator.common.PartitionId;
 import java.util.Collection;
 
 /** The values of the records of one type of group, in the format of Apache Kafka 4.4. */
-interface Values {
+interface GroupCodec {
     ApiMessage epoch(int epoch, long metadataHash);
 
     ApiMessage targetEpoch(int epoch, long nowMs);

@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /** Waits for the cluster's answers. */
-final class Answers {
-    private Answers() {}
+final class Responses {
+    private Responses() {}
 
     /**
      * Returns the result of a request.

@@ -20,7 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The values of a consumer group's records. */
-final class ConsumerValues implements Values {
+final class ConsumerGroupCodec implements GroupCodec {
     @Override
     public ApiMessage epoch(int epoch, long metadataHash) {
         return new ConsumerGroupMetadataValue().setEpoch(epoch).setMetadataHash(metadataHash);

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /** The values of a share group's records. */
-final class ShareValues implements Values {
+final class ShareGroupCodec implements GroupCodec {
     @Override
     public ApiMessage epoch(int epoch, long metadataHash) {
         return new ShareGroupMetadataValue().setEpoch(epoch).setMetadataHash(metadataHash);

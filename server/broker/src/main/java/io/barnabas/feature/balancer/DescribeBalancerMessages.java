@@ -22,12 +22,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Puts moves and loads into DescribeBalancer's terms. */
-final class Reports {
+final class DescribeBalancerMessages {
     private static final int MAX_MOVES = 100_000;
     /** The expected time for the reassignment and the election of a move, even if nothing is copied. */
     private static final long MS_PER_MOVE = 1_000;
 
-    private Reports() {}
+    private DescribeBalancerMessages() {}
 
     /** The bytes that count against one rate of one broker. */
     private record Copying(long bytes, long rate) {

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Asks all leaders whether they serve their partitions. Thread-safe. */
-final class LeaderAnswers {
+final class LeaderHealthCheck {
     private static final int MAX_VERSION = 7;
     /** The page refreshes itself. So the answers for 200,000 partitions are used for 20 s, unless the metadata changes. */
     private static final int PARTITIONS_PER_MS = 10;
@@ -26,7 +26,7 @@ final class LeaderAnswers {
     private record Asked(
             int leader, ListOffsetsRequestData request, CompletableFuture<ListOffsetsResponseData> answer) {}
 
-    LeaderAnswers(BrokerClient brokers, Time time) {
+    LeaderHealthCheck(BrokerClient brokers, Time time) {
         this.brokers = brokers;
         this.time = time;
     }

@@ -50,8 +50,8 @@ import org.slf4j.LoggerFactory;
  * offsets, writes this broker's receipts, confirms them when all replicas have one, or ends the erasure when all have confirmed. Without
  * open erasures it has no timer.
  */
-public final class Erasures implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Erasures.class);
+public final class ErasureRunner implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ErasureRunner.class);
     /** The shortest time between rounds. It bounds the load on the store, because every write makes every broker read. */
     private static final long MIN_ROUND_MS = 100;
     /** The interval of the rounds. They poll, because no event reports that a high watermark has risen. */
@@ -98,7 +98,7 @@ public final class Erasures implements AutoCloseable {
      *
      * @param executor for light work that does not block
      */
-    public Erasures(
+    public ErasureRunner(
             int brokerId,
             ErasureStore store,
             LogRewrites rewrites,

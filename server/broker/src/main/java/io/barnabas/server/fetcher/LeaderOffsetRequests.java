@@ -20,7 +20,7 @@ import java.util.Map;
 /**
  * Requests from a leader the offsets that are needed before a partition can be fetched: the end of an epoch, the end of its log, or its start.
  */
-final class LeaderQuestions {
+final class LeaderOffsetRequests {
     private static final long LATEST = -1;
     private static final long EARLIEST = -2;
 
@@ -29,7 +29,7 @@ final class LeaderQuestions {
     private Map<TopicPartition, FollowedPartition> asked = Map.of();
     private Phase askedPhase;
 
-    LeaderQuestions(FetcherConfig config) {
+    LeaderOffsetRequests(FetcherConfig config) {
         this.config = config;
     }
 

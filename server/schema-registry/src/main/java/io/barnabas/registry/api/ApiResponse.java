@@ -16,15 +16,15 @@ import java.util.Iterator;
 /**
  * The status and the body of a response, without its content type.
  */
-record Answer(int status, Body body) {
+record ApiResponse(int status, Body body) {
     private static final ObjectMapper JSON = new ObjectMapper().disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
 
-    static Answer json(JsonNode node) {
+    static ApiResponse json(JsonNode node) {
         return json(200, node);
     }
 
-    static Answer json(int status, JsonNode node) {
-        return new Answer(
+    static ApiResponse json(int status, JsonNode node) {
+        return new ApiResponse(
                 status,
                 node instanceof ArrayNode array
                         ? new ArrayBody(array)
@@ -37,8 +37,8 @@ record Answer(int status, Body body) {
     /**
      * Returns a response whose whole body is this text, such as a schema.
      */
-    static Answer text(String text) {
-        return new Answer(200, out -> {
+    static ApiResponse text(String text) {
+        return new ApiResponse(200, out -> {
             out.write(text.getBytes(UTF_8));
             return false;
         });
@@ -47,11 +47,11 @@ record Answer(int status, Body body) {
     /**
      * Returns an error response, in the JSON format of all errors.
      */
-    static Answer error(RegistryError error, String message) {
+    static ApiResponse error(RegistryError error, String message) {
         return error(error.status(), error.code(), message);
     }
 
-    static Answer error(int status, int code, String message) {
+    static ApiResponse error(int status, int code, String message) {
         return json(
                 status,
                 JsonNodeFactory.instance.objectNode().put("error_code", code).put("message", message));

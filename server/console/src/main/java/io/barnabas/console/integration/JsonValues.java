@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /** Reads parsed JSON. Parts that are missing or have another type are empty, because other releases may answer differently. */
-final class Answers {
-    private Answers() {}
+final class JsonValues {
+    private JsonValues() {}
 
     static List<?> list(Object value) {
         return value instanceof List<?> list ? list : List.of();

@@ -26,15 +26,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class EncryptionTest {
+class EncryptionReconcilerTest {
     private final ManualScheduler thread = new ManualScheduler();
     private RewrittenLogs logs;
-    private Encryption encryption;
+    private EncryptionReconciler encryption;
 
     @BeforeEach
     void start(@TempDir Path root) throws IOException {
         logs = new RewrittenLogs(root).start();
-        encryption = new Encryption(
+        encryption = new EncryptionReconciler(
                 logs.ring, new LogRewrites(logs.manager, logs.rewriter, thread, Time.SYSTEM), new Metrics());
         encryption.start();
         logs.append(3, "a");

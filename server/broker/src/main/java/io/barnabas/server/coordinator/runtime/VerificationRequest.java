@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * @param verifier asks the transaction's coordinator; null to trust the producer
  *     (transaction.partition.verification.enable)
  */
-public record TransactionQuestion(
+public record VerificationRequest(
         String transactionalId, long producerId, short producerEpoch, TransactionVerifier verifier) {
     /** Starts the verification. Returns the guard that the append must pass, or null if no verification is needed. */
     VerificationGuard begin(PartitionLog log) {

@@ -44,8 +44,8 @@ import org.slf4j.LoggerFactory;
  * Encrypts or decrypts this broker's logs as their settings require, one segment at a time, so that an erasure need not wait long. It also
  * rotates and checks their keys.
  */
-public final class Encryption {
-    private static final Logger LOG = LoggerFactory.getLogger(Encryption.class);
+public final class EncryptionReconciler {
+    private static final Logger LOG = LoggerFactory.getLogger(EncryptionReconciler.class);
     private static final long CHECK_MS = 500;
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -68,7 +68,7 @@ public final class Encryption {
     private record Problem(String sentence, long sinceNs) {}
 
     /** Creates the service and gives the logs their keyring. Call it before the logs are loaded. */
-    public Encryption(Keyring ring, LogRewrites rewrites, Metrics metrics) {
+    public EncryptionReconciler(Keyring ring, LogRewrites rewrites, Metrics metrics) {
         this.rewrites = rewrites;
         this.logs = rewrites.logs();
         this.keys = logs.keys();

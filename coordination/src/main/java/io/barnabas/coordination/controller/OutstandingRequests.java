@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The controller's requests that wait in the queues of the brokers, and the heap that their metadata takes. */
-final class UnansweredRequests {
+final class OutstandingRequests {
     private final Map<Integer, Deque<SendRequest>> byBroker = new TreeMap<>();
     /**
      * The number of requests that refer to each encoded metadata. Brokers share it, so it counts once.

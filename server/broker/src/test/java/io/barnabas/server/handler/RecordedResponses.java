@@ -15,7 +15,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 
 /** Writes responses in the notation of the recording: names, errors and authorized operations. Apache's classes read them. */
-final class RecordedAnswers {
+final class RecordedResponses {
     /** What an element is called, in this order. */
     private static final List<String> NAMES =
             List.of("name", "topic", "topicName", "resourceName", "groupId", "key", "transactionalId");
@@ -30,7 +30,7 @@ final class RecordedAnswers {
 
     private final Map<String, String> topicsById = new TreeMap<>();
 
-    RecordedAnswers(Map<String, Uuid> topicIds) {
+    RecordedResponses(Map<String, Uuid> topicIds) {
         topicIds.forEach(
                 (topic, id) -> topicsById.put(id.toString(), topic.equals("unknown-id") ? topic : "id of " + topic));
     }
