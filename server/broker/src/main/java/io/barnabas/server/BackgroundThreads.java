@@ -21,9 +21,7 @@ import org.slf4j.LoggerFactory;
 final class BackgroundThreads {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundThreads.class);
     private static final long STOP_LIMIT_S = 10;
-    /**
-     * The queue capacity of each thread for slow work. One AlterConfigs request may queue a task for each of its topics.
-     */
+    /** The queue capacity of each thread for slow work. One AlterConfigs request may queue a task for each of its topics. */
     static final int MAX_SLOW_TASKS = 10_000;
 
     private static final long IDLE_S = 10;
@@ -41,9 +39,7 @@ final class BackgroundThreads {
      * The threads that compute group assignments. There are two, so that one large group or slow expression does not hold up all others.
      */
     private final ScheduledThreadPoolExecutor assignors = new GuardedScheduler("group-assignor", 2);
-    /**
-     * The threads that decompress records. There are at least two, because each user gets one.
-     */
+    /** The threads that decompress records. There are at least two, because each user gets one. */
     private final ScheduledThreadPoolExecutor unpackers = new GuardedScheduler(
             "record-unpacker", Math.max(2, Runtime.getRuntime().availableProcessors() / 2));
 

@@ -321,9 +321,7 @@ public final class Broker {
         return handlers;
     }
 
-    /**
-     * Reads the client quotas and follows their changes. The future completes when they apply. Clients must wait for that.
-     */
+    /** Reads the client quotas and follows their changes. The future completes when they apply. Clients must wait for that. */
     public CompletableFuture<Void> loadClientQuotas() {
         return clientQuotas.start();
     }

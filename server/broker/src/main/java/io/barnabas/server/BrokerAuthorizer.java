@@ -104,7 +104,8 @@ final class BrokerAuthorizer implements AutoCloseable {
     }
 
     /**
-     * Logs a warning if other brokers may not replicate from this one. On a listener without logins, they are anonymous and need a permission.
+     * Logs a warning if other brokers may not replicate from this one. On a listener without logins, they are anonymous and need a
+     * permission.
      */
     private static void warnIfBrokersAreRefused(KafkaConfig config, AuthorizerConfig settings, AclStore acls) {
         String anonymous = KafkaPrincipal.ANONYMOUS.toString();

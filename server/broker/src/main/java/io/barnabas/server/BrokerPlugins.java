@@ -36,7 +36,8 @@ public record BrokerPlugins(
     }
 
     /**
-     * Returns the check of changed broker settings: first by the plugins that follow them, then by the policy. Null if the broker cannot have plugins.
+     * Returns the check of changed broker settings: first by the plugins that follow them, then by the policy. Null if the broker cannot
+     * have plugins.
      */
     ConfigPolicy brokerConfigPolicy(Supplier<BrokerConfigs> current) {
         if (host == null) {

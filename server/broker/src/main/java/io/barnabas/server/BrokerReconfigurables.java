@@ -37,9 +37,7 @@ final class BrokerReconfigurables {
                 config -> logManager.reconfigureDefaultLogConfig(LogConfig.of(config.topicConfigDefaults())));
     }
 
-    /**
-     * Applies a changed expiration time of idle producers. It applies from the next check on.
-     */
+    /** Applies a changed expiration time of idle producers. It applies from the next check on. */
     static BrokerReconfigurable producers(LogManager logManager) {
         return new Part(
                 names(TransactionConfigs.PRODUCER_ID_EXPIRATION_MS),
@@ -48,15 +46,14 @@ final class BrokerReconfigurables {
     }
 
     /**
-     * Marks the verification of transactions as reconfigurable. There is nothing to apply, because every transactional request reads the setting.
+     * Marks the verification of transactions as reconfigurable. There is nothing to apply, because every transactional request reads the
+     * setting.
      */
     static BrokerReconfigurable verification() {
         return new Part(names(TransactionConfigs.TRANSACTION_PARTITION_VERIFICATION_ENABLE), config -> {});
     }
 
-    /**
-     * Applies changed connection limits.
-     */
+    /** Applies changed connection limits. */
     static BrokerReconfigurable connections(SocketServer socketServer) {
         return new Part(
                 names(
@@ -68,16 +65,12 @@ final class BrokerReconfigurables {
                 config -> socketServer.updateConnectionLimits(Listeners.connectionLimits(config)));
     }
 
-    /**
-     * Applies changed certificates to listeners and links.
-     */
+    /** Applies changed certificates to listeners and links. */
     static BrokerReconfigurable certificates(BrokerSecurity security) {
         return new Part(security.reconfigurableConfigs(), security::reconfigure);
     }
 
-    /**
-     * Applies changed threads, memory and speed to the log cleaner.
-     */
+    /** Applies changed threads, memory and speed to the log cleaner. */
     static BrokerReconfigurable cleaner(LogCleaner cleaner) {
         return new Part(
                 names(
@@ -90,9 +83,7 @@ final class BrokerReconfigurables {
                 config -> cleaner.reconfigure(LogSettings.cleaner(config)));
     }
 
-    /**
-     * Applies a changed number of fetchers per leader.
-     */
+    /** Applies a changed number of fetchers per leader. */
     static BrokerReconfigurable fetchers(LeaderFetchers fetchers) {
         return new Part(
                 names(ReplicationConfigs.NUM_REPLICA_FETCHERS),

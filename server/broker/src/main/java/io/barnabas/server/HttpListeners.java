@@ -13,9 +13,7 @@ final class HttpListeners {
 
     private HttpListeners() {}
 
-    /**
-     * Starts the HTTP listener. Returns null if it cannot start.
-     */
+    /** Starts the HTTP listener. Returns null if it cannot start. */
     static HttpListener start(BrokerView broker) {
         Optional<HttpListener> found = ServiceLoader.load(HttpListener.class).findFirst();
         if (found.isEmpty()) {

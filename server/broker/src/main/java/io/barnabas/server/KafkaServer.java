@@ -64,14 +64,10 @@ public final class KafkaServer {
     private static final long STARTUP_PATIENCE_MS = 1_000;
 
     private static final long RECORD_STOP_MS = 2_000;
-    /**
-     * The time-out of one attempt to connect to another broker.
-     */
+    /** The time-out of one attempt to connect to another broker. */
     private static final int CONNECT_TIMEOUT_MS = 10_000;
 
-    /**
-     * The settings in effect: those of the file until the broker knows its id, and then also the overrides in ZooKeeper.
-     */
+    /** The settings in effect: those of the file until the broker knows its id, and then also the overrides in ZooKeeper. */
     private KafkaConfig config;
 
     private BrokerConfigs brokerConfigs;
@@ -88,20 +84,14 @@ public final class KafkaServer {
     private LogManager logManager;
     private LogRewrites rewrites;
     private BrokerFeatures logFeatures;
-    /**
-     * The log cleaner; null if log.cleaner.enable is false.
-     */
+    /** The log cleaner; null if log.cleaner.enable is false. */
     private LogCleaner cleaner;
 
     private volatile Broker broker;
-    /**
-     * The broker, once it takes part in the cluster; null before.
-     */
+    /** The broker, once it takes part in the cluster; null before. */
     private Broker started;
 
-    /**
-     * The ACL authorizer; null without authorizer.class.name.
-     */
+    /** The ACL authorizer; null without authorizer.class.name. */
     private BrokerAuthorizer authorizer;
 
     private PluginHost plugins;
@@ -318,9 +308,7 @@ public final class KafkaServer {
                 time);
     }
 
-    /**
-     * Creates the authorizer. It loads all ACLs before a listener accepts requests.
-     */
+    /** Creates the authorizer. It loads all ACLs before a listener accepts requests. */
     private Authorizer authorizer() {
         if (config.get(SecurityConfigs.AUTHORIZER_CLASS_NAME).isEmpty()) {
             return Authorizer.ALLOW_ALL;
@@ -330,7 +318,8 @@ public final class KafkaServer {
     }
 
     /**
-     * Stops serving a failed log directory. Called on the thread that detected the failure. If no directory is left, the broker ends without an orderly shutdown.
+     * Stops serving a failed log directory. Called on the thread that detected the failure. If no directory is left, the broker ends
+     * without an orderly shutdown.
      */
     private void onLogDirFailure(LogDir dir) {
         if (logManager.areAllOffline()) {

@@ -47,8 +47,8 @@ final class Listeners {
     }
 
     /**
-     * Returns the number of network threads: half the processors, or fewer if the setting says so. The other half serves followers, clients and
-     * the disk. More threads only pass work to each other: three on two processors cost 30 % more CPU time than one.
+     * Returns the number of network threads: half the processors, or fewer if the setting says so. The other half serves followers, clients
+     * and the disk. More threads only pass work to each other: three on two processors cost 30 % more CPU time than one.
      */
     private static int networkThreads(int limit) {
         return Math.max(1, Math.min(limit, Runtime.getRuntime().availableProcessors() / 2));

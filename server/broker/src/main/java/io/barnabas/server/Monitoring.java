@@ -22,13 +22,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
-/**
- * Exposes the broker's metrics, if the configuration enables a reader or something uses JMX.
- */
+/** Exposes the broker's metrics, if the configuration enables a reader or something uses JMX. */
 final class Monitoring {
-    /**
-     * The interval of checks for a JMX monitor. It is about the time that a monitor needs to attach and connect.
-     */
+    /** The interval of checks for a JMX monitor. It is about the time that a monitor needs to attach and connect. */
     private static final long JMX_CHECK_MS = 250;
 
     private final boolean mayUseJmx;
@@ -36,17 +32,11 @@ final class Monitoring {
     private final Metrics metrics = new Metrics();
     private final ServerMetrics server = new ServerMetrics(metrics);
     private final RequestMetrics requests = new RequestMetrics(metrics);
-    /**
-     * The logger of slow requests; null if they are not logged.
-     */
+    /** The logger of slow requests; null if they are not logged. */
     private SlowRequestLogger slowRequests;
-    /**
-     * The reporter of MBeans; null if nothing reads them.
-     */
+    /** The reporter of MBeans; null if nothing reads them. */
     private JmxReporter jmx;
-    /**
-     * The HTTP listener; null if nothing is served by HTTP.
-     */
+    /** The HTTP listener; null if nothing is served by HTTP. */
     private HttpListener http;
 
     private MetricsFeeds feeds;
@@ -54,9 +44,7 @@ final class Monitoring {
 
     // Only the scheduler uses these two.
     private boolean hasReader;
-    /**
-     * The task that registers the metrics for the first reader. Null until the broker serves requests, and after it has run.
-     */
+    /** The task that registers the metrics for the first reader. Null until the broker serves requests, and after it has run. */
     private Runnable register;
 
     /** @param mayUseJmx false if there are other brokers in this process */
@@ -64,9 +52,7 @@ final class Monitoring {
         this.mayUseJmx = mayUseJmx;
     }
 
-    /**
-     * The registry of the broker's metrics.
-     */
+    /** The registry of the broker's metrics. */
     Metrics metrics() {
         return metrics;
     }
@@ -137,9 +123,7 @@ final class Monitoring {
         }
     }
 
-    /**
-     * Starts the JMX reporter once a monitor has attached. It polls, because the JVM does not announce that.
-     */
+    /** Starts the JMX reporter once a monitor has attached. It polls, because the JVM does not announce that. */
     private void awaitJmx(ScheduledExecutorService scheduler) {
         if (JmxReporter.isServerRunning()) {
             startJmx();
@@ -176,16 +160,12 @@ final class Monitoring {
         scheduler.scheduleAtFixedRate(tick, Meter.TICK_S, Meter.TICK_S, TimeUnit.SECONDS);
     }
 
-    /**
-     * Reports that the broker is handing its partitions to others.
-     */
+    /** Reports that the broker is handing its partitions to others. */
     void onControlledShutdown() {
         server.setState(ServerMetrics.State.PENDING_CONTROLLED_SHUTDOWN);
     }
 
-    /**
-     * Reports that the broker is shutting down.
-     */
+    /** Reports that the broker is shutting down. */
     void onShutdown() {
         server.setState(ServerMetrics.State.SHUTTING_DOWN);
     }

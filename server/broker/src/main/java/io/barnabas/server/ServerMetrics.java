@@ -18,13 +18,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
-/**
- * The metrics of the broker as a whole, under Apache Kafka's names.
- */
+/** The metrics of the broker as a whole, under Apache Kafka's names. */
 final class ServerMetrics {
-    /**
-     * The values of the BrokerState metric. The numbers are Apache's.
-     */
+    /** The values of the BrokerState metric. The numbers are Apache's. */
     enum State {
         STARTING(1),
         RUNNING(3),
@@ -39,9 +35,7 @@ final class ServerMetrics {
     }
 
     private static final String DOMAIN = "kafka.server";
-    /**
-     * The file in which Linux counts the bytes that the process has read from disks and written to them.
-     */
+    /** The file in which Linux counts the bytes that the process has read from disks and written to them. */
     private static final Path DISK_BYTES = Path.of("/proc/self/io");
 
     private final Metrics metrics;

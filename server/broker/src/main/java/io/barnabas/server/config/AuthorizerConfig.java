@@ -43,9 +43,7 @@ public record AuthorizerConfig(Set<String> superUsers, boolean allowEveryoneIfNo
                 config.get(BarnabasConfigs.AUTHORIZER_DENIAL_LOG_INTERVAL_MS));
     }
 
-    /**
-     * Parses super.users. Semicolons separate the users, because names in certificates contain commas.
-     */
+    /** Parses super.users. Semicolons separate the users, because names in certificates contain commas. */
     private static Set<String> superUsers(String value) {
         Set<String> users = new HashSet<>();
         for (String user : value.split(";")) {

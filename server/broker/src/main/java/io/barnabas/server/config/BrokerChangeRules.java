@@ -102,8 +102,8 @@ final class BrokerChangeRules {
     }
 
     /**
-     * Whether this is a known key that cannot be changed. Unknown keys are for plugins and are accepted. A fixed secret with the prefix of a
-     * listener would have no effect, and would be stored in clear text.
+     * Whether this is a known key that cannot be changed. Unknown keys are for plugins and are accepted. A fixed secret with the prefix of
+     * a listener would have no effect, and would be stored in clear text.
      */
     private static boolean isFixed(String name) {
         return BrokerConfigDef.DEF.key(name).isPresent() || MasterKeyConfigs.has(name)
@@ -143,7 +143,8 @@ final class BrokerChangeRules {
     }
 
     /**
-     * Checks changed sizes of thread pools. A pool may at most double or halve in one step, so that a typing error does not stop the broker.
+     * Checks changed sizes of thread pools. A pool may at most double or halve in one step, so that a typing error does not stop the
+     * broker.
      */
     private static void throwIfThreadsJump(KafkaConfig before, KafkaConfig after) {
         for (ConfigKey<Integer> pool : THREAD_POOLS) {
@@ -185,9 +186,7 @@ final class BrokerChangeRules {
         }
     }
 
-    /**
-     * Checks that the local retention of tiered storage does not exceed the total retention. -1 means no limit, -2 the total retention.
-     */
+    /** Checks that the local retention of tiered storage does not exceed the total retention. -1 means no limit, -2 the total retention. */
     private static void throwIfLocalExceedsTotal(
             ConfigKey<Long> localKey, String totalKey, long total, KafkaConfig after) {
         long local = after.get(localKey);

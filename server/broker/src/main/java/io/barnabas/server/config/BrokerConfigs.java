@@ -45,9 +45,7 @@ public final class BrokerConfigs {
         this.effective = effective(fileConfig, defaultOverrides, brokerOverrides);
     }
 
-    /**
-     * Returns the file's configuration without dynamic overrides.
-     */
+    /** Returns the file's configuration without dynamic overrides. */
     public static BrokerConfigs of(KafkaConfig fileConfig) {
         return new BrokerConfigs(fileConfig, Map.of(), Map.of());
     }
@@ -134,7 +132,8 @@ public final class BrokerConfigs {
     }
 
     /**
-     * Puts overrides into the settings. An override of a duration replaces its synonyms in other units. Otherwise a synonym in the file could still apply.
+     * Puts overrides into the settings. An override of a duration replaces its synonyms in other units. Otherwise a synonym in the file
+     * could still apply.
      */
     private static void override(Map<String, String> settings, Map<String, String> overrides) {
         overrides.forEach((name, value) -> {
@@ -145,9 +144,7 @@ public final class BrokerConfigs {
         });
     }
 
-    /**
-     * The configuration in effect.
-     */
+    /** The configuration in effect. */
     public KafkaConfig effective() {
         return effective;
     }

@@ -11,7 +11,8 @@ public interface BrokerReconfigurable {
     Set<String> reconfigurableConfigs();
 
     /**
-     * Applies the new settings, after at least one of its keys has changed. Calls come one at a time, in the order of the changes, and may take a while.
+     * Applies the new settings, after at least one of its keys has changed. Calls come one at a time, in the order of the changes, and may
+     * take a while.
      */
     void reconfigure(KafkaConfig before, KafkaConfig after);
 }

@@ -202,9 +202,7 @@ final class BrokerRules {
         }
     }
 
-    /**
-     * Returns the error for a duration, naming the key that the operator has set. The code may read a synonym with a finer unit.
-     */
+    /** Returns the error for a duration, naming the key that the operator has set. The code may read a synonym with a finer unit. */
     private static ConfigException invalidDuration(KafkaConfig config, String reason, ConfigKey<?>... keys) {
         ConfigKey<?> given = keys[keys.length - 1];
         for (int i = keys.length - 1; i >= 0; i--) {
@@ -290,9 +288,7 @@ final class BrokerRules {
         }
     }
 
-    /**
-     * Checks the settings of KRaft controllers. A broker on ZooKeeper has no KRaft controllers, except during a migration to KRaft.
-     */
+    /** Checks the settings of KRaft controllers. A broker on ZooKeeper has no KRaft controllers, except during a migration to KRaft. */
     private static void throwIfControllersMissingOrStray(KafkaConfig config) {
         String migration = ZkConfigs.ZOOKEEPER_METADATA_MIGRATION_ENABLE.name();
         String names = config.get(KRaftConfigs.CONTROLLER_LISTENER_NAMES);

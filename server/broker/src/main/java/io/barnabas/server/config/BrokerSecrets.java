@@ -20,9 +20,7 @@ import java.util.function.Consumer;
  * has them in clear text. Settings without secrets pass unchanged and cost nothing.
  */
 public final class BrokerSecrets {
-    /**
-     * The dynamic keys whose values are secrets. Prefixed names end with one of these: {@code listener.name.LISTENER.ssl.key.password}.
-     */
+    /** The dynamic keys whose values are secrets. Prefixed names end with one of these: {@code listener.name.LISTENER.ssl.key.password}. */
     private static final List<String> KEYS = BrokerConfigDef.DEF.keys().values().stream()
             .filter(key -> key.sensitive() && key.dynamicMode() != DynamicMode.READ_ONLY)
             .map(ConfigKey::name)

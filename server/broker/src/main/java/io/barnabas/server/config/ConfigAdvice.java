@@ -32,9 +32,7 @@ final class ConfigAdvice {
             Map.entry("replica.lag.max.messages", "replica.lag.time.max.ms"),
             Map.entry("controlled.shutdown.socket.timeout.ms", "controller.socket.timeout.ms"));
 
-    /**
-     * Keys that are not the broker's own. Plugins read them, or tools that use the same file.
-     */
+    /** Keys that are not the broker's own. Plugins read them, or tools that use the same file. */
     private static final Set<String> FOREIGN = Set.of("super.users", "allow.everyone.if.no.acl.found");
 
     private static final List<String> FOREIGN_PREFIXES =
@@ -46,9 +44,7 @@ final class ConfigAdvice {
 
     private ConfigAdvice() {}
 
-    /**
-     * Returns the warnings, one line each. All keys without effect share one line.
-     */
+    /** Returns the warnings, one line each. All keys without effect share one line. */
     static List<String> warnings(KafkaConfig config) {
         List<String> warnings = new ArrayList<>();
         List<String> withoutEffect = new ArrayList<>();

@@ -17,17 +17,13 @@ public record ConfigOp(String name, Type type, String value) {
         Objects.requireNonNull(type, "type");
     }
 
-    /**
-     * Returns the operation and the key. It omits the value, which may be a secret.
-     */
+    /** Returns the operation and the key. It omits the value, which may be a secret. */
     @Override
     public String toString() {
         return type + " " + name;
     }
 
-    /**
-     * The operations, numbered as on the wire.
-     */
+    /** The operations, numbered as on the wire. */
     public enum Type {
         /** Replaces the value. */
         SET(0),

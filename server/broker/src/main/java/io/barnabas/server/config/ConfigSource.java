@@ -10,9 +10,7 @@ public enum ConfigSource {
     DYNAMIC_DEFAULT_BROKER_CONFIG(3),
     /** server.properties. */
     STATIC_BROKER_CONFIG(4),
-    /**
-     * The built-in default.
-     */
+    /** The built-in default. */
     DEFAULT_CONFIG(5),
     /** Level of a logger (KIP-412). */
     DYNAMIC_BROKER_LOGGER_CONFIG(6),

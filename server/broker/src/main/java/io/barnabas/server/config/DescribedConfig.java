@@ -41,9 +41,7 @@ public record DescribedConfig(
      */
     public record Synonym(String name, String value, ConfigSource source) {}
 
-    /**
-     * Returns the source of the first synonym, which defines the value. Without synonyms, it is the built-in default.
-     */
+    /** Returns the source of the first synonym, which defines the value. Without synonyms, it is the built-in default. */
     static ConfigSource sourceOf(List<Synonym> synonyms) {
         return synonyms.isEmpty()
                 ? ConfigSource.DEFAULT_CONFIG

@@ -24,9 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class DynamicBrokerConfig {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.DynamicBrokerConfig");
 
-    /**
-     * The keys that are read when a broker starts. A change takes effect at the next start.
-     */
+    /** The keys that are read when a broker starts. A change takes effect at the next start. */
     private static final Set<String> AT_START = Set.of("num.network.threads", "num.recovery.threads.per.data.dir");
 
     private final ConfigEntity ofAll = ConfigEntity.defaultBroker();
@@ -120,9 +118,7 @@ public final class DynamicBrokerConfig {
         warnAboutChangesWithoutEffect(changed);
     }
 
-    /**
-     * Whether a part follows this key, with or without the prefix of a listener.
-     */
+    /** Whether a part follows this key, with or without the prefix of a listener. */
     private static boolean follows(BrokerReconfigurable part, String name) {
         return part.reconfigurableConfigs().contains(name)
                 || part.reconfigurableConfigs().contains(ConfigSynonyms.baseName(name));

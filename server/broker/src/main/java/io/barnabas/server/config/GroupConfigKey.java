@@ -52,9 +52,7 @@ public final class GroupConfigKey<T> {
             ShareGroupConfigs.GROUP_SHARE_SESSION_TIMEOUT_MS,
             ShareGroupConfigs.GROUP_SHARE_MIN_SESSION_TIMEOUT_MS,
             ShareGroupConfigs.GROUP_SHARE_MAX_SESSION_TIMEOUT_MS);
-    /**
-     * The start position of a share group, in the form that {@link OffsetReset#parse} reads.
-     */
+    /** The start position of a share group, in the form that {@link OffsetReset#parse} reads. */
     public static final GroupConfigKey<String> SHARE_AUTO_OFFSET_RESET = new GroupConfigKey<>(ConfigKey.string(
                     "share.auto.offset.reset",
                     "latest",
@@ -85,9 +83,7 @@ public final class GroupConfigKey<T> {
             Importance.MEDIUM,
             "Whether a dead letter has the key and the value of its record."));
 
-    /**
-     * All keys, in alphabetical order.
-     */
+    /** All keys, in alphabetical order. */
     static final List<GroupConfigKey<?>> ALL = List.of(
             CONSUMER_ASSIGNMENT_INTERVAL_MS,
             CONSUMER_HEARTBEAT_INTERVAL_MS,

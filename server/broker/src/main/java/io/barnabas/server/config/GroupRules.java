@@ -9,9 +9,7 @@ import java.util.List;
 
 /** Checks the settings of the group coordinator, such as the minimum, default and maximum of each duration. */
 final class GroupRules {
-    /**
-     * The minimum, default and maximum of each setting. In each row, no key may be greater than the next.
-     */
+    /** The minimum, default and maximum of each setting. In each row, no key may be greater than the next. */
     private static final List<List<ConfigKey<Integer>>> ASCENDING = List.of(
             List.of(
                     ShareGroupConfigs.GROUP_SHARE_MIN_ASSIGNMENT_INTERVAL_MS,

@@ -13,14 +13,10 @@ public enum HeapBudget {
     UNSENT_RESPONSES(1),
     CONNECTIONS(6),
     FETCH_SESSIONS(4),
-    /**
-     * The log cleaner's map of keys, unless {@code log.cleaner.dedupe.buffer.size} is set.
-     */
+    /** The log cleaner's map of keys, unless {@code log.cleaner.dedupe.buffer.size} is set. */
     CLEANER(4);
 
-    /**
-     * The heap that a broker needs for itself, however small the heap is.
-     */
+    /** The heap that a broker needs for itself, however small the heap is. */
     private static final long BASE_BYTES = 48 << 20;
 
     private final int sixtyFourths;

@@ -53,16 +53,12 @@ public final class KafkaConfig {
         return ofResolved(ConfigProviders.resolve(settings));
     }
 
-    /**
-     * Validates settings without calling configuration providers, so it does not block.
-     */
+    /** Validates settings without calling configuration providers, so it does not block. */
     static KafkaConfig ofResolved(Map<String, String> settings) {
         return new KafkaConfig(withSynonyms(settings));
     }
 
-    /**
-     * Completes broker.id and node.id, which are two names of the same setting.
-     */
+    /** Completes broker.id and node.id, which are two names of the same setting. */
     private static Map<String, String> withSynonyms(Map<String, String> settings) {
         Map<String, String> completed = new HashMap<>(settings);
         if (settings.containsKey("broker.id")) {
@@ -86,9 +82,7 @@ public final class KafkaConfig {
 
     // Any key.
 
-    /**
-     * The settings as they were given, unparsed, including unknown keys. May hold secrets: do not print.
-     */
+    /** The settings as they were given, unparsed, including unknown keys. May hold secrets: do not print. */
     public Map<String, String> originals() {
         return originals;
     }
@@ -280,7 +274,8 @@ public final class KafkaConfig {
     }
 
     /**
-     * Checks that the broker supports these settings. It leaves out the reporters, which are checked when they are added. One that is stored in ZooKeeper must not stop all brokers.
+     * Checks that the broker supports these settings. It leaves out the reporters, which are checked when they are added. One that is
+     * stored in ZooKeeper must not stop all brokers.
      *
      * @throws ConfigException with the first of the other {@link #refusals}
      */

@@ -70,7 +70,8 @@ final class ListenerChangeRules {
     }
 
     /**
-     * Refuses changed login settings of an open listener. Apache's broker accepts such a change and ignores it until its restart. A removed user could still log in.
+     * Refuses changed login settings of an open listener. Apache's broker accepts such a change and ignores it until its restart. A removed
+     * user could still log in.
      */
     private static void throwIfLoginsChange(KafkaConfig before, KafkaConfig after, Listener listener) {
         Map<String, Object> wanted = loginSettings(after, listener);
@@ -105,7 +106,8 @@ final class ListenerChangeRules {
     }
 
     /**
-     * Refuses a new address for a listener between brokers. The other brokers would consider this one dead before they learn the new address.
+     * Refuses a new address for a listener between brokers. The other brokers would consider this one dead before they learn the new
+     * address.
      */
     private static void throwIfMoved(String name, Optional<Listener> before, Optional<Listener> after) {
         if (!Objects.equals(before, after)) {

@@ -122,9 +122,7 @@ final class ListenerParser {
         throw ConfigException.invalidValue(key, text, "the port " + digits + " is not from 0 to 65535");
     }
 
-    /**
-     * Refuses listeners that share a port. One port may serve one IPv4 and one IPv6 address, and otherwise one listener.
-     */
+    /** Refuses listeners that share a port. One port may serve one IPv4 and one IPv6 address, and otherwise one listener. */
     private static void throwIfPortsCollide(String key, String text, List<Listener> listeners) {
         Map<Integer, List<Listener>> byPort = new LinkedHashMap<>();
         for (Listener listener : listeners) {

@@ -60,9 +60,7 @@ public record PluginSetting(Kind kind, String name, String className) {
             "org.apache.kafka.common.security.plain.internals.PlainServerCallbackHandler",
             "org.apache.kafka.common.security.ssl.DefaultSslEngineFactory");
 
-    /**
-     * Whether a class name stands for a plugin, not for something built in. Null and the empty name do not.
-     */
+    /** Whether a class name stands for a plugin, not for something built in. Null and the empty name do not. */
     public static boolean isPlugin(String className) {
         return className != null
                 && !className.isEmpty()

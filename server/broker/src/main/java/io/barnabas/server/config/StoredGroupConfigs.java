@@ -21,14 +21,10 @@ public final class StoredGroupConfigs implements ConfigChangeListener {
     private final ConfigStore store;
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
 
-    /**
-     * The settings of each group with overrides, by group id. The store limits their number.
-     */
+    /** The settings of each group with overrides, by group id. The store limits their number. */
     private final Map<String, GroupConfig> groups = new ConcurrentHashMap<>();
 
-    /**
-     * The latest read of all settings. Reads follow one another, so that none overwrites the result of a later one.
-     */
+    /** The latest read of all settings. Reads follow one another, so that none overwrites the result of a later one. */
     private CompletableFuture<Void> lastRead = CompletableFuture.completedFuture(null);
 
     /** The changes during the running read, which may be newer than its result. Null between reads. */
@@ -51,9 +47,7 @@ public final class StoredGroupConfigs implements ConfigChangeListener {
         });
     }
 
-    /**
-     * Returns a future that completes after the first read, or fails with its error.
-     */
+    /** Returns a future that completes after the first read, or fails with its error. */
     public CompletableFuture<Void> loaded() {
         return loaded;
     }

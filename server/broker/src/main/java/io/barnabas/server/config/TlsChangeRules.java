@@ -44,8 +44,8 @@ public final class TlsChangeRules {
     }
 
     /**
-     * Checks the changed TLS settings of one listener against its present ones. A changed setting applies to one broker, so the others still have the present settings. Changed files are not checked
-     * like this, because they are often replaced on all brokers at once.
+     * Checks the changed TLS settings of one listener against its present ones. A changed setting applies to one broker, so the others
+     * still have the present settings. Changed files are not checked like this, because they are often replaced on all brokers at once.
      */
     private static void throwIfInvalid(
             KafkaConfig config, String listener, Optional<TlsContext> present, TlsContext renewed) {
@@ -103,9 +103,7 @@ public final class TlsChangeRules {
         }
     }
 
-    /**
-     * Reads the key stores; empty if the files cannot be read any more.
-     */
+    /** Reads the key stores; empty if the files cannot be read any more. */
     private static Optional<TlsContext> readIfPossible(Map<String, Object> settings) {
         try {
             return Optional.of(TlsContext.forServer(TlsConfig.of(settings)));

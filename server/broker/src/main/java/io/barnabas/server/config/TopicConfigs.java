@@ -55,7 +55,8 @@ public final class TopicConfigs {
     }
 
     /**
-     * Completes a limit of timestamps. If the limit is not set, it takes the value of the older key that covered both past and future (KIP-937).
+     * Completes a limit of timestamps. If the limit is not set, it takes the value of the older key that covered both past and future
+     * (KIP-937).
      */
     private static void putTimestampLimit(Map<String, String> defaults, String key) {
         if (defaults.get(key).equals(Long.toString(Long.MAX_VALUE))) {
@@ -64,7 +65,8 @@ public final class TopicConfigs {
     }
 
     /**
-     * Returns the message format version in effect. From inter.broker.protocol.version 3.0 on there is only one format, and the setting is ignored (KIP-724).
+     * Returns the message format version in effect. From inter.broker.protocol.version 3.0 on there is only one format, and the setting is
+     * ignored (KIP-724).
      */
     private static String messageFormatVersion(KafkaConfig config) {
         if (config.interBrokerProtocolVersion().isAtLeast(MetadataVersion.IBP_3_0_IV1)) {
@@ -169,9 +171,7 @@ public final class TopicConfigs {
         }
     }
 
-    /**
-     * Refuses the settings of tiered storage, which this broker does not have.
-     */
+    /** Refuses the settings of tiered storage, which this broker does not have. */
     private static void throwIfTiered(Map<String, Object> values) {
         if ((Boolean) values.get("remote.log.delete.on.disable") || (Boolean) values.get("remote.log.copy.disable")) {
             throw new ApiException(

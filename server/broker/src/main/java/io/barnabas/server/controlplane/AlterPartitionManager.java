@@ -20,16 +20,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends proposed changes of the in-sync replicas (ISR) to the controller. One request is in flight at a time and contains all proposals made
- * before it left. Later proposals wait, only the newest of each partition. So there are never more than two per
- * partition.
+ * Sends proposed changes of the in-sync replicas (ISR) to the controller. One request is in flight at a time and contains all proposals
+ * made before it left. Later proposals wait, only the newest of each partition. So there are never more than two per partition.
  */
 public final class AlterPartitionManager implements InSyncReplicas {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.DefaultAlterPartitionManager");
     private static final long RETRY_PAUSE_MS = 50;
-    /**
-     * The time-out of a request. After this time the request is created again from the current proposals.
-     */
+    /** The time-out of a request. After this time the request is created again from the current proposals. */
     private static final long TIMEOUT_MS = 60_000;
 
     private final int brokerId;
@@ -123,9 +120,7 @@ public final class AlterPartitionManager implements InSyncReplicas {
         }
     }
 
-    /**
-     * Logs a warning, unless it repeats the previous one.
-     */
+    /** Logs a warning, unless it repeats the previous one. */
     private void warn(String what) {
         if (!what.equals(lastWarning)) {
             LOG.warn("{}", what);
@@ -156,9 +151,7 @@ public final class AlterPartitionManager implements InSyncReplicas {
         }
     }
 
-    /**
-     * Retries the proposals after a backoff, except those that a newer proposal has replaced.
-     */
+    /** Retries the proposals after a backoff, except those that a newer proposal has replaced. */
     private void retry(List<Item> items) {
         for (Item item : items) {
             if (unsent.putIfAbsent(item.proposal().partition(), item) != null) {

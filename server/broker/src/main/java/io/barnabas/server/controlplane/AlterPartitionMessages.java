@@ -18,9 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Converts ISR proposals to AlterPartition requests of each version, and reads the responses.
- */
+/** Converts ISR proposals to AlterPartition requests of each version, and reads the responses. */
 final class AlterPartitionMessages {
     private static final short FIRST_VERSION_WITH_EPOCHS = 3;
     private static final short FIRST_VERSION_BY_TOPIC_ID = 2;
@@ -69,7 +67,8 @@ final class AlterPartitionMessages {
     }
 
     /**
-     * Returns the proposed ISR with broker epochs. The proposer's own epoch is the current one, because it may have registered again since the proposal.
+     * Returns the proposed ISR with broker epochs. The proposer's own epoch is the current one, because it may have registered again since
+     * the proposal.
      */
     private static List<BrokerState> members(Proposal proposal, int brokerId, long brokerEpoch) {
         List<BrokerState> members = new ArrayList<>(proposal.isr().size());

@@ -117,9 +117,7 @@ public final class ControlledShutdown {
         return false;
     }
 
-    /**
-     * Sends one ControlledShutdown request and waits for the response. Returns null if none arrives.
-     */
+    /** Sends one ControlledShutdown request and waits for the response. Returns null if none arrives. */
     private ControlledShutdownResponseData ask(String id) throws InterruptedException {
         long patienceMs = finder.find().isPresent() ? settings.socketTimeoutMs() : CONTROLLER_PATIENCE_MS;
         CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
@@ -141,9 +139,7 @@ public final class ControlledShutdown {
         }
     }
 
-    /**
-     * Waits for the backoff. It ends early if all other brokers have stopped, as in the shutdown of a whole cluster.
-     */
+    /** Waits for the backoff. It ends early if all other brokers have stopped, as in the shutdown of a whole cluster. */
     private void pause(long ms) throws InterruptedException {
         long endNs = time.nanoseconds() + TimeUnit.MILLISECONDS.toNanos(ms);
         CountDownLatch never = new CountDownLatch(1);

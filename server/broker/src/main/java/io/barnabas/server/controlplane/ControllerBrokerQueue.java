@@ -70,9 +70,7 @@ final class ControllerBrokerQueue {
         this.onOverflow = onOverflow;
     }
 
-    /**
-     * Queues a request. Called on the controller's thread.
-     */
+    /** Queues a request. Called on the controller's thread. */
     void send(ApiMessage request, short version, Consumer<ApiMessage> onResponse) {
         if (closed) {
             return;
@@ -167,16 +165,12 @@ final class ControllerBrokerQueue {
                         TimeUnit.MILLISECONDS);
     }
 
-    /**
-     * The number of requests without a response. Thread-safe.
-     */
+    /** The number of requests without a response. Thread-safe. */
     int size() {
         return size.get();
     }
 
-    /**
-     * Drops the queued requests and closes the link. No response is passed on any more.
-     */
+    /** Drops the queued requests and closes the link. No response is passed on any more. */
     void close() {
         closed = true;
         Loop.tryExecute(link.loop(), orders::clear);

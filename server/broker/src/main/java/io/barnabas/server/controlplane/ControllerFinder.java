@@ -55,9 +55,7 @@ public final class ControllerFinder {
         return endPoint == null ? Optional.empty() : Optional.of(new Target(id, Optional.empty(), endPoint));
     }
 
-    /**
-     * Whether this broker knows no other live broker.
-     */
+    /** Whether this broker knows no other live broker. */
     boolean isAlone() {
         return metadataCache.image().brokers().keySet().stream().allMatch(id -> id == brokerId);
     }

@@ -18,13 +18,9 @@ public record FetchContext(
         Kind kind, Errors error, FetchSession session, FetchSubscription subscription, List<FetchPartition> wanted) {
     /** The type of the request. */
     public enum Kind {
-        /**
-         * A request without a session. The response contains all partitions.
-         */
+        /** A request without a session. The response contains all partitions. */
         SESSIONLESS,
-        /**
-         * A request that names all its partitions and opens a session, if the cache has room.
-         */
+        /** A request that names all its partitions and opens a session, if the cache has room. */
         FULL,
         /** Names only changed partitions. The response contains only partitions with changes. */
         INCREMENTAL,

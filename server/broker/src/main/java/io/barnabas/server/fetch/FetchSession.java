@@ -12,25 +12,17 @@ import java.util.Map;
  * its own lock. The requests of a session come one after the other.
  */
 public final class FetchSession {
-    /**
-     * The id that stands for no session.
-     */
+    /** The id that stands for no session. */
     public static final int INVALID_SESSION_ID = 0;
-    /**
-     * The epoch that requests a new session.
-     */
+    /** The epoch that requests a new session. */
     public static final int INITIAL_EPOCH = 0;
-    /**
-     * The epoch that requests no session, or closes the one with the request's id.
-     */
+    /** The epoch that requests no session, or closes the one with the request's id. */
     public static final int FINAL_EPOCH = -1;
 
     /** A partition within a session: by topic id where the session uses ids, else by name. */
     record Key(Object topic, int partition) {}
 
-    /**
-     * The approximate heap size of the objects of one partition.
-     */
+    /** The approximate heap size of the objects of one partition. */
     private static final int PARTITION_BYTES = 350;
 
     private final int id;
@@ -57,9 +49,7 @@ public final class FetchSession {
         subscription.active().forEach(this::add);
     }
 
-    /**
-     * Returns the next epoch. After the largest one it is 1, because 0 and -1 have a special meaning.
-     */
+    /** Returns the next epoch. After the largest one it is 1, because 0 and -1 have a special meaning. */
     static int nextEpoch(int epoch) {
         return epoch < 0 ? FINAL_EPOCH : epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
     }
@@ -139,9 +129,7 @@ public final class FetchSession {
         }
     }
 
-    /**
-     * Estimates the heap size of a partition in this session. With topic ids the names are the broker's own objects.
-     */
+    /** Estimates the heap size of a partition in this session. With topic ids the names are the broker's own objects. */
     private long bytesOf(FetchPartition partition) {
         return PARTITION_BYTES
                 + (usesTopicIds ? 0 : (long) Character.BYTES * partition.topic().length());

@@ -29,9 +29,7 @@ public final class FetchSessionCache {
     private final int slots;
     private final long maxBytes;
     private final IntSupplier randomIds;
-    /**
-     * The sessions by id. They change under the lock, and metrics read them without it.
-     */
+    /** The sessions by id. They change under the lock, and metrics read them without it. */
     private final Map<Integer, FetchSession> sessions = new ConcurrentHashMap<>();
 
     private final Meter evictions = new Meter("evictions");

@@ -102,7 +102,8 @@ public final class FetchSessions {
     }
 
     /**
-     * Returns the partitions of a full request. A partition that is named twice keeps its first place and gets its last position, as in Apache Kafka.
+     * Returns the partitions of a full request. A partition that is named twice keeps its first place and gets its last position, as in
+     * Apache Kafka.
      */
     private List<FetchPartition> partitionsOf(FetchRequestData request, short version) {
         Map<FetchSession.Key, FetchPartition> partitions = new LinkedHashMap<>();

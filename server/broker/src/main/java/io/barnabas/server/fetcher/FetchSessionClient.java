@@ -88,9 +88,7 @@ final class FetchSessionClient {
         }
     }
 
-    /**
-     * Puts the partition's current position into the next request.
-     */
+    /** Puts the partition's current position into the next request. */
     void markChanged(FollowedPartition partition) {
         if (!partition.changed) {
             partition.changed = true;
@@ -119,9 +117,7 @@ final class FetchSessionClient {
         return request;
     }
 
-    /**
-     * Chooses the version of the next request. All partitions of a session are named in one way: by id when all have one.
-     */
+    /** Chooses the version of the next request. All partitions of a session are named in one way: by id when all have one. */
     private void chooseVersion() {
         short next = withoutTopicId > 0
                 ? config.versions().fetchByName()
@@ -158,9 +154,7 @@ final class FetchSessionClient {
         return true;
     }
 
-    /**
-     * Handles a request without a response. The leader's state is unknown, so the next request closes the session and opens a new one.
-     */
+    /** Handles a request without a response. The leader's state is unknown, so the next request closes the session and opens a new one. */
     void onFailure() {
         epoch = INITIAL_EPOCH;
     }
@@ -178,7 +172,8 @@ final class FetchSessionClient {
     }
 
     /**
-     * Returns the changed partitions for an incremental request, in the order of the last response. A new topic entry starts whenever the topic changes.
+     * Returns the changed partitions for an incremental request, in the order of the last response. A new topic entry starts whenever the
+     * topic changes.
      */
     private List<FetchTopic> topicsOfChanges() {
         List<FollowedPartition> now = changes;

@@ -19,7 +19,8 @@ final class FetcherLogger {
     private static final Logger MANAGER_LOG = LoggerFactory.getLogger("kafka.server.ReplicaFetcherManager");
 
     /**
-     * The number of failures at which an unknown topic is logged as a warning. The backoff doubles, so brokers have had a tenth of a second to learn of the topic.
+     * The number of failures at which an unknown topic is logged as a warning. The backoff doubles, so brokers have had a tenth of a second
+     * to learn of the topic.
      */
     private static final int FAILURES_THAT_ARE_NOT_TRANSIENT = 3;
 

@@ -5,9 +5,7 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.metadata.EndPoint;
 
-/**
- * Counts the responses that one fetcher gets, and the bytes in them. Exists as long as the fetcher.
- */
+/** Counts the responses that one fetcher gets, and the bytes in them. Exists as long as the fetcher. */
 final class FetcherMeters {
     private final Metrics metrics;
     private final String clientId;

@@ -19,9 +19,7 @@ public record FetcherVersions(short fetch, short listOffsets, short offsetForLea
                 protocol.fetchVersion(), protocol.listOffsetsVersion(), protocol.offsetForLeaderEpochVersion());
     }
 
-    /**
-     * Whether the fetch response contains the point where the logs diverge (KIP-595), so that no request is needed before.
-     */
+    /** Whether the fetch response contains the point where the logs diverge (KIP-595), so that no request is needed before. */
     boolean tellsDivergence() {
         return fetch >= FIRST_FETCH_THAT_TELLS_DIVERGENCE;
     }

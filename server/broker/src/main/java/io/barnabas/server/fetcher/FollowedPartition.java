@@ -25,23 +25,15 @@ import io.barnabas.storage.log.epoch.EpochEndOffset;
 final class FollowedPartition implements Runnable {
     /** The next request that the partition needs. */
     enum Phase {
-        /**
-         * Requests the leader's end offset of the log's latest leader epoch (OffsetForLeaderEpoch).
-         */
+        /** Requests the leader's end offset of the log's latest leader epoch (OffsetForLeaderEpoch). */
         TRUNCATING,
         /** Fetches records (Fetch). */
         FETCHING,
-        /**
-         * Requests the leader's log end offset (ListOffsets), because the fetch offset is out of range.
-         */
+        /** Requests the leader's log end offset (ListOffsets), because the fetch offset is out of range. */
         SEEKING_END,
-        /**
-         * Requests the leader's log start offset (ListOffsets), which may be above this log's end.
-         */
+        /** Requests the leader's log start offset (ListOffsets), which may be above this log's end. */
         SEEKING_START,
-        /**
-         * Needs no request until there is a new role.
-         */
+        /** Needs no request until there is a new role. */
         STOPPED
     }
 
@@ -61,14 +53,10 @@ final class FollowedPartition implements Runnable {
     private final ReplicaFetcher fetcher;
     private volatile boolean released;
 
-    /**
-     * The current phase. Metrics read it from other threads.
-     */
+    /** The current phase. Metrics read it from other threads. */
     private volatile Phase phase = Phase.STOPPED;
 
-    /**
-     * The lag behind the leader's high watermark after the last response, in offsets.
-     */
+    /** The lag behind the leader's high watermark after the last response, in offsets. */
     private volatile long lag;
 
     private long fetchOffset;
@@ -148,16 +136,12 @@ final class FollowedPartition implements Runnable {
         return lastFetchedEpoch;
     }
 
-    /**
-     * Whether it had everything up to the leader's high watermark after the last response.
-     */
+    /** Whether it had everything up to the leader's high watermark after the last response. */
     boolean isCaughtUp() {
         return caughtUp;
     }
 
-    /**
-     * The lag behind the leader's high watermark after the last response, in offsets. Thread-safe.
-     */
+    /** The lag behind the leader's high watermark after the last response, in offsets. Thread-safe. */
     long lag() {
         return lag;
     }
@@ -167,9 +151,7 @@ final class FollowedPartition implements Runnable {
         return log.isFull();
     }
 
-    /**
-     * Ends this role, so that responses in flight do not change the log any more. Thread-safe.
-     */
+    /** Ends this role, so that responses in flight do not change the log any more. Thread-safe. */
     void release() {
         released = true;
     }
@@ -188,9 +170,7 @@ final class FollowedPartition implements Runnable {
         }
     }
 
-    /**
-     * Hands a response without an error to the partition's owner; {@link ReplicaFetcher#onApplied} follows.
-     */
+    /** Hands a response without an error to the partition's owner; {@link ReplicaFetcher#onApplied} follows. */
     void append(PartitionData data) {
         answer = data;
         hand(isDiverging(data) ? Task.DIVERGENCE : Task.APPEND);
@@ -240,9 +220,7 @@ final class FollowedPartition implements Runnable {
         noteLag(data, fetchOffset);
     }
 
-    /**
-     * Performs the current task, as an event of the partition's owner.
-     */
+    /** Performs the current task, as an event of the partition's owner. */
     @Override
     public void run() {
         Task current = task;
@@ -270,9 +248,7 @@ final class FollowedPartition implements Runnable {
         }
     }
 
-    /**
-     * Reads the log's position again, whatever the result of the task was.
-     */
+    /** Reads the log's position again, whatever the result of the task was. */
     private void readPosition() {
         if (phase != Phase.STOPPED) {
             fetchOffset = log.logEndOffset();

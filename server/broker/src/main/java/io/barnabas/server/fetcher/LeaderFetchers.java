@@ -219,9 +219,7 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
         }
     }
 
-    /**
-     * Restarts all fetchers of a leader.
-     */
+    /** Restarts all fetchers of a leader. */
     private void restart(Leader leader) {
         for (Map.Entry<TopicPartition, Role> entry : roles.entrySet()) {
             Role role = entry.getValue();

@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Requests from a leader the offsets that are needed before a partition can be fetched: the end of an epoch, the end of its log, or its start.
+ * Requests from a leader the offsets that are needed before a partition can be fetched: the end of an epoch, the end of its log, or its
+ * start.
  */
 final class LeaderOffsetRequests {
     private static final long LATEST = -1;
@@ -33,9 +34,7 @@ final class LeaderOffsetRequests {
         this.config = config;
     }
 
-    /**
-     * Receives the result for one partition.
-     */
+    /** Receives the result for one partition. */
     interface Answers {
         void onError(FollowedPartition partition, Errors error);
 

@@ -40,9 +40,7 @@ import java.util.function.LongSupplier;
  * </pre>
  */
 final class ReplicaFetcher {
-    /**
-     * The first backoff, which doubles with each failure. It is short, because a leader that has just moved is often ready in a moment.
-     */
+    /** The first backoff, which doubles with each failure. It is short, because a leader that has just moved is often ready in a moment. */
     static final int FIRST_PAUSE_MS = 20;
 
     private enum Activity {
@@ -115,7 +113,8 @@ final class ReplicaFetcher {
     }
 
     /**
-     * Whether the partition belongs on this fetcher. A fetcher waits for all appends of a response, so its partitions must wait for the same disk, or for none.
+     * Whether the partition belongs on this fetcher. A fetcher waits for all appends of a response, so its partitions must wait for the
+     * same disk, or for none.
      */
     boolean suits(OwnedPartition partition) {
         return diskThreadsOf(partition) == diskThreads;
@@ -141,9 +140,7 @@ final class ReplicaFetcher {
         command(() -> onRemoved(partition));
     }
 
-    /**
-     * Ends the fetcher's backoff, because the leader may be back.
-     */
+    /** Ends the fetcher's backoff, because the leader may be back. */
     void wake() {
         command(() -> {
             if (activity == Activity.PAUSED) {
@@ -244,9 +241,7 @@ final class ReplicaFetcher {
         return request;
     }
 
-    /**
-     * Handles the response to a Fetch.
-     */
+    /** Handles the response to a Fetch. */
     private final class FetchHandler implements ResponseHandler {
         @Override
         public void onResponse(ApiMessage response, Runnable release) {
@@ -274,9 +269,7 @@ final class ReplicaFetcher {
         }
     }
 
-    /**
-     * Handles the response to OffsetForLeaderEpoch or ListOffsets.
-     */
+    /** Handles the response to OffsetForLeaderEpoch or ListOffsets. */
     private final class AnswerHandler implements ResponseHandler, LeaderOffsetRequests.Answers {
         @Override
         public void onResponse(ApiMessage response, Runnable release) {
@@ -316,7 +309,8 @@ final class ReplicaFetcher {
     }
 
     /**
-     * Begins to apply a response. The response itself counts as one unapplied part besides its partitions, so the fetcher waits until all of it is processed.
+     * Begins to apply a response. The response itself counts as one unapplied part besides its partitions, so the fetcher waits until all
+     * of it is processed.
      */
     private void beginApplying(Runnable release) {
         if (activity == Activity.ASKING) {
@@ -410,9 +404,7 @@ final class ReplicaFetcher {
         }
     }
 
-    /**
-     * Notes that a partition has applied its part of the response. Called on any thread.
-     */
+    /** Notes that a partition has applied its part of the response. Called on any thread. */
     void onApplied() {
         if (unapplied.decrementAndGet() == 0) {
             Loop.tryExecute(link.loop(), () -> {
@@ -486,18 +478,14 @@ final class ReplicaFetcher {
         }
     }
 
-    /**
-     * Stops fetching the partition until there is a new role.
-     */
+    /** Stops fetching the partition until there is a new role. */
     private void stop(FollowedPartition partition) {
         partition.phase(Phase.STOPPED);
         session.remove(partition);
         questions.remove(partition);
     }
 
-    /**
-     * Backs off for this partition. The others continue.
-     */
+    /** Backs off for this partition. The others continue. */
     private void delay(FollowedPartition partition) {
         delay(partition, ++partition.failures);
     }

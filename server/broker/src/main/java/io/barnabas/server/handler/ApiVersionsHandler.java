@@ -25,11 +25,13 @@ import java.util.regex.Pattern;
 public final class ApiVersionsHandler implements RequestHandler<ApiVersionsRequestData> {
     private static final short FIRST_VERSION_WITH_CLIENT_INFORMATION = 3;
     /**
-     * The first version that reports features from level 0. Clients of older versions fail on a feature whose lowest level is 0 (KAFKA-17011).
+     * The first version that reports features from level 0. Clients of older versions fail on a feature whose lowest level is 0
+     * (KAFKA-17011).
      */
     private static final short FIRST_VERSION_WITH_LEVEL_0 = 4;
     /**
-     * The valid names and versions of client software (KIP-511). They start and end with a letter or digit, and may also contain dots and hyphens.
+     * The valid names and versions of client software (KIP-511). They start and end with a letter or digit, and may also contain dots and
+     * hyphens.
      */
     private static final Pattern CLIENT_INFORMATION = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9\\-.]*[a-zA-Z0-9])?");
 
@@ -92,9 +94,7 @@ public final class ApiVersionsHandler implements RequestHandler<ApiVersionsReque
         }
     }
 
-    /**
-     * Builds a response. It is not shared, because each client has its own throttle time.
-     */
+    /** Builds a response. It is not shared, because each client has its own throttle time. */
     private ApiVersionsResponseData response(short version, List<ApiVersion> apis) {
         FeatureLevels levels = features.get();
         ApiVersionsResponseData response =

@@ -52,7 +52,8 @@ public final class NewTopics {
     }
 
     /**
-     * Returns the setting that decides the replication factor of {@code __share_group_state}. With that of the offsets as the default, a single broker needs no further setting.
+     * Returns the setting that decides the replication factor of {@code __share_group_state}. With that of the offsets as the default, a
+     * single broker needs no further setting.
      */
     public static ConfigKey<Short> shareReplicationFactorKey(KafkaConfig config) {
         return config.isSet(ShareCoordinatorConfigs.STATE_TOPIC_REPLICATION_FACTOR)
@@ -61,7 +62,8 @@ public final class NewTopics {
     }
 
     /**
-     * Returns the configuration of {@code __share_group_state}. It is not compacted, because its updates are differences. The coordinator deletes the old records.
+     * Returns the configuration of {@code __share_group_state}. It is not compacted, because its updates are differences. The coordinator
+     * deletes the old records.
      */
     private static NewTopic shareGroupState(KafkaConfig config) {
         short replicas = config.get(shareReplicationFactorKey(config));

@@ -47,9 +47,7 @@ public interface ObservedRequest {
         return null;
     }
 
-    /**
-     * The sum of all phases. The throttle time is not one of them.
-     */
+    /** The sum of all phases. The throttle time is not one of them. */
     default long totalNs() {
         return queuedNs() + processingNs() + waitingNs() + responseQueuedNs() + sendingNs();
     }

@@ -19,9 +19,7 @@ public final class Permissions {
     /** The client id of a broker's own ListOffsets. Brokers of other builds expect this text. See {@link #isBroker}. */
     public static final String BROKER_LIST_OFFSETS_ID = "share-group-lag";
 
-    /**
-     * The client id of a broker's own Produce requests.
-     */
+    /** The client id of a broker's own Produce requests. */
     public static final String BROKER_PRODUCE_ID = "share-group-dead-letters";
 
     private static final Predicate<String> EVERY_NAME = name -> true;
@@ -72,9 +70,7 @@ public final class Permissions {
         return context.authorize(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }
 
-    /**
-     * Whether the client may do this with the cluster, without logging a denial. For permissions that another permission can replace.
-     */
+    /** Whether the client may do this with the cluster, without logging a denial. For permissions that another permission can replace. */
     public static boolean isClusterAllowed(RequestContext context, AclOperation operation) {
         return context.isAllowed(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }

@@ -25,13 +25,12 @@ public interface RequestContext extends AuthorizableRequest {
     /** The client's name for itself; empty when it gave none (null on the wire). */
     String clientId();
 
-    /**
-     * The authorizer behind {@link #authorize} and the other permission checks.
-     */
+    /** The authorizer behind {@link #authorize} and the other permission checks. */
     Authorizer authorizer();
 
     /**
-     * Runs work on a thread that may call the authorizer: at once, unless that is a plugin. Only {@link RequestHandler#handle} and such work may call it. The work ends the request, now or later. If it throws, the request fails.
+     * Runs work on a thread that may call the authorizer: at once, unless that is a plugin. Only {@link RequestHandler#handle} and such
+     * work may call it. The work ends the request, now or later. If it throws, the request fails.
      */
     void authorizing(Runnable work);
 
@@ -71,9 +70,7 @@ public interface RequestContext extends AuthorizableRequest {
     /** Whether the client logged in with a delegation token (KIP-48). */
     boolean isTokenAuthenticated();
 
-    /**
-     * The client's quotas, applied to this request.
-     */
+    /** The client's quotas, applied to this request. */
     RequestQuota quota();
 
     /** Kafka's name of the connection: {@code localHost:localPort-remoteHost:remotePort-index}. */

@@ -18,14 +18,10 @@ public interface RequestHandler<Q extends ApiMessage> {
     /** The default size limit of a request. Unlike records, its fields become objects that take several times their bytes. */
     int DEFAULT_MAX_REQUEST_BYTES = 8 * 1024 * 1024;
 
-    /**
-     * The default of {@link #maxRequestElements}.
-     */
+    /** The default of {@link #maxRequestElements}. */
     int DEFAULT_MAX_REQUEST_ELEMENTS = 100_000;
 
-    /**
-     * The value of {@link #maxRequestElements} for requests between brokers.
-     */
+    /** The value of {@link #maxRequestElements} for requests between brokers. */
     int MAX_CLUSTER_REQUEST_ELEMENTS = 10_000_000;
 
     /** The API served. */

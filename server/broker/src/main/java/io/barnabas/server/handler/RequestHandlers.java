@@ -27,9 +27,7 @@ public final class RequestHandlers {
     private final ClientQuotas quotas;
     private final PluginHost plugins;
 
-    /**
-     * Builds the table without quotas, plugins and feature levels.
-     */
+    /** Builds the table without quotas, plugins and feature levels. */
     public RequestHandlers(
             List<? extends RequestHandler<?>> handlers, Authorizer authorizer, RequestObserver observer) {
         this(
@@ -76,9 +74,7 @@ public final class RequestHandlers {
         }
     }
 
-    /**
-     * Casts a handler to one for any request. A request that was decoded by its API key has the handler's class.
-     */
+    /** Casts a handler to one for any request. A request that was decoded by its API key has the handler's class. */
     @SuppressWarnings("unchecked")
     private static RequestHandler<ApiMessage> ofAnyRequest(RequestHandler<?> handler) {
         return (RequestHandler<ApiMessage>) handler;
@@ -89,30 +85,22 @@ public final class RequestHandlers {
         return ApiKeys.hasId(apiKey) ? byApi.get(ApiKeys.forId(apiKey)) : null;
     }
 
-    /**
-     * The authorizer of these APIs.
-     */
+    /** The authorizer of these APIs. */
     public Authorizer authorizer() {
         return authorizer;
     }
 
-    /**
-     * The observer of every request to these APIs.
-     */
+    /** The observer of every request to these APIs. */
     public RequestObserver observer() {
         return observer;
     }
 
-    /**
-     * The quotas of the clients of these APIs.
-     */
+    /** The quotas of the clients of these APIs. */
     public ClientQuotas quotas() {
         return quotas;
     }
 
-    /**
-     * The plugin host, on whose threads the authorizer and the quota callback may block.
-     */
+    /** The plugin host, on whose threads the authorizer and the quota callback may block. */
     public PluginHost plugins() {
         return plugins;
     }

@@ -9,14 +9,10 @@ public interface RequestObserver {
     /** Observes nothing. */
     RequestObserver NONE = request -> {};
 
-    /**
-     * Called when the response was handed to the socket, or there was none, or the connection is closed.
-     */
+    /** Called when the response was handed to the socket, or there was none, or the connection is closed. */
     void onEnd(ObservedRequest request);
 
-    /**
-     * Returns an observer that calls this one and then the other.
-     */
+    /** Returns an observer that calls this one and then the other. */
     default RequestObserver and(RequestObserver other) {
         return request -> {
             onEnd(request);

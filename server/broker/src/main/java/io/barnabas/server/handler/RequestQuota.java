@@ -5,9 +5,7 @@ package io.barnabas.server.handler;
  * The response contains the throttle time for the next request (KIP-219). This type is thread-safe.
  */
 public interface RequestQuota {
-    /**
-     * The quota of a client without limits.
-     */
+    /** The quota of a client without limits. */
     RequestQuota UNLIMITED = new RequestQuota() {};
 
     /** The most bytes of records that a consumer can get at once without a delay. */

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class ClusterFeatures implements ConfigChangeListener {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterFeatures.class);
 
-    /** No event tells that the last replica has left a broker that is down. */
+    /** The interval of the periodic check. No event announces that the last replica has left a broker that is down. */
     private static final long CHECK_INTERVAL_MS = 30_000;
 
     private static final long REFUSAL_LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
@@ -56,7 +56,7 @@ public final class ClusterFeatures implements ConfigChangeListener {
     private final AtomicLong refusalLoggedNs;
 
     private volatile FeatureLevels levels = FeatureLevels.NONE;
-    /** By the name of a feature, as the last check has found them. */
+    /** The reason why each feature cannot be on, by its name, as the last check has found it. */
     private volatile Map<String, String> obstacles = Map.of();
     /** The obstacles of enabled features that the log has named. */
     private Map<String, String> warned = Map.of();
@@ -75,7 +75,7 @@ public final class ClusterFeatures implements ConfigChangeListener {
         this.refusalLoggedNs = new AtomicLong(time.nanoseconds() - REFUSAL_LOG_INTERVAL_NS);
     }
 
-    /** Call once, when this broker is registered. */
+    /** Reads the levels and starts the checks that enable features. Call once, when this broker is registered. */
     public void start(Groups groups) {
         coordination.configStore().addListener(this);
         AtomicReference<Set<Integer>> brokerIds = new AtomicReference<>(Set.of());
@@ -103,7 +103,10 @@ public final class ClusterFeatures implements ConfigChangeListener {
         });
     }
 
-    /** Completes after the first check. Clients must wait for that, because they give up when a feature is off. */
+    /**
+     * Returns a future that completes after the first check, or fails if the levels cannot be read. Clients must wait for it, because they
+     * give up when a feature is off.
+     */
     public CompletableFuture<Void> loaded() {
         return loaded;
     }
@@ -207,7 +210,10 @@ public final class ClusterFeatures implements ConfigChangeListener {
                 });
     }
 
-    /** An operator may have disabled a feature since the check began. */
+    /**
+     * Returns the levels with these features enabled. It skips those that have a level: an operator may have disabled one since the check
+     * began.
+     */
     private static Map<String, String> enable(Map<String, String> stored, List<String> names) {
         Map<ClusterFeature, Short> changes = new EnumMap<>(ClusterFeature.class);
         for (ClusterFeature feature : ClusterFeature.values()) {

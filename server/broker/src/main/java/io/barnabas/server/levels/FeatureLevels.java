@@ -20,7 +20,11 @@ public record FeatureLevels(Map<ClusterFeature, Short> levels, long epoch) {
         return levels.getOrDefault(feature, (short) 0);
     }
 
-    /** @throws NumberFormatException if a level is not a number */
+    /**
+     * Parses the stored levels.
+     *
+     * @throws NumberFormatException if a level is not a number
+     */
     public static FeatureLevels decode(Map<String, String> stored) {
         Map<ClusterFeature, Short> levels = new EnumMap<>(ClusterFeature.class);
         stored.forEach((name, level) ->

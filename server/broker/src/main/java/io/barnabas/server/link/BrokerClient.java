@@ -30,7 +30,7 @@ public final class BrokerClient implements AutoCloseable {
     public static final int DEFAULT_TIMEOUT_MS = 5_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerClient.class);
-    /** A broker that has not answered in time is not asked again for this long. */
+    /** The backoff for a broker that has timed out or is unreachable. Requests to it fail at once for this long. */
     private static final long PAUSE_MS = 10_000;
 
     private final BrokerLinks links;
@@ -51,7 +51,7 @@ public final class BrokerClient implements AutoCloseable {
         this.timeoutMs = timeoutMs;
     }
 
-    /** Waits for the result of {@link #send}, at most for some seconds. Returns null if the broker has not answered. */
+    /** Waits for the result of {@link #send}, at most for some seconds. Returns null if the request has failed. */
     public static <R> R await(CompletableFuture<R> answer) {
         return answer.handle((result, failure) -> {
                     if (failure != null) {
@@ -111,8 +111,8 @@ public final class BrokerClient implements AutoCloseable {
     }
 
     /**
-     * Whether the broker is known not to serve an API. Such a request would make it close the connection. Does not block: the
-     * answer is false until the broker has answered any request.
+     * Whether the broker is known not to serve an API. Such a request would make it close the connection. Does not block: the result is
+     * false until the broker has responded to any request.
      */
     public synchronized boolean lacks(int brokerId, short apiKey) {
         Peer peer = peers.get(brokerId);
@@ -122,7 +122,7 @@ public final class BrokerClient implements AutoCloseable {
         return versions != null && !versions.containsKey(apiKey);
     }
 
-    /** The broker may have another version when it is asked again. */
+    /** Closes the link after a failure. The broker may run another version by the next request. */
     private void onFailure(Peer peer, Throwable thrown) {
         LinkException.Cause cause = Futures.cause(thrown) instanceof LinkException failure ? failure.why() : null;
         if (cause == LinkException.Cause.TIMED_OUT || cause == LinkException.Cause.UNREACHABLE) {
@@ -189,7 +189,7 @@ public final class BrokerClient implements AutoCloseable {
         final BrokerLink link;
         final CompletableFuture<Void> closed = new CompletableFuture<>();
         private final EndPoint endPoint;
-        /** Null until a request needs them. */
+        /** The newest version of each API that the broker serves; null until a request needs them. */
         private volatile CompletableFuture<Map<Short, Short>> versions;
 
         private Peer(int brokerId, EndPoint endPoint) {
@@ -231,7 +231,7 @@ public final class BrokerClient implements AutoCloseable {
             return result;
         }
 
-        /** Calls one of the two callbacks on the link's loop. The bytes of the response are released afterwards. */
+        /** Sends a request, and calls one of the two callbacks on the link's loop. The bytes of the response are released afterwards. */
         void send(
                 ApiMessage request, short version, Consumer<ApiMessage> onResponse, Consumer<LinkException> onFailure) {
             link.send(request, version, timeoutMs, new ResponseHandler() {

@@ -4,10 +4,10 @@ import io.barnabas.common.protocol.ApiMessage;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
- * A connection to another broker. It connects when a request is sent. The caller decides about retries and pauses.
+ * A connection to another broker. It connects when a request is sent. The caller decides about retries and backoff.
  *
- * <p>{@link #send} and {@link #close} may be called from any thread. Requests are sent in the order of the calls. Each
- * handler is called exactly once, in that order, on {@link #loop}.
+ * <p>{@link #send} and {@link #close} may be called from any thread. Requests are sent in the order of the calls. Each handler is called
+ * exactly once, in that order, on {@link #loop}.
  */
 public interface BrokerLink extends AutoCloseable {
     /**
@@ -22,10 +22,11 @@ public interface BrokerLink extends AutoCloseable {
      * @param version version to encode with
      * @param timeoutMs milliseconds until the answer counts as lost; the connection is closed then, and every request on
      *     it fails
+     * @throws IllegalStateException if too many requests already wait for a response
      */
     void send(ApiMessage request, short version, int timeoutMs, ResponseHandler handler);
 
-    /** Closes the connection: what waits for an answer fails with {@link LinkException.Cause#CLOSED}. */
+    /** Closes the connection. Requests without a response fail with {@link LinkException.Cause#CLOSED}. */
     @Override
     void close();
 }

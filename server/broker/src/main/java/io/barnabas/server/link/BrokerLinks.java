@@ -6,7 +6,7 @@ import io.barnabas.metadata.EndPoint;
 @FunctionalInterface
 public interface BrokerLinks {
     /**
-     * A link that is not connected yet.
+     * Returns a link that is not connected yet.
      *
      * @param brokerId the broker that is expected at this address
      * @param endPoint the broker's listener for brokers

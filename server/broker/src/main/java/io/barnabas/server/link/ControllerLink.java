@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  */
 public interface ControllerLink {
     /**
-     * Sends AlterPartition, ControlledShutdown or AllocateProducerIds until the controller answers or time is up. The
+     * Sends AlterPartition, ControlledShutdown or AllocateProducerIds, and retries until the controller responds or time is up. The
      * version is the newest that inter.broker.protocol.version allows.
      *
      * @param timeoutMs milliseconds after which it is given up

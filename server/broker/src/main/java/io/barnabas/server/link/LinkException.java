@@ -1,10 +1,10 @@
 package io.barnabas.server.link;
 
-/** A request between brokers that got no answer; the message names broker and address. */
+/** A request between brokers got no response. The message names the broker and its address. */
 public final class LinkException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** The reason for the missing answer. */
+    /** The reason for the missing response. */
     public enum Cause {
         /** The host refused the connection. The request was not sent. */
         REFUSED,
@@ -14,7 +14,7 @@ public final class LinkException extends RuntimeException {
         DISCONNECTED,
         /** No response before the timeout. */
         TIMED_OUT,
-        /** The answer could not be understood. */
+        /** The response could not be parsed. */
         MALFORMED,
         /** The link was closed on this side. */
         CLOSED

@@ -21,12 +21,12 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Asks the leaders of partitions for offsets, with one request for a thousand partitions. Thread-safe. */
+/** Requests offsets from the leaders of partitions, with up to a thousand partitions per request. Thread-safe. */
 public final class PartitionOffsets {
-    /** Instead of a time: the end of the partition, as consumers see it. */
+    /** The time that stands for the end of the partition, as consumers see it. */
     public static final long LATEST = -1;
 
-    /** Instead of a time: the oldest message. */
+    /** The time that stands for the oldest message. */
     public static final long EARLIEST = -2;
 
     /** The offset if there is no message at or after a time. */
@@ -55,7 +55,10 @@ public final class PartitionOffsets {
         this.metadata = metadata;
     }
 
-    /** The result of {@link #ask}. Blocks for some seconds if a leader does not answer. */
+    /**
+     * Finds the first message at or after a time in each partition, and waits for the result. Blocks for some seconds if a leader does not
+     * respond.
+     */
     public Map<TopicPartition, Long> find(Collection<TopicPartition> partitions, long time) {
         return ask(partitions, time).join();
     }
@@ -71,7 +74,8 @@ public final class PartitionOffsets {
     }
 
     /**
-     * As {@link #ask}, for the ends of logs. Only a leader that has the epoch of this image answers.
+     * Finds the ends of logs. A partition is missing in the result unless its leader responds and has the epoch of this image. The future
+     * does not fail.
      *
      * @param committed whether to ask for the high watermark, or else for the log end offset
      */

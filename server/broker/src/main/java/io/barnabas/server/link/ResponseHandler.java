@@ -8,13 +8,13 @@ import io.barnabas.common.protocol.ApiMessage;
  */
 public interface ResponseHandler {
     /**
-     * The answer.
+     * Receives the response.
      *
      * @param response the decoded response; records in it point into the bytes that came in
      * @param release frees those bytes; call it exactly once, on any thread, when they are not needed any more
      */
     void onResponse(ApiMessage response, Runnable release);
 
-    /** There will be no response. The other broker may have processed the request unless it was never sent. */
+    /** Reports that there will be no response. The other broker may have processed the request unless it was never sent. */
     void onFailure(LinkException failure);
 }

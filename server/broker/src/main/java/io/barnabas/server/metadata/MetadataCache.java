@@ -12,10 +12,14 @@ public final class MetadataCache {
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private volatile MetadataImage image = MetadataImage.EMPTY;
 
-    /** Is told of every update, in order, on the updating thread. It must not block. */
+    /** Is notified of every update, in order, on the updating thread. It must not block. */
     @FunctionalInterface
     public interface Listener {
-        /** @param delta the changes that have led to the image */
+        /**
+         * Receives the new image.
+         *
+         * @param delta the changes that have led to the image
+         */
         void onMetadataChange(MetadataImage image, MetadataDelta delta);
     }
 

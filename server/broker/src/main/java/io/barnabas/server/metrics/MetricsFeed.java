@@ -20,12 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells one listener which metrics come and go. A refresh compares what the listener knows with what exists, so nothing piles up
+ * Notifies one listener of the metrics that come and go. A refresh compares what the listener knows with what exists, so nothing piles up
  * while a listener is slow. It runs on an executor, because listeners may block and new metrics are made on event loops.
  */
 final class MetricsFeed {
     private static final Logger LOG = LoggerFactory.getLogger(MetricsFeed.class);
-    /** A refresh is followed by a pause of this many times its duration. So refreshes take a tenth of the executor's time at most. */
+    /** The delay after a refresh, as a multiple of its duration. So refreshes take a tenth of the executor's time at most. */
     private static final int PAUSE_FACTOR = 9;
 
     private final Metrics metrics;
@@ -33,7 +33,9 @@ final class MetricsFeed {
     private final MetricsListener listener;
     private final ObjLongConsumer<Runnable> executor;
     private final LongSupplier clockNs;
-    /** Those that no finished refresh has served. While there are any, exactly one refresh is queued or running. */
+    /**
+     * The number of refresh requests that no finished refresh has served. While there are any, exactly one refresh is queued or running.
+     */
     private final AtomicLong requests = new AtomicLong();
 
     private final Map<MetricName, Metric> shown = new HashMap<>();

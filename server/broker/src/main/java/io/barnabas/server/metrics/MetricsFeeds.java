@@ -27,13 +27,21 @@ public final class MetricsFeeds {
         this.clockNs = clockNs;
     }
 
-    /** @param visitor visits each partition of this broker. Feeds can start before the broker has partitions */
+    /**
+     * Sets the source of the partitions, and requests a refresh.
+     *
+     * @param visitor visits each partition of this broker. Feeds can start before the broker has partitions
+     */
     public void setPartitions(Consumer<Consumer<Partition>> visitor) {
         partitions = visitor;
         requestRefresh();
     }
 
-    /** @param executor gets the refreshes from the timer's thread */
+    /**
+     * Creates a feed for a listener.
+     *
+     * @param executor gets the refreshes from the timer's thread
+     */
     MetricsFeed create(MetricsListener listener, Executor executor) {
         return new MetricsFeed(
                 metrics,

@@ -10,7 +10,7 @@ import io.barnabas.common.metrics.MetricName;
 public interface MetricsListener {
     void onAdded(MetricName name, Metric metric);
 
-    /** A replaced metric is removed before its successor is added. */
+    /** Removes a metric. A replaced metric is removed before its successor is added. */
     void onRemoved(MetricName name);
 
     /** Whether it also gets the gauges of each partition, of which there may be hundreds of thousands. */

@@ -16,7 +16,7 @@ import java.util.function.ToLongFunction;
  * @param value calculates it without blocking
  */
 public record PartitionMetric(MetricName name, boolean isInt, ToLongFunction<Partition> value) {
-    /** All of them, as Apache Kafka has them. Only the leader of a partition has values other than 0 for its replicas. */
+    /** All metrics of a partition, as Apache Kafka has them. Only the leader of a partition has values other than 0 for its replicas. */
     public static final List<PartitionMetric> ALL = List.of(
             ofPartition("UnderReplicated", true, partition -> is(isUnderReplicated(partition))),
             ofPartition("InSyncReplicasCount", true, PartitionMetric::inSyncReplicas),
@@ -54,13 +54,13 @@ public record PartitionMetric(MetricName name, boolean isInt, ToLongFunction<Par
         return condition ? 1 : 0;
     }
 
-    /** Whether this broker leads a partition that lacks an in-sync replica. */
+    /** Whether this broker leads the partition, and a replica is missing from its ISR. */
     public static boolean isUnderReplicated(Partition partition) {
         return partition.state() instanceof Leader leader
                 && leader.isr().size() < leader.followers().size() + 1;
     }
 
-    /** Whether one more failure leaves too few in-sync replicas for acks=all. */
+    /** Whether this broker leads the partition, and its ISR has exactly the minimum size for acks=all. */
     public static boolean isAtMinIsr(Partition partition) {
         return partition.state() instanceof Leader leader
                 && leader.isr().size() == partition.log().minInSyncReplicas();

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class Reporters implements ReconfigurablePlugin {
     private static final Logger LOG = LoggerFactory.getLogger(Reporters.class);
     private static final String SETTING = Kind.METRICS_REPORTER.key();
-    /** Has the class that holds Yammer's registry. */
+    /** The package of the class that holds Yammer's registry. */
     private static final String REGISTRY_PACKAGE = "org.apache.kafka.server.metrics";
 
     private record Running(Reporter reporter, MetricsFeed feed) {}
@@ -85,7 +85,7 @@ public final class Reporters implements ReconfigurablePlugin {
         }
     }
 
-    /** Reporters of both kinds read the registry. It stays filled when they are removed. */
+    /** Starts to fill Yammer's registry, which reporters of both kinds read. It stays filled when they are removed. */
     private void publishToYammer(ReporterAdapter adapter) {
         if (hasReader.compareAndSet(false, true)) {
             feeds.add(feed("yammer", adapter.yammerRegistry(host)));
@@ -141,7 +141,10 @@ public final class Reporters implements ReconfigurablePlugin {
         added.forEach(className -> adapter(className).reporter(host, className));
     }
 
-    /** Waits for the reporters, within their time limit. A new one may need the port of a removed one. */
+    /**
+     * Closes the removed reporters, then starts the added ones. It waits for each, within the time limit, because a new one may need the
+     * port of a removed one.
+     */
     @Override
     public void reconfigure(KafkaConfig before, KafkaConfig after) {
         List<String> wanted = classNames(after);

@@ -25,13 +25,18 @@ import org.slf4j.LoggerFactory;
  * closed for them. Any connection is refused if it would use the reserve of {@link FileDescriptors}.
  */
 final class AcceptGate extends ChannelInboundHandlerAdapter {
-    /** Counts the connections of all listeners. A busy network thread would set up its connections out of order. */
+    /**
+     * The sequence number of a connection, across all listeners. It is set here, because a busy network thread would set up its connections
+     * out of order.
+     */
     static final AttributeKey<Long> NUMBER = AttributeKey.valueOf(AcceptGate.class, "number");
 
     private static final AtomicLong ACCEPTED = new AtomicLong();
     private static final Logger LOG = LoggerFactory.getLogger("kafka.network.DataPlaneAcceptor");
 
-    /** Connections that are kept waiting before they are closed. Beyond this number they are closed at once. */
+    /**
+     * The maximum number of refused connections that are kept waiting before they are closed. Beyond this number they are closed at once.
+     */
     private static final int MAX_REFUSED = 1_000;
 
     private static final int HEAP_BYTES = 2 * 1024;

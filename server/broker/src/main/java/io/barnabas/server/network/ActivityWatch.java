@@ -5,9 +5,9 @@ package io.barnabas.server.network;
  * that requests need not read the clock.
  */
 final class ActivityWatch {
-    /** A request that holds shared memory makes progress when this many bytes of it arrive ... */
+    /** The bytes that must arrive within {@link #STALL_NS} for a request that holds shared memory to count as making progress. */
     static final int MIN_PROGRESS_BYTES = 64 * 1024;
-    /** ... in this time. */
+    /** The time without progress after which a connection counts as stalled. */
     static final long STALL_NS = 3_000_000_000L;
 
     private boolean active;

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Remembers the answer of a quota callback for one connection. Only a client's first request waits for the callback. Later ones ask
- * it again in the background, and keep the last answer if it fails. Thread-safe.
+ * Caches the result of a quota callback for one connection. Only a client's first request waits for the callback. Later ones call it again
+ * in the background, and keep the last result if it fails. Thread-safe.
  */
 final class CallbackAccounts {
     private static final long MAX_AGE_NS = TimeUnit.SECONDS.toNanos(1);
@@ -30,7 +30,7 @@ final class CallbackAccounts {
         this.time = time;
     }
 
-    /** The accounts of the request's client, or null if {@link #ask} must find them. Does not block. */
+    /** The cached accounts of the request's client, or null if the callback must be called first. Does not block. */
     ClientAccounts known(RequestContext request) {
         Answer answer = last;
         KafkaPrincipal principal = request.principal();
@@ -48,7 +48,7 @@ final class CallbackAccounts {
         return answer.accounts;
     }
 
-    /** Asks the callback. Call it on a plugin's thread. */
+    /** Calls the callback and caches its result. Call it on a plugin's thread. */
     ClientAccounts ask(KafkaPrincipal principal, String clientId) {
         ClientAccounts accounts = quotas.accountsOf(principal, clientId);
         last = new Answer(principal, clientId, accounts, time.nanoseconds());

@@ -14,7 +14,7 @@ import javax.net.ssl.SSLException;
  * requests.
  */
 final class ClientSslHandler extends SslHandler {
-    /** A handshake has fewer, and clients change their keys after many gigabytes. */
+    /** The maximum number of TLS records without content. A handshake has fewer, and clients change their keys after many gigabytes. */
     static final int MAX_EMPTY_RECORDS = 100;
     /** After this much content, the client has another {@link #MAX_EMPTY_RECORDS}. */
     private static final long CONTENT_BYTES = 1024 * 1024;

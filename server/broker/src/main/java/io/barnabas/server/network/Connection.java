@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * when responses are flushed. {@link LoginGate} authenticates the client.
  */
 final class Connection extends ChannelInboundHandlerAdapter implements Runnable {
-    /** Unanswered requests of one connection; a client that sends more waits. */
+    /** The maximum number of requests without a response on one connection. A client that sends more waits. */
     static final int MAX_IN_FLIGHT = 128;
 
     private static final Logger LOG = LoggerFactory.getLogger("kafka.network.Processor");
@@ -76,10 +76,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
 
     private long lastReadNs;
     private long receivedBytes;
-    /** Null unless the client has exceeded a quota. */
+    /** The current throttling of this connection; null unless the client has exceeded a quota. */
     private MutedConnections.Mute mute;
 
-    /** Null without a quota callback. */
+    /** The cached result of the quota callback; null without a callback. */
     private CallbackAccounts callbackAccounts;
 
     Connection(ConnectionServices services, Channel channel, ListenerEndpoint listener, int index) {
@@ -165,7 +165,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         ctx.fireUserEventTriggered(event);
     }
 
-    /** A producer with acks=0 closes its connection without waiting, so requests that have arrived must still begin. */
+    /**
+     * Handles the end of the client's input. A producer with acks=0 closes its connection without waiting, so requests that have arrived
+     * must still begin.
+     */
     private void onEndOfInput() {
         if (state.beginsRequests() && (accumulator.bufferedBytes() > 0 || memory.hasPostponed())) {
             state = state.onEndedByClient();
@@ -202,7 +205,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         maybeFlush();
     }
 
-    /** A request is about to be handled on the event loop. */
+    /** Registers a request that is about to be handled on the event loop. */
     void onBegun(InFlightRequest request) {
         add(request);
         ClientQuotas quotas = services.handlers().quotas();
@@ -213,13 +216,13 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         exclusive = holdsBackNext(request) ? request : null;
     }
 
-    /** A request waits for a plugin's thread. The next one waits at least until its handler has returned. */
+    /** Registers a request that waits for a plugin's thread. The next one waits at least until its handler has returned. */
     void onBegunElsewhere(InFlightRequest request) {
         add(request);
         exclusive = request;
     }
 
-    /** The handler has returned on a plugin's thread. */
+    /** Called when the handler has returned on a plugin's thread. */
     void onHandledElsewhere(InFlightRequest request) {
         request.onHandled();
         if (!request.isEnded() && !holdsBackNext(request)) {
@@ -244,7 +247,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         return callbackAccounts;
     }
 
-    /** A request has ended. Sends all responses that are next in order. */
+    /** Completes an ended request, and sends all responses that are next in order. */
     void onEnded(InFlightRequest request) {
         try {
             request.complete();
@@ -275,14 +278,14 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         }
     }
 
-    /** The client has waited long enough after it had exceeded a quota. */
+    /** Resumes the requests after the client's throttle time has passed. */
     void onUnmuted() {
         mute = null;
         watch.onActivity();
         resumeRequests();
     }
 
-    /** The client's principal is known for the first time. No later frame has begun. */
+    /** Switches to the client's memory pools when its principal is known for the first time. No later frame has begun. */
     void onAuthenticated() {
         MemoryPools pools = services.memory();
         memory.use(gate.principal().equals(KafkaPrincipal.ANONYMOUS) ? pools.anonymous() : pools.users());
@@ -306,7 +309,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         return mute == null ? nowNs - lastReadNs : 0;
     }
 
-    /** Called once in a while by the {@link ConnectionSweeper}. */
+    /** Closes the connection if it is stalled or idle. The {@link ConnectionSweeper} calls it periodically. */
     void sweep(long nowNs) {
         boolean waitsForUs = mute != null || orderer.size() > 0;
         if (waitsForUs && channel.isWritable()) {
@@ -515,7 +518,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         }
     }
 
-    /** Whether a response is being sent. */
+    /** Writes the request's response, or closes the connection if it cannot. Returns whether a response was written. */
     private boolean write(InFlightRequest request) {
         if (request.closeReason() != null) {
             closeFor(request.closeReason());

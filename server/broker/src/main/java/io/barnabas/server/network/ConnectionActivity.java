@@ -30,7 +30,10 @@ enum ConnectionActivity {
         return this == READING || this == DISPATCHING_IN_READ;
     }
 
-    /** If so, a handler that responds at once must not begin the next request: the stack would grow with each one. */
+    /**
+     * Whether requests are being begun. If so, a handler that responds at once must not begin the next request: the stack would grow with
+     * each one.
+     */
     boolean isDispatching() {
         return this == DISPATCHING || this == DISPATCHING_IN_READ;
     }

@@ -50,13 +50,17 @@ final class ConnectionMetrics {
                 join("clientSoftwareName", client.softwareName(), "clientSoftwareVersion", client.softwareVersion());
     }
 
-    /** A client has finished the TLS handshake. */
+    /** Counts the connection under its cipher after the TLS handshake. */
     void onEncrypted(SSLSession session) {
         leave(sameCipher);
         sameCipher = join("cipher", session.getCipherSuite(), "protocol", session.getProtocol());
     }
 
-    /** @param canReauthenticate whether the client knows how to re-authenticate before the login expires */
+    /**
+     * Counts a successful login.
+     *
+     * @param canReauthenticate whether the client knows how to re-authenticate before the login expires
+     */
     void onLogin(boolean canReauthenticate) {
         processor.logins.mark();
         if (!canReauthenticate) {
@@ -64,7 +68,7 @@ final class ConnectionMetrics {
         }
     }
 
-    /** A client has re-authenticated (KIP-368). */
+    /** Counts a re-authentication (KIP-368). */
     void onReauthentication(long durationNs) {
         processor.reauthentications.mark();
         processor.reauthenticationMs.update(TimeUnit.NANOSECONDS.toMillis(durationNs));

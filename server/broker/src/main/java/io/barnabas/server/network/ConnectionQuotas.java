@@ -25,7 +25,7 @@ final class ConnectionQuotas {
     private long heapBytes;
 
     /**
-     * No connections yet.
+     * Creates the quotas without any connections.
      *
      * @throws IllegalArgumentException if a host of the overrides is unknown
      */
@@ -76,7 +76,7 @@ final class ConnectionQuotas {
         return true;
     }
 
-    /** A counted connection was closed. */
+    /** Removes a closed connection from the counts, and wakes the listeners that wait for room. */
     void remove(String listener, InetAddress address, int bytes) {
         List<Runnable> toRun;
         synchronized (this) {
@@ -125,7 +125,7 @@ final class ConnectionQuotas {
         return listener.equals(limits.brokerListener());
     }
 
-    /** All connections. */
+    /** The number of connections on all listeners. */
     synchronized int total() {
         return total;
     }

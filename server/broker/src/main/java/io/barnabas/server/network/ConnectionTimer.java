@@ -37,17 +37,17 @@ final class ConnectionTimer {
         readyNs = atNs;
     }
 
-    /** A request is about to be handled. */
+    /** Starts timing a request that is about to be handled. */
     void begin(TimedRequest request) {
         request.onBegin(time, readyNs, nowNs);
     }
 
-    /** A handler has returned without an answer. */
+    /** Notes that a handler has returned without a response. */
     void onHandled(TimedRequest request) {
         nowNs = request.onProcessed();
     }
 
-    /** The answer of a request is on the event loop. */
+    /** Notes that the response of a request has reached the event loop. */
     void onEnded(TimedRequest request, boolean unblocksNext) {
         nowNs = request.endedNs();
         if (unblocksNext) {
@@ -55,7 +55,7 @@ final class ConnectionTimer {
         }
     }
 
-    /** The response is written, and leaves with the next flush. */
+    /** Notes that the response is written. It leaves with the next flush. */
     void onWritten(TimedRequest request, int bytes) {
         request.onWritten(nowNs, bytes);
         if (firstWritten == null) {
@@ -66,13 +66,13 @@ final class ConnectionTimer {
         lastWritten = request;
     }
 
-    /** No response is sent. */
+    /** Ends the timing of a request for which no response is sent. */
     void onNotWritten(TimedRequest request) {
         request.onWritten(nowNs, 0);
         end(request, nowNs);
     }
 
-    /** The written responses end now: the socket has taken them, or the connection is closed. */
+    /** Ends the timing of the written responses: the socket has taken them, or the connection is closed. */
     void onFlushed() {
         TimedRequest flushed = takeWritten();
         if (flushed != null) {
@@ -80,7 +80,7 @@ final class ConnectionTimer {
         }
     }
 
-    /** The socket has not taken all written responses. They end when it has. */
+    /** Ends the timing of the written responses later, when the socket has taken them all. */
     void onFlushedPartly(ChannelFuture sent) {
         TimedRequest flushed = takeWritten();
         sent.addListener(done -> endAll(flushed));

@@ -16,7 +16,10 @@ import java.util.Set;
  * group wait for the last one.
  */
 final class FairMemory {
-    /** The small parts of all users may exceed the capacity by an eighth, which is enough for 8 of them. */
+    /**
+     * A user's small part is the capacity divided by this. The small parts of all users may exceed the capacity by an eighth, which is
+     * enough for 8 of them.
+     */
     private static final int SMALL_PARTS = 64;
 
     private final long capacity;
@@ -109,7 +112,11 @@ final class FairMemory {
             }
         }
 
-        /** @param onGranted called on any thread if the bytes are granted later; it must not block */
+        /**
+         * Takes the bytes and returns true, or queues the claim and returns false.
+         *
+         * @param onGranted called on any thread if the bytes are granted later; it must not block
+         */
         boolean takeOrWait(Runnable onGranted) {
             synchronized (FairMemory.this) {
                 if (!tryTake()) {

@@ -91,7 +91,7 @@ final class FileChunker extends ChannelDuplexHandler {
         }
     }
 
-    /** Returns whether the file could be read. */
+    /** Reads and writes the next piece of a file. Returns whether the file could be read. */
     private boolean sendPiece(ChannelHandlerContext context, SharedFileRegion region, ChannelPromise promise) {
         int bytes = (int) Math.min(PIECE_BYTES, region.count() - sentBytes);
         ByteBuf piece;

@@ -13,7 +13,10 @@ final class ForeignProtocol {
         "GET ", "POST ", "PUT ", "HEAD ", "OPTIONS ", "DELETE ", "PATCH ", "CONNECT ", "TRACE ", "PRI * HTTP"
     };
     private static final String[] ZOOKEEPER_WORDS = {"ruok", "stat", "srvr", "mntr", "conf", "envi", "cons", "dump"};
-    /** ConnectRequest: version, zxid, timeout, session, a password of 16 bytes; since 3.4 also the read-only flag. */
+    /**
+     * The size of ZooKeeper's ConnectRequest: version, zxid, timeout, session, a password of 16 bytes. Since 3.4 the read-only flag
+     * follows.
+     */
     private static final int ZOOKEEPER_CONNECT_BYTES = 44;
 
     private static final int ZOOKEEPER_PASSWORD_INDEX = 24;

@@ -59,7 +59,9 @@ public final class FrameReceiveAllocator implements RecvByteBufAllocator {
         return new FrameHandle((ExtendedHandle) ADAPTIVE.newHandle(), accumulator::readBuffer);
     }
 
-    /** For the records of an encrypted connection, from which the frames are decrypted. It has the same limits. */
+    /**
+     * Returns the allocator for the TLS records of an encrypted connection, from which the frames are decrypted. It has the same limits.
+     */
     RecvByteBufAllocator ofRecords(ByteBufAllocator allocator) {
         return () -> new FrameHandle((ExtendedHandle) ADAPTIVE.newHandle(), allocator::ioBuffer);
     }

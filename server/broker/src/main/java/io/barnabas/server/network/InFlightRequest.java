@@ -60,7 +60,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     private MemoryLease lease;
     private final long heapBytes;
     private MemoryPools pools;
-    /** Null if the request is small, or its heap is not counted. */
+    /** The heap granted to this request; null if the request is small, or its heap is not counted. */
     private FairMemory.Claim heap;
 
     private boolean isSmall;
@@ -69,10 +69,10 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     private ApiMessage response;
     private String closeReason;
     private boolean completed;
-    /** Null while no client has a quota. */
+    /** The request's use of its client's quotas; null while no client has a quota. */
     private RequestUsage usage;
 
-    /** Null unless the request waits for plugins. */
+    /** The runner of the request's steps on plugin threads; null unless the request waits for plugins. */
     private PluginRequest plugins;
 
     InFlightRequest(
@@ -144,14 +144,16 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
                 : null;
     }
 
-    /** The request is about to be handled on this thread. It counts against the accounts, unless they are null. */
+    /**
+     * Begins to count the request against the accounts, unless they are null. Call it on the thread that is about to handle the request.
+     */
     void beginUsage(ClientQuotas quotas, ClientAccounts accounts, Time time) {
         if (accounts != null) {
             usage = new RequestUsage(quotas, accounts, this, request, time);
         }
     }
 
-    /** From now on the request's steps run on the threads of plugins. */
+    /** Makes the request's steps run on the threads of plugins from now on. */
     PluginRequest usePlugins() {
         plugins = new PluginRequest(connection.eventLoop(), this);
         return plugins;
@@ -216,7 +218,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     }
 
     /**
-     * Counts the request against the client's quotas, and tells the client about the delay of its next request.
+     * Counts the request against the client's quotas, and sets the throttle time of the response.
      *
      * @return the delay in milliseconds, 0 for none
      */
@@ -229,7 +231,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         return delayMs;
     }
 
-    /** The handler has returned. */
+    /** Called when the handler has returned. */
     void onHandled() {
         if (!isEnded()) {
             connection.timer().onHandled(this);
@@ -239,7 +241,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         }
     }
 
-    /** The frame is still held after {@code handle} returned: from now on it counts against the shared memory. */
+    /** Counts the frame against the shared memory if it is still held after {@code handle} has returned. */
     void maybeReserve() {
         ByteBuf held = frame;
         if (held != null && reservedBytes == 0) {
@@ -254,7 +256,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         }
     }
 
-    /** Memory that was reserved while the frame arrived. */
+    /** Takes over the memory that was reserved while the frame arrived. */
     void reserved(int bytes, MemoryLease from) {
         lease = from;
         // Written last and volatile: a thread that sees the bytes also sees the lease to return them to.
@@ -435,7 +437,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         }
     }
 
-    /** Returns whether the frame was still held. */
+    /** Releases the frame and its reserved memory. Returns whether the frame was still held. */
     boolean releaseFrame() {
         ByteBuf held = FRAME.getAndSet(this, null);
         if (held != null) {

@@ -11,7 +11,7 @@ import java.util.Map;
 /** Counts the connections that one listener accepts, and how long it delays them. */
 final class ListenerMetrics {
     final Meter accepted = new Meter("connections");
-    /** Pauses after a connection because of a limit on their rate, milliseconds. */
+    /** The delays after a connection because of a limit on their rate, in milliseconds. */
     final Histogram delaysMs = new Histogram(1);
     /** How long connections of addresses beyond their quota were held, milliseconds. */
     final Histogram refusalsMs = new Histogram(1);

@@ -36,7 +36,7 @@ final class LoginGate {
         REQUEST,
         /** A SASL token without a request header. */
         TOKEN,
-        /** None, because such a token is being evaluated or was refused, or because the principal builder has not answered. */
+        /** None, because such a token is being evaluated or was refused, or because the principal builder has not returned yet. */
         NOTHING
     }
 
@@ -44,10 +44,10 @@ final class LoginGate {
     private final PeerLogger peerLogger;
     private final Connection connection;
     private final Channel channel;
-    /** Null on a listener without SASL. */
+    /** The SASL login; null on a listener without SASL. */
     private final SaslServerAuthenticator login;
 
-    /** On a listener without SASL. */
+    /** The client's identity on a listener without SASL. */
     private Identity identity = Identity.ANONYMOUS;
 
     private Next next = Next.REQUEST;
@@ -87,14 +87,14 @@ final class LoginGate {
         return next == Next.NOTHING;
     }
 
-    /** The client has connected. */
+    /** Passes a new connection without TLS to the principal builder, if there is one. */
     void onOpened() {
         if (!security.protocol().usesTls() && security.plugins().hasBuilder()) {
             introduce(null);
         }
     }
 
-    /** Tells the principal builder about the connection: at once, or with SASL after the login. */
+    /** Passes the connection to the principal builder: at once, or with SASL after the login. */
     private void introduce(SSLSession session) {
         Peer peer = new Peer(connection.clientAddress(), session);
         if (login != null) {
@@ -118,7 +118,7 @@ final class LoginGate {
         }
     }
 
-    /** The TLS handshake has ended. */
+    /** Determines the principal after the TLS handshake, or closes the connection if that has failed. */
     void onHandshake(SslHandshakeCompletionEvent handshake) {
         if (!handshake.isSuccess()) {
             if (!(handshake.cause() instanceof ClosedChannelException)) {
@@ -143,7 +143,7 @@ final class LoginGate {
         }
     }
 
-    /** A client without TLS has connected to a TLS listener. */
+    /** Closes the connection of a client without TLS on a TLS listener. */
     void onMissingTls() {
         fail("this is not a TLS handshake, but listener " + connection.listenerName()
                 + " is encrypted; check security.protocol of the client");
@@ -160,7 +160,7 @@ final class LoginGate {
         connection.close();
     }
 
-    /** Answers a request of a SASL login with its refusal, and closes the connection. Both wait for a moment. */
+    /** Responds to a request of a SASL login with its refusal, and closes the connection. Both wait for a moment. */
     void refuse(InFlightRequest request, ApiMessage response, String reason) {
         refuse(reason, () -> {
             // First, so that no request behind this one begins.

@@ -25,7 +25,7 @@ import java.util.function.ToIntFunction;
 final class LoginMemory {
     static final long PATIENCE_NS = 10_000_000_000L;
 
-    /** Most logins send less. Sizes are compared in this unit. */
+    /** The unit in which the received bytes of connections are compared. Most logins send less. */
     private static final int USUAL_BYTES = 8 * 1024;
 
     // Estimates of what a connection holds.
@@ -57,7 +57,10 @@ final class LoginMemory {
         return new Share(CONNECTION_BYTES + (usesTls ? TLS_BYTES : 0), newBytes, close);
     }
 
-    /** One login can always finish, whatever {@code sasl.server.max.receive.size} allows. */
+    /**
+     * Closes connections until the memory is within its limit. One login can always finish, whatever {@code sasl.server.max.receive.size}
+     * allows.
+     */
     private void closeExcess() {
         while (usedBytes > capacityBytes && byAge.size() > 1) {
             Share oldest = byAge.iterator().next();
@@ -103,7 +106,7 @@ final class LoginMemory {
             closeExcess();
         }
 
-        /** Also called when the connection is closed. */
+        /** Releases the connection's share, after its login or when it is closed. */
         @Override
         public void handlerRemoved(ChannelHandlerContext context) {
             end();

@@ -16,12 +16,12 @@ final class LoginThreads implements AutoCloseable {
     private final ThreadPoolExecutor handshakes = DaemonThreads.pool("tls-handshake", 1, MAX_WAITING, IDLE_S);
     private final ThreadPoolExecutor blocking = DaemonThreads.pool("sasl-login", BLOCKING_THREADS, MAX_WAITING, IDLE_S);
 
-    /** For the cryptography of TLS handshakes. */
+    /** The executor for the cryptography of TLS handshakes. */
     Executor handshakes() {
         return handshakes;
     }
 
-    /** For steps of a login that wait for other servers or compute for milliseconds. */
+    /** The executor for steps of a login that wait for other servers or compute for milliseconds. */
     Executor blocking() {
         return blocking;
     }

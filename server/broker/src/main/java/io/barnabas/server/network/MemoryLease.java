@@ -66,7 +66,7 @@ final class MemoryLease {
         release((int) granted);
     }
 
-    /** Called by {@link RequestMemory} with its lock held. */
+    /** Takes the bytes that the lease has waited for, and wakes its connection. Called by {@link RequestMemory} with its lock held. */
     void onGranted() {
         held.addAndGet(wantedBytes);
         grantedBytes = wantedBytes;

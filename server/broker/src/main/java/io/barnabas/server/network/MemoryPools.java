@@ -25,12 +25,12 @@ record MemoryPools(
         SmallRequestHeap smallRequestHeap,
         FairMemory responseHeap,
         FairMemory responseBuffers) {
-    /** 1 MiB of records, the default of max.request.size, and room for the fields around them. */
+    /** The largest usual request: 1 MiB of records, the default of max.request.size, and room for the fields around them. */
     static final int MAX_USUAL_BYTES = 1024 * 1024 + 64 * 1024;
 
     /**
-     * One half is for requests up to 1 MiB, the default limit of clients, and one for larger ones. So very large requests cannot
-     * take the memory of the usual ones.
+     * The two pools of one kind of client. One half is for requests up to 1 MiB, the default limit of clients, and one for larger ones. So
+     * very large requests cannot take the memory of the usual ones.
      */
     record Halves(RequestMemory usual, RequestMemory large) {
         Halves(long bytes, Time time) {

@@ -47,7 +47,11 @@ final class MutedConnections implements Runnable {
         return mute;
     }
 
-    /** @param mute null for none */
+    /**
+     * Removes a mute without resuming its connection.
+     *
+     * @param mute null for none
+     */
     void remove(Mute mute) {
         if (mute != null) {
             mutes.remove(mute);

@@ -46,7 +46,7 @@ public final class NetworkMetrics {
     private final Map<String, ListenerMetrics> listeners = new ConcurrentHashMap<>();
     private final List<Processor> processors = new ArrayList<>();
     private final IdentityHashMap<EventExecutor, Processor> byLoop = new IdentityHashMap<>();
-    /** Null until {@link #register}. */
+    /** The registry of the metrics; null until {@link #register}. */
     private Metrics registry;
 
     NetworkMetrics(EventLoopGroup threads, IdleTime idleTime, MemoryPools memory) {
@@ -59,7 +59,7 @@ public final class NetworkMetrics {
         }
     }
 
-    /** For the connections that a listener accepts. A listener that is removed and added again continues its values. */
+    /** Returns the metrics of the connections that a listener accepts. A listener that is removed and added again continues its values. */
     synchronized ListenerMetrics ofListener(String listener) {
         ListenerMetrics present = listeners.get(listener);
         if (present != null) {
@@ -74,7 +74,7 @@ public final class NetworkMetrics {
         return added;
     }
 
-    /** For a new connection of a listener that has called {@link #ofListener}. */
+    /** Returns the metrics for a new connection of a listener that has called {@link #ofListener}. */
     ConnectionMetrics ofConnection(EventLoop loop, String listener) {
         return new ConnectionMetrics(byLoop.get(loop).ofListeners.get(listener));
     }
@@ -147,7 +147,10 @@ public final class NetworkMetrics {
         }
     }
 
-    /** Called before each {@link Metrics#tick}. The thread that has called {@link #register} calls it. */
+    /**
+     * Updates the idle time and the kinds of connections. The thread that has called {@link #register} calls it before each {@link
+     * Metrics#tick}.
+     */
     public void update() {
         idleTime.update();
         for (int i = 0; i < processors.size(); i++) {

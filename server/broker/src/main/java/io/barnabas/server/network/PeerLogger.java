@@ -56,7 +56,7 @@ public final class PeerLogger {
         LOG.info("{} Failed authentication with {} (channelId={}) ({}){}", prefix, peer, connectionId, text, end);
     }
 
-    /** A reason can contain text that the client has chosen, such as a mechanism or the name in a certificate. */
+    /** Shortens and escapes a reason. It can contain text that the client has chosen, such as a mechanism or the name in a certificate. */
     private static String printable(String reason) {
         boolean tooLong = reason != null && reason.length() > MAX_REASON_CHARS;
         return LogText.escape(tooLong ? reason.substring(0, MAX_REASON_CHARS) + "..." : reason);

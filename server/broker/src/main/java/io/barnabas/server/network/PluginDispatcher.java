@@ -33,7 +33,7 @@ final class PluginDispatcher {
     private final PluginPool ofBrokers;
     private final PluginPool ofClaims;
 
-    /** Null without a quota callback. */
+    /** The threads of the quota callback; null without one. */
     private final PluginPool ofQuotas;
 
     private final List<String> brokerListeners;
@@ -113,7 +113,7 @@ final class PluginDispatcher {
         return true;
     }
 
-    /** A follower that is out of range also sends ListOffsets. */
+    /** Whether the request claims to come from a broker. A follower that is out of range also sends ListOffsets. */
     private static boolean claimsToBeBroker(InFlightRequest request) {
         return BrokerRequests.claims(request, request.request())
                 || request.request() instanceof ListOffsetsRequestData offsets && offsets.replicaId() >= 0;
@@ -131,12 +131,12 @@ final class PluginDispatcher {
         request.handler().handle(request, request.request());
     }
 
-    /** These ask no authorizer, and change the state of their connection. */
+    /** Whether the API belongs to a login. These need no authorizer, and change the state of their connection. */
     private static boolean isLogin(ApiKeys api) {
         return api == ApiKeys.API_VERSIONS || api == ApiKeys.SASL_HANDSHAKE || api == ApiKeys.SASL_AUTHENTICATE;
     }
 
-    /** Brokers are exempt from quotas, so they never wait for the callback. */
+    /** Whether the request must wait for the quota callback. Brokers are exempt from quotas, so they never wait for the callback. */
     private static boolean lacksAccounts(InFlightRequest request, CallbackAccounts accounts) {
         return accounts != null
                 && accounts.known(request) == null

@@ -22,10 +22,10 @@ final class PluginRequest implements Executor {
 
     /** The request. Each method is called on any thread. */
     interface Owner {
-        /** A step has thrown, for another reason than a plugin. */
+        /** Reports that a step has thrown, for another reason than a plugin. */
         void onStepFailure(Throwable failure);
 
-        /** A step has ended, and its plugins have taken this long. */
+        /** Reports the time that the plugins of an ended step have taken. */
         void onPluginTime(String className, long durationNs);
 
         /** Whether it still makes sense to execute it. */
@@ -44,13 +44,13 @@ final class PluginRequest implements Executor {
     private final Executor eventLoop;
     private final Owner owner;
 
-    /** Of the latest step. */
+    /** The pool of the latest step. */
     private volatile PluginPool pool;
 
-    /** Null between steps. Guarded by this. */
+    /** The tasks that wait for the end of the current step; null between steps. Guarded by this. */
     private List<Runnable> deferred;
 
-    /** Guarded by this. */
+    /** Whether a plugin's failure has aborted the request. Guarded by this. */
     private boolean aborted;
 
     PluginRequest(Executor eventLoop, Owner owner) {

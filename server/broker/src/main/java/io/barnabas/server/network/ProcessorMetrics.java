@@ -18,7 +18,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  * of its processors. Its names are those of a client: a request is a message that this side sends.
  */
 final class ProcessorMetrics {
-    /** Clients choose the names of their software, so that there can be any number of them. */
+    /**
+     * The maximum number of kinds of connections that are shown. Clients choose the names of their software, so there can be any number of
+     * them.
+     */
     static final int MAX_KINDS = 100;
 
     private final Map<String, Meter> meters = new LinkedHashMap<>();
@@ -97,7 +100,7 @@ final class ProcessorMetrics {
         metrics.readings(name, new Readings(attributes));
     }
 
-    /** All listeners share the thread, so that these values are the same for each of them. */
+    /** Adds the attributes of the network thread. All listeners share it, so these values are the same for each of them. */
     private static void addThread(Map<String, Gauge> attributes, IdleTime idleTime, int thread) {
         Meter turns = idleTime.turns(thread);
         attributes.put("select-rate", () -> turns.rate(1));

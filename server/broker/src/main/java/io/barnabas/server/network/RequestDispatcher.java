@@ -35,14 +35,14 @@ final class RequestDispatcher {
     private static final int VERSION_INDEX = 2;
     private static final int CORRELATION_INDEX = 4;
 
-    /** A request for brokers from another sender gets this part of the usual limit. The threads of plugins read it uncounted. */
+    /** The divisor of the heap limit for a request for brokers that comes from another sender. The threads of plugins read it uncounted. */
     private static final int UNAUTHORIZED_SHARES = 8;
 
     private final RequestHandlers handlers;
     private final MemoryPools pools;
     private final FairMemory heap;
 
-    /** Null unless requests wait for plugins. */
+    /** The dispatcher for plugin threads; null unless requests wait for plugins. */
     private final PluginDispatcher plugins;
 
     RequestDispatcher(RequestHandlers handlers, MemoryPools pools, Time time) {
@@ -121,8 +121,8 @@ final class RequestDispatcher {
     }
 
     /**
-     * Brokers never wait for heap, because the requests that hold it may wait for replication. {@link LoginMemory} counts the
-     * requests of a login.
+     * Whether the request's heap counts against its user. Brokers never wait for heap, because the requests that hold it may wait for
+     * replication. {@link LoginMemory} counts the requests of a login.
      */
     private boolean isCounted(InFlightRequest request) {
         if (!request.connection().gate().isPrincipalKnown()) {

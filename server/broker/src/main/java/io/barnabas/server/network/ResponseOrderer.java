@@ -9,7 +9,7 @@ final class ResponseOrderer {
     private InFlightRequest last;
     private int size;
 
-    /** A request begins. */
+    /** Appends a request that begins. */
     void add(InFlightRequest request) {
         if (last == null) {
             first = request;

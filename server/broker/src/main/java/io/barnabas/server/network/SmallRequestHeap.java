@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The heap that small requests take without a lock, and whatever their users hold. Beyond it they count like large ones. Thread-safe. */
 final class SmallRequestHeap {
-    /** About 60 partitions. */
+    /** The most heap that a small request takes: about 60 partitions. */
     static final int MAX_REQUEST_BYTES = 32 * 1024;
 
     private final AtomicLong freeBytes;

@@ -138,7 +138,11 @@ public final class SocketServer implements AutoCloseable {
         enableRequestProcessing(Map.of());
     }
 
-    /** @param ready by the names of listeners: they accept connections only when this has succeeded. The others wait for all */
+    /**
+     * Begins to accept connections on each listener as soon as it is ready.
+     *
+     * @param ready by the names of listeners: they accept connections only when this has succeeded. The others wait for all
+     */
     public void enableRequestProcessing(Map<String, CompletableFuture<?>> ready) {
         LOG.info("{} Enabling request processing.", logPrefix);
         listeners.accept(ready);
@@ -172,8 +176,8 @@ public final class SocketServer implements AutoCloseable {
     }
 
     /**
-     * Stops accepting and reading: when this returns no handler is called any more. Connections are closed as soon as
-     * what they have asked is answered.
+     * Stops accepting and reading: when this returns no handler is called any more. Connections are closed as soon as their requests in
+     * flight have responses.
      */
     public void stopProcessingRequests() {
         LOG.info("{} Stopping socket server request processors", logPrefix);
@@ -233,7 +237,7 @@ public final class SocketServer implements AutoCloseable {
         return bootstrap;
     }
 
-    /** Asks one network thread after the other until one closes a client's connection. */
+    /** Tries one network thread after the other until one closes a client's connection. */
     private void closeIdleClient(int asked) {
         if (asked < config.numNetworkThreads()) {
             EventLoop thread = networkThreads.next();

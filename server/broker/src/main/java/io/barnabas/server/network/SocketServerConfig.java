@@ -79,7 +79,7 @@ public record SocketServerConfig(
             listeners = Map.copyOf(listeners);
         }
 
-        /** Without limits of listeners or of the rate. */
+        /** Creates limits without those of listeners or of the rate. */
         public ConnectionLimits(
                 int maxConnections,
                 int maxConnectionsPerIp,

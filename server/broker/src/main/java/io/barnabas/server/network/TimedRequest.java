@@ -8,12 +8,12 @@ abstract class TimedRequest implements ObservedRequest {
     /** The response written after this one, in the timer of the connection. */
     TimedRequest nextWritten;
 
-    /** Null until the request begins. */
+    /** The clock; null until the request begins. */
     private Time time;
 
     private long queuedNs;
     private long beginNs;
-    /** {@link #beginNs} until the first part of the work is done. Written by any thread. */
+    /** The time at which processing ended; {@link #beginNs} until then. Written by any thread. */
     private volatile long processedNs;
 
     private volatile long answeredNs;
@@ -25,7 +25,7 @@ abstract class TimedRequest implements ObservedRequest {
     private long pluginNs;
     private String plugin;
 
-    /** The request is about to be handled. */
+    /** Starts the timing when the request is about to be handled. */
     final void onBegin(Time clock, long readyNs, long nowNs) {
         time = clock;
         queuedNs = nowNs - readyNs;
@@ -33,7 +33,7 @@ abstract class TimedRequest implements ObservedRequest {
         processedNs = nowNs;
     }
 
-    /** The request has got a thread of its plugins. Until now it was queued. */
+    /** Ends the queue time when the request gets a plugin's thread. */
     final void onDequeued() {
         long nowNs = time.nanoseconds();
         onBegin(time, beginNs - queuedNs, nowNs);
@@ -61,14 +61,14 @@ abstract class TimedRequest implements ObservedRequest {
         return time != null;
     }
 
-    /** The handler has returned, or the request's records are in the logs. Any thread. Returns the time. */
+    /** Notes that the handler has returned, or that the request's records are in the logs. Any thread. Returns the time. */
     final long onProcessed() {
         long nowNs = time.nanoseconds();
         processedNs = nowNs;
         return nowNs;
     }
 
-    /** The request has its response, or will have none. Any thread. */
+    /** Notes that the request has its response, or will have none. Any thread. */
     final void onAnswered() {
         long nowNs = time.nanoseconds();
         if (processedNs == beginNs) {
@@ -78,12 +78,12 @@ abstract class TimedRequest implements ObservedRequest {
         endedNs = nowNs;
     }
 
-    /** The answer of another thread has arrived on the event loop. */
+    /** Notes that a response from another thread has arrived on the event loop. */
     final void onHandedOver() {
         endedNs = time.nanoseconds();
     }
 
-    /** When the answer was on the event loop. */
+    /** The time at which the response was on the event loop. */
     final long endedNs() {
         return endedNs;
     }
@@ -92,7 +92,7 @@ abstract class TimedRequest implements ObservedRequest {
         throttleMs = delayMs;
     }
 
-    /** The response is encoded, or there is none. */
+    /** Notes that the response is encoded, or that there is none. */
     final void onWritten(long nowNs, int bytes) {
         writtenNs = nowNs;
         responseBytes = bytes;

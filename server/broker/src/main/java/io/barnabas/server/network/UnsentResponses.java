@@ -11,7 +11,7 @@ import io.netty.channel.ChannelPromise;
  * exists already. So a connection is closed if its user has too many unread responses. Used on the event loop.
  */
 final class UnsentResponses {
-    /** A connection may always have this much. Fetched records that go out by sendfile take no memory. */
+    /** The unsent bytes that a connection may always have. Fetched records that go out by sendfile take no memory. */
     private static final int FREE_BYTES = 2 * ResponseWriter.MAX_COPIED_BYTES;
 
     private final Channel channel;
@@ -74,7 +74,10 @@ final class UnsentResponses {
         return true;
     }
 
-    /** Only metrics and logs still need the objects. Without memory for them, these lack the time of sending. */
+    /**
+     * Ends the timing of the written requests once they are sent. Only metrics and logs still need their objects. Without memory for them,
+     * the timing ends now and lacks the time of sending.
+     */
     private void endRequests(FairMemory.Claim objects, ChannelPromise sent) {
         if (objects.tryTake()) {
             timer.onFlushedPartly(sent);

@@ -1,6 +1,6 @@
 package io.barnabas.server.plugin;
 
-/** A plugin has thrown an exception, has not answered in time, or has too much work. The message names its class. */
+/** A plugin has thrown an exception, has timed out, or has too much work. The message names its class. */
 public final class PluginException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

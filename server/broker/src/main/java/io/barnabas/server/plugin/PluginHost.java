@@ -31,7 +31,7 @@ public final class PluginHost implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PluginHost.class);
     private static final long CHECK_INTERVAL_MS = 250;
 
-    /** A plugin may download its rules when it starts, so it gets this many times the limit of other calls. */
+    /** The time limit of a start, as a multiple of that of other calls. A plugin may download its rules when it starts. */
     public static final int START_LIMIT_FACTOR = 10;
 
     private final int brokerId;
@@ -131,7 +131,7 @@ public final class PluginHost implements AutoCloseable {
         reconfigurables.remove(plugin);
     }
 
-    /** Asks the plugins whether they accept a change. Fails with a {@link ConfigException} or a {@link PluginException}. */
+    /** Lets the affected plugins validate a change. The future fails with a {@link ConfigException} or a {@link PluginException}. */
     public CompletableFuture<Void> validate(KafkaConfig before, KafkaConfig after) {
         return CompletableFuture.allOf(reconfigurables.stream()
                 .filter(plugin -> plugin.isAffected(before, after))
@@ -139,7 +139,7 @@ public final class PluginHost implements AutoCloseable {
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-    /** Tells the plugins about a stored change. Does not wait for them. */
+    /** Notifies the plugins of a stored change. Does not wait for them. */
     public synchronized void reconfigure(KafkaConfig after) {
         KafkaConfig before = config;
         config = after;

@@ -42,7 +42,7 @@ public final class PluginPool {
         return MetricName.of("kafka.server", "PluginMetrics", name).with("pool", pool);
     }
 
-    /** Never blocks or throws. If the queue is full, the task fails and ends on this thread. */
+    /** Queues a task. It never blocks or throws. If the queue is full, the task fails and ends on this thread. */
     public void execute(PluginTask task) {
         try {
             threads.execute(new Waiting(task, time.nanoseconds()));

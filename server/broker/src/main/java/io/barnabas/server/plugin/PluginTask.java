@@ -34,13 +34,16 @@ public abstract class PluginTask {
     /** Does the work, unless the task has failed before. */
     protected abstract void run();
 
-    /** Called at most once, on any thread, and must not block. {@link #run} may be inside the plugin, or have returned. */
+    /**
+     * Reports the task's failure. It is called at most once, on any thread, and must not block. {@link #run} may be inside the plugin, or
+     * have returned.
+     */
     protected abstract void onFailure(PluginException cause);
 
     /** Called once, when {@link #run} has returned or will never begin. */
     protected void onEnd() {}
 
-    /** False if nobody waits for the result any more. A short task is still done. */
+    /** Whether a caller still waits for the result. A short task is still done. */
     protected boolean isWanted() {
         return true;
     }
@@ -60,7 +63,7 @@ public abstract class PluginTask {
         return CURRENT.get();
     }
 
-    /** Null unless the task has failed. */
+    /** The task's failure, or null if it has not failed. */
     public final PluginException failure() {
         return failure;
     }
@@ -135,7 +138,7 @@ public abstract class PluginTask {
         onFailure(failure);
     }
 
-    /** Returns whether this is the first failure. */
+    /** Fails the task. Returns whether this is the first failure. */
     final boolean fail(PluginException cause) {
         synchronized (this) {
             if (failure != null) {

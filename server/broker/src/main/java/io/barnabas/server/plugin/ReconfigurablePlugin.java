@@ -7,7 +7,11 @@ public interface ReconfigurablePlugin {
     /** Whether to call the other methods for a change. Called on any thread, so it must not block or call a plugin. */
     boolean isAffected(KafkaConfig before, KafkaConfig after);
 
-    /** @throws io.barnabas.common.config.ConfigException to refuse a change before it is stored */
+    /**
+     * Checks a change before it is stored.
+     *
+     * @throws io.barnabas.common.config.ConfigException to refuse a change before it is stored
+     */
     void validate(KafkaConfig before, KafkaConfig after);
 
     /** Applies a stored change. One call at a time, in the order of the changes. */

@@ -7,6 +7,6 @@ package io.barnabas.server.quota;
  * @param delayMs how long the client's connection has to wait before its next request, milliseconds
  */
 public record Admission(boolean granted, int delayMs) {
-    /** Within the quota, or there is none. */
+    /** The admission of a client that is within its quota, or has none. */
     static final Admission FREE = new Admission(true, 0);
 }

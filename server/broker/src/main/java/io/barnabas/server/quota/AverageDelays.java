@@ -4,7 +4,7 @@ import io.barnabas.server.quota.ClientLimits.Client;
 
 /** The average delay of each client's throttled requests in the last minute: Kafka's {@code throttle-time}. Thread-safe. */
 final class AverageDelays {
-    /** The defaults of metrics.num.samples and metrics.sample.window.ms. */
+    /** The number and length of the windows: the defaults of metrics.num.samples and metrics.sample.window.ms. */
     private static final int WINDOWS = 2;
 
     private static final long WINDOW_MS = 30_000;
@@ -37,7 +37,7 @@ final class AverageDelays {
         return delayMs;
     }
 
-    /** Returns 0 if no request was delayed. */
+    /** Returns the client's average delay, or 0 if no request was delayed. */
     double averageMs(Client client, long nowMs) {
         Delays recent = delays.get(client);
         if (recent == null) {

@@ -82,7 +82,7 @@ final class ClientLimits {
     private final Group withoutUser = new Group();
     private volatile boolean empty = true;
 
-    /** The last answers of a callback. Only metrics read them. */
+    /** The latest limits that a callback has returned. Only metrics read them. */
     private final Map<Client, Limit> tagged = new ConcurrentHashMap<>();
 
     /** Whether no client has a limit. */
@@ -127,7 +127,11 @@ final class ClientLimits {
         return limit != null && limit.sharedBy().equals(clients) ? limit : null;
     }
 
-    /** @param limit per second; null removes it */
+    /**
+     * Sets the limit of an entity.
+     *
+     * @param limit per second; null removes it
+     */
     void set(QuotaEntity entity, Double limit) {
         String user = entity.name(QuotaEntity.USER);
         if (!entity.has(QuotaEntity.USER)) {

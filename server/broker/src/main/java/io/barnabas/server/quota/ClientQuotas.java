@@ -70,17 +70,17 @@ public final class ClientQuotas {
         return active;
     }
 
-    /** Bytes of Produce requests per second. */
+    /** The quota on bytes of Produce requests per second. */
     public RateQuota produce() {
         return produce;
     }
 
-    /** Bytes of records per second for consumers. */
+    /** The quota on bytes of records per second for consumers. */
     public RateQuota fetch() {
         return fetch;
     }
 
-    /** Time on this broker's threads, in percent of one thread. */
+    /** The quota on time on this broker's threads, in percent of one thread. */
     public RateQuota requestTime() {
         return requestTime;
     }
@@ -90,12 +90,12 @@ public final class ClientQuotas {
         return exemptTimeNs;
     }
 
-    /** Partitions created and deleted per second. */
+    /** The quota on partitions created and deleted per second. */
     public MutationQuota mutations() {
         return mutations;
     }
 
-    /** New connections per second and address. */
+    /** The quota on new connections per second and address. */
     public ConnectionRateQuota connections() {
         return connections;
     }

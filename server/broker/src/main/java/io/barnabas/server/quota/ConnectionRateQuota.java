@@ -12,7 +12,7 @@ public final class ConnectionRateQuota {
     private final LongSupplier clockMs;
     private final TrackedUsage<InetAddress, SlidingRate> usages;
     private final Map<InetAddress, Integer> limits = new ConcurrentHashMap<>();
-    /** Null for none. */
+    /** The limit of addresses without one of their own; null for none. */
     private volatile Integer defaultLimit;
 
     private volatile boolean active;

@@ -27,7 +27,11 @@ public final class MutationQuota implements MeasuredQuota {
         return !limits.isEmpty();
     }
 
-    /** @param perSecond null removes the limit */
+    /**
+     * Sets the limit of an entity.
+     *
+     * @param perSecond null removes the limit
+     */
     void setLimit(QuotaEntity entity, Double perSecond) {
         limits.set(entity, perSecond);
     }
@@ -48,7 +52,7 @@ public final class MutationQuota implements MeasuredQuota {
 
     /** The use of the quota by one client. */
     public final class Account {
-        /** Null if the client has none. */
+        /** The client's limit; null if it has none. */
         private final Limit limit;
 
         private Account(Limit limit) {

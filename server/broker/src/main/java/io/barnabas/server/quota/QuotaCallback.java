@@ -18,13 +18,13 @@ public interface QuotaCallback {
     TaggedLimit limitOf(QuotaKey key, KafkaPrincipal principal, String clientId);
 
     /**
-     * A stored quota has changed. Does not block.
+     * Notifies the callback that a stored quota has changed. Does not block.
      *
      * @param perSecond null if it was removed
      */
     void onStoredLimit(QuotaKey key, QuotaEntity entity, Double perSecond);
 
-    /** The cluster has changed. Does not block. */
+    /** Notifies the callback that the cluster's metadata has changed. Does not block. */
     void onMetadata(MetadataImage image);
 
     /** Completes when the plugin has got the changes so far, or has failed on them. */

@@ -24,7 +24,7 @@ public enum QuotaKey {
 
     private static final Logger LOG = LoggerFactory.getLogger(QuotaKey.class);
 
-    /** Clients send all values as floating-point numbers, which are not always exact. */
+    /** The tolerance for whole numbers. Clients send all values as floating-point numbers, which are not always exact. */
     private static final double ROUNDING = 1e-6;
 
     private final String text;

@@ -17,12 +17,12 @@ public final class QuotaReader {
         this.store = store;
     }
 
-    /** Everything. */
+    /** Reads the settings of all users, client ids and addresses. */
     public CompletableFuture<Map<ConfigEntity, Map<String, String>>> all() {
         return union(List.of(users(), clients(), ips()));
     }
 
-    /** Users, and client ids of users. */
+    /** Reads the settings of all users and of their client ids. */
     public CompletableFuture<Map<ConfigEntity, Map<String, String>>> users() {
         return store.readAll("users").thenCompose(users -> {
             List<CompletableFuture<Map<ConfigEntity, Map<String, String>>>> all = new ArrayList<>();
@@ -32,17 +32,17 @@ public final class QuotaReader {
         });
     }
 
-    /** One user, and its client ids. */
+    /** Reads the settings of one user and of its client ids. */
     public CompletableFuture<Map<ConfigEntity, Map<String, String>>> user(ConfigEntity user) {
         return union(List.of(store.read(user).thenApply(configs -> Map.of(user, configs)), clientsOf(user)));
     }
 
-    /** Client ids without a user. */
+    /** Reads the settings of client ids without a user. */
     public CompletableFuture<Map<ConfigEntity, Map<String, String>>> clients() {
         return store.readAll("clients");
     }
 
-    /** Addresses. */
+    /** Reads the settings of addresses. */
     public CompletableFuture<Map<ConfigEntity, Map<String, String>>> ips() {
         return store.readAll("ips");
     }

@@ -39,7 +39,11 @@ public final class RateQuota implements MeasuredQuota {
         return !limits.isEmpty();
     }
 
-    /** @param perSecond null removes the limit */
+    /**
+     * Sets the limit of an entity.
+     *
+     * @param perSecond null removes the limit
+     */
     void setLimit(QuotaEntity entity, Double perSecond) {
         limits.set(entity, perSecond);
     }
@@ -60,7 +64,7 @@ public final class RateQuota implements MeasuredQuota {
 
     /** The use of the quota by one client. */
     public final class Account {
-        /** Null if the client has none. */
+        /** The client's limit; null if it has none. */
         private final Limit limit;
 
         private Account(Limit limit) {
@@ -156,7 +160,10 @@ public final class RateQuota implements MeasuredQuota {
         }
     }
 
-    /** Excess client ids are counted together for each user, so that they do not throttle other users. */
+    /**
+     * Returns the usage that these clients share. Excess client ids are counted together for each user, so that they do not throttle other
+     * users.
+     */
     private SlidingRate usageOf(Client client, long nowMs) {
         SlidingRate usage = usages.of(client, nowMs);
         return usage == null ? usages.create(new Client(client.user(), null)) : usage;

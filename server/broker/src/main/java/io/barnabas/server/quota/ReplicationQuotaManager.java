@@ -20,7 +20,7 @@ public final class ReplicationQuotaManager {
     private volatile long bytesPerSecond = UNLIMITED;
 
     /**
-     * Without a limit at first.
+     * Creates a quota that has no limit yet.
      *
      * @param windows {@code replication.quota.window.num}
      * @param windowMs {@code replication.quota.window.size.seconds}, milliseconds

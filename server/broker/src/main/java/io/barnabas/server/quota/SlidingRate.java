@@ -38,7 +38,11 @@ final class SlidingRate implements TrackedUsage.Usage {
         this.sums = new double[slots];
     }
 
-    /** @param amount negative to take back an earlier one */
+    /**
+     * Adds an amount to the current window.
+     *
+     * @param amount negative to take back an earlier one
+     */
     void record(double amount, long nowMs) {
         if (used == 0) {
             begin(0, nowMs);

@@ -14,7 +14,7 @@ public final class StoredClientQuotas implements ConfigChangeListener {
     private final ConfigStore store;
     private final ClientQuotas quotas;
     private final Executor executor;
-    /** Reads follow one another, so that none overwrites the result of a later one. */
+    /** The latest read of all quotas. Reads follow one another, so that none overwrites the result of a later one. */
     private CompletableFuture<Void> lastRead = CompletableFuture.completedFuture(null);
 
     /** The entities that have or had limits. Used on the executor alone. */
@@ -30,7 +30,7 @@ public final class StoredClientQuotas implements ConfigChangeListener {
         this.executor = executor;
     }
 
-    /** Reads all quotas, and follows changes from then on. Completed when they apply. */
+    /** Reads all quotas, and follows changes from then on. The future completes when they apply, or fails with the error of the read. */
     public CompletableFuture<Void> start() {
         store.addListener(this);
         return onMissedChanges();

@@ -38,7 +38,7 @@ final class ThrottledReplicas {
         return partitions;
     }
 
-    /** -1 for more digits than a partition or broker can have: the validation of the setting accepts them. */
+    /** Parses a number. Returns -1 for more digits than a partition or broker can have, which the validation of the setting accepts. */
     private static int number(String digits) {
         try {
             return Integer.parseInt(digits.trim());

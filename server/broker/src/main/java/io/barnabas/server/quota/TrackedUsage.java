@@ -17,7 +17,7 @@ final class TrackedUsage<K, U extends TrackedUsage.Usage> {
         boolean isIdle(long nowMs);
     }
 
-    /** Clients choose their ids, so that there can be any number of them. */
+    /** The maximum number of tracked clients. Clients choose their ids, so there can be any number of them. */
     static final int MAX_KEYS = 10_000;
 
     private final Map<K, U> usages = new ConcurrentHashMap<>();

@@ -10,10 +10,10 @@ import io.barnabas.common.protocol.ApiException;
  * state.
  */
 interface AppendCheck {
-    /** Must not allocate or lock for an append that it does not apply to. A failure rejects the append. */
+    /** Checks an append. It must not allocate or lock for one that it does not apply to. A failure rejects the append. */
     Result check(PartitionAppend append);
 
-    /** What becomes of an append. */
+    /** The result of a check. */
     sealed interface Result {}
 
     /** The results without an error. */

@@ -15,16 +15,12 @@ final class BrokerValidators {
         return new MetadataVersionRule();
     }
 
-    /**
-     * Accepts 1 to 9, or -1 for the library's default.
-     */
+    /** Accepts 1 to 9, or -1 for the library's default. */
     static Validator gzipLevel() {
         return new GzipLevelRule();
     }
 
-    /**
-     * Accepts 1 or more, or -1 for "as the shared pool".
-     */
+    /** Accepts 1 or more, or -1 for "as the shared pool". */
     static Validator remotePoolSize() {
         return new RemotePoolSizeRule();
     }
@@ -37,9 +33,7 @@ final class BrokerValidators {
         return new BootstrapServersRule();
     }
 
-    /**
-     * Accepts "*", or partition:broker pairs.
-     */
+    /** Accepts "*", or partition:broker pairs. */
     static Validator throttledReplicas() {
         return new ThrottledReplicasRule();
     }

@@ -8,23 +8,15 @@ import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
-/**
- * The settings of dead letters of share groups (KIP-1191).
- */
+/** The settings of dead letters of share groups (KIP-1191). */
 public final class DeadLetterConfigs {
-    /**
-     * The group setting that names the dead-letter topic.
-     */
+    /** The group setting that names the dead-letter topic. */
     public static final String TOPIC_NAME = "errors.deadletterqueue.topic.name";
 
-    /**
-     * The group setting that copies a record's key and value into its dead letter.
-     */
+    /** The group setting that copies a record's key and value into its dead letter. */
     public static final String COPY_RECORD = "errors.deadletterqueue.copy.record.enable";
 
-    /**
-     * The topic setting that lets share groups write dead letters to the topic.
-     */
+    /** The topic setting that lets share groups write dead letters to the topic. */
     public static final String GROUP_ENABLE = "errors.deadletterqueue.group.enable";
 
     public static final ConfigKey<String> TOPIC_NAME_PREFIX = string(

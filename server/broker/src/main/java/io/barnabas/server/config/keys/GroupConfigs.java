@@ -10,9 +10,7 @@ import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.config.Validators;
 import java.util.List;
 
-/**
- * The settings of consumer groups: sessions, sizes, rebalances.
- */
+/** The settings of consumer groups: sessions, sizes, rebalances. */
 public final class GroupConfigs {
     public static final ConfigKey<Integer> GROUP_CONSUMER_ASSIGNMENT_INTERVAL_MS = int32(
                     "group.consumer.assignment.interval.ms",

@@ -9,9 +9,7 @@ import static io.barnabas.common.config.Importance.MEDIUM;
 import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
-/**
- * The settings of log compaction.
- */
+/** The settings of log compaction. */
 public final class LogCleanerConfigs {
     public static final ConfigKey<Long> LOG_CLEANER_BACKOFF_MS = int64(
                     "log.cleaner.backoff.ms",

@@ -8,9 +8,7 @@ import static io.barnabas.common.config.Importance.MEDIUM;
 import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
-/**
- * The settings of rolling, retention and flushing of logs.
- */
+/** The settings of rolling, retention and flushing of logs. */
 public final class LogRetentionConfigs {
     public static final ConfigKey<Long> LOG_FLUSH_INTERVAL_MS = int64(
                     "log.flush.interval.ms",

@@ -59,7 +59,8 @@ public final class MasterKeyConfigs {
     private MasterKeyConfigs() {}
 
     /**
-     * Whether this is a setting of the master key, which only server.properties may have. A client that could change them would get the token, wrap keys with its own, or end encryption.
+     * Whether this is a setting of the master key, which only server.properties may have. A client that could change them would get the
+     * token, wrap keys with its own, or end encryption.
      */
     public static boolean has(String name) {
         return name.equals(KEY_FILE.name()) || name.equals(REQUIRED.name()) || name.startsWith(VAULT_PREFIX);

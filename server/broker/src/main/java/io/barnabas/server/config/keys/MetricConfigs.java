@@ -10,9 +10,7 @@ import static io.barnabas.common.config.Importance.LOW;
 import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
-/**
- * The settings of metrics and their reporters.
- */
+/** The settings of metrics and their reporters. */
 final class MetricConfigs {
     static final List<ConfigKey<?>> KEYS = List.of(
             bool(

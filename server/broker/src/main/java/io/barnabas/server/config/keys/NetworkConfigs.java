@@ -10,9 +10,7 @@ import static io.barnabas.common.config.Importance.MEDIUM;
 import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
-/**
- * The settings of listeners, sockets and connections.
- */
+/** The settings of listeners, sockets and connections. */
 public final class NetworkConfigs {
     public static final ConfigKey<String> ADVERTISED_LISTENERS = string(
                     "advertised.listeners",

@@ -8,9 +8,7 @@ import static io.barnabas.common.config.Importance.HIGH;
 import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
-/**
- * The settings of committed offsets and of the topic that keeps them.
- */
+/** The settings of committed offsets and of the topic that keeps them. */
 public final class OffsetsConfigs {
     public static final ConfigKey<Integer> OFFSET_METADATA_MAX_BYTES =
             int32("offset.metadata.max.bytes", 4096, HIGH, "Longest note a consumer may attach to an offset, bytes.");

@@ -7,9 +7,7 @@ import static io.barnabas.common.config.Importance.LOW;
 import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
-/**
- * The settings of the windows over which quotas are measured.
- */
+/** The settings of the windows over which quotas are measured. */
 public final class QuotaConfigs {
     public static final ConfigKey<Integer> ALTER_LOG_DIRS_REPLICATION_QUOTA_WINDOW_NUM = int32(
                     "alter.log.dirs.replication.quota.window.num",

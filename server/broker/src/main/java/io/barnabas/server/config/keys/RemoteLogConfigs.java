@@ -12,9 +12,7 @@ import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.config.Validators;
 import java.util.List;
 
-/**
- * The settings of tiered storage (KIP-405).
- */
+/** The settings of tiered storage (KIP-405). */
 public final class RemoteLogConfigs {
     public static final ConfigKey<String> REMOTE_LOG_METADATA_MANAGER_IMPL_PREFIX = string(
                     "remote.log.metadata.manager.impl.prefix",

@@ -11,9 +11,7 @@ import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.security.SecurityProtocol;
 import java.util.List;
 
-/**
- * The settings of replication, leader election and controlled shutdown.
- */
+/** The settings of replication, leader election and controlled shutdown. */
 public final class ReplicationConfigs {
     public static final ConfigKey<Boolean> AUTO_LEADER_REBALANCE_ENABLE = bool(
             "auto.leader.rebalance.enable",

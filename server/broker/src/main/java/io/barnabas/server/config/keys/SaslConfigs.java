@@ -15,9 +15,7 @@ import static io.barnabas.common.config.Importance.MEDIUM;
 import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
-/**
- * The settings of SASL authentication.
- */
+/** The settings of SASL authentication. */
 public final class SaslConfigs {
     public static final ConfigKey<List<String>> SASL_ENABLED_MECHANISMS = list(
                     "sasl.enabled.mechanisms", List.of("GSSAPI"), MEDIUM, "SASL mechanisms offered.")

@@ -13,9 +13,7 @@ import io.barnabas.common.config.Password;
 import io.barnabas.common.config.Validators;
 import java.util.List;
 
-/**
- * The settings of authorization, principals, delegation tokens and the encoding of stored secrets.
- */
+/** The settings of authorization, principals, delegation tokens and the encoding of stored secrets. */
 public final class SecurityConfigs {
     public static final ConfigKey<String> AUTHORIZER_CLASS_NAME = string(
                     "authorizer.class.name", "", LOW, "Class that decides who may do what; empty allows everything.")

@@ -7,9 +7,7 @@ import static io.barnabas.common.config.Importance.MEDIUM;
 import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
-/**
- * The settings of the share coordinator and its topic (KIP-932).
- */
+/** The settings of the share coordinator and its topic (KIP-932). */
 public final class ShareCoordinatorConfigs {
     public static final ConfigKey<Integer> COLD_PARTITION_SNAPSHOT_INTERVAL_MS = int32(
                     "share.coordinator.cold.partition.snapshot.interval.ms",

@@ -9,9 +9,7 @@ import static io.barnabas.common.config.Importance.MEDIUM;
 import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
-/**
- * The settings of share groups (KIP-932).
- */
+/** The settings of share groups (KIP-932). */
 public final class ShareGroupConfigs {
     public static final ConfigKey<Integer> GROUP_SHARE_HEARTBEAT_INTERVAL_MS = int32(
                     "group.share.heartbeat.interval.ms",

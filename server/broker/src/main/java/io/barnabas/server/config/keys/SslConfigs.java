@@ -13,9 +13,7 @@ import io.barnabas.common.security.tls.TlsKeys;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The settings of TLS.
- */
+/** The settings of TLS. */
 public final class SslConfigs {
     public static final ConfigKey<Boolean> SSL_ALLOW_DN_CHANGES =
             bool("ssl.allow.dn.changes", false, LOW, "Allow a renewed certificate to have another distinguished name.");

@@ -9,9 +9,7 @@ import static io.barnabas.common.config.Importance.LOW;
 import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
-/**
- * The settings of transactions and producer ids.
- */
+/** The settings of transactions and producer ids. */
 public final class TransactionConfigs {
     public static final ConfigKey<Integer> PRODUCER_ID_EXPIRATION_CHECK_INTERVAL_MS = int32(
                     "producer.id.expiration.check.interval.ms",

@@ -12,9 +12,7 @@ import static io.barnabas.common.config.Importance.MEDIUM;
 import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
-/**
- * The settings of the connection to ZooKeeper.
- */
+/** The settings of the connection to ZooKeeper. */
 public final class ZkConfigs {
     public static final ConfigKey<String> ZOOKEEPER_CONNECT =
             string("zookeeper.connect", null, HIGH, "ZooKeeper's servers, host:port,host:port/chroot.");

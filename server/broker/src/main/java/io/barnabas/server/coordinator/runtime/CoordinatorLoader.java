@@ -101,9 +101,7 @@ final class CoordinatorLoader {
         return new MemoryRecords(buffer.flip());
     }
 
-    /**
-     * Replays the batches of one read. Returns the next offset to read.
-     */
+    /** Replays the batches of one read. Returns the next offset to read. */
     private long replay(MemoryRecords piece, long from) {
         long next = from;
         long gapStart = -1;

@@ -175,7 +175,8 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
     }
 
     /**
-     * Returns the partition's state machine, and creates it for a new partition. A topic that was deleted and created again has new partitions with the same numbers, and its epochs start again.
+     * Returns the partition's state machine, and creates it for a new partition. A topic that was deleted and created again has new
+     * partitions with the same numbers, and its epochs start again.
      */
     private Hosted<S> machineOf(OwnedPartition partition) {
         int index = partition.partition().topicPartition().partition();
@@ -246,7 +247,8 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
     }
 
     /**
-     * Replays the partition into the shard, on the loader's thread. No other thread uses the shard until the partition's owner takes it over.
+     * Replays the partition into the shard, on the loader's thread. No other thread uses the shard until the partition's owner takes it
+     * over.
      */
     private void load(Load<S> load) {
         long schedulerMs = msSince(load.orderedNs());
@@ -293,7 +295,8 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
     }
 
     /**
-     * Schedules another attempt after a backoff. The disk may be full or slow only for a moment, so the load is retried as long as this broker leads.
+     * Schedules another attempt after a backoff. The disk may be full or slow only for a moment, so the load is retried as long as this
+     * broker leads.
      */
     private void onLoadFailed(Load<S> load, Exception why) {
         long backoffMs = BACKOFF.afterFailures(load.attempt());

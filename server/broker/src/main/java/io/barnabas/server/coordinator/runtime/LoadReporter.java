@@ -17,28 +17,18 @@ public interface LoadReporter<S extends CoordinatorShard> {
      */
     record Loaded(TopicPartition partition, int epoch, long totalMs, long schedulerMs, long records, long bytes) {}
 
-    /**
-     * Reports that the load of a partition is scheduled.
-     */
+    /** Reports that the load of a partition is scheduled. */
     void onScheduled(TopicPartition partition, int epoch);
 
-    /**
-     * Reports that the partition was read to its end. The calling thread owns the shard.
-     */
+    /** Reports that the partition was read to its end. The calling thread owns the shard. */
     void onLoaded(S shard, Loaded how);
 
-    /**
-     * Reports that the partition cannot be read, and is not served. The next attempt follows after {@code retryMs}.
-     */
+    /** Reports that the partition cannot be read, and is not served. The next attempt follows after {@code retryMs}. */
     void onFailed(TopicPartition partition, long retryMs, Exception why);
 
-    /**
-     * Reports a record of a type that this version does not know. All records of that type are skipped.
-     */
+    /** Reports a record of a type that this version does not know. All records of that type are skipped. */
     void onUnknownType(TopicPartition partition, short keyVersion, long offset);
 
-    /**
-     * Reports an exception of a shard's event that no caller receives.
-     */
+    /** Reports an exception of a shard's event that no caller receives. */
     void onBug(TopicPartition partition, RuntimeException bug);
 }

@@ -10,9 +10,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 
-/**
- * Serializes and deserializes a coordinator's records. Key and value are each two bytes of version, then the message.
- */
+/** Serializes and deserializes a coordinator's records. Key and value are each two bytes of version, then the message. */
 public final class RecordSerde {
     /** The message to read a key or a value into. */
     @FunctionalInterface
@@ -46,7 +44,8 @@ public final class RecordSerde {
     }
 
     /**
-     * Returns the version of a key's fields. In the specifications of Kafka 4, the number in front of a key is only its type, and the fields have version 0.
+     * Returns the version of a key's fields. In the specifications of Kafka 4, the number in front of a key is only its type, and the
+     * fields have version 0.
      */
     private static short fieldsVersion(ApiMessage key, short type) {
         return key.apiKey() == type ? 0 : type;

@@ -6,9 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 
-/**
- * Collects responses from any threads, and passes them on when all have arrived, on the thread of the last one.
- */
+/** Collects responses from any threads, and passes them on when all have arrived, on the thread of the last one. */
 public final class ShardResponses<T> {
     private final AtomicReferenceArray<T> answers;
     private final AtomicInteger missing;
@@ -24,9 +22,7 @@ public final class ShardResponses<T> {
         }
     }
 
-    /**
-     * Sets one response. Call once for each index.
-     */
+    /** Sets one response. Call once for each index. */
     public void set(int index, T answer) {
         answers.set(index, answer);
         if (missing.decrementAndGet() == 0) {

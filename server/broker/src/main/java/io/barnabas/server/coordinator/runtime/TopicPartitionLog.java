@@ -43,9 +43,7 @@ final class TopicPartitionLog implements CoordinatorLog {
         return append(new RecordBatchBuilder(compression), records, timestampMs, null);
     }
 
-    /**
-     * Appends a transactional batch. It has no sequence numbers, because a coordinator writes each batch just once.
-     */
+    /** Appends a transactional batch. It has no sequence numbers, because a coordinator writes each batch just once. */
     @Override
     public long appendTransactional(TransactionalProducer producer, List<CoordinatorRecord> records, long timestampMs) {
         RecordBatchBuilder batch = new RecordBatchBuilder(compression)

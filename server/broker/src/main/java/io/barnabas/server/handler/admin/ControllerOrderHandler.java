@@ -25,9 +25,7 @@ import java.util.List;
  * in the order of their arrival, on a thread that may access the disk.
  */
 public final class ControllerOrderHandler<Q extends ApiMessage> implements RequestHandler<Q> {
-    /**
-     * The first version of LeaderAndIsr whose response names topics by id.
-     */
+    /** The first version of LeaderAndIsr whose response names topics by id. */
     private static final short LEADER_AND_ISR_BY_TOPIC_ID = 5;
 
     private final ApiKeys api;
@@ -180,7 +178,8 @@ public final class ControllerOrderHandler<Q extends ApiMessage> implements Reque
     }
 
     /**
-     * Returns the name for an error response, or an empty one if it is too long for a topic. The response repeats the name for each partition.
+     * Returns the name for an error response, or an empty one if it is too long for a topic. The response repeats the name for each
+     * partition.
      */
     private static String repeatable(String topic) {
         return topic.length() <= TopicNames.MAX_LENGTH ? topic : "";

@@ -117,9 +117,7 @@ public final class ControllerRequestHandler<Q extends ApiMessage> implements Req
                                 .setErrorMessage(message)));
     }
 
-    /**
-     * Passes ControlledShutdown to the controller. For this API, NOT_CONTROLLER becomes STALE_CONTROLLER_EPOCH.
-     */
+    /** Passes ControlledShutdown to the controller. For this API, NOT_CONTROLLER becomes STALE_CONTROLLER_EPOCH. */
     private static CompletableFuture<ControlledShutdownResponseData> controlledShutdown(
             Controller controller, ControlledShutdownRequestData request) {
         return controller

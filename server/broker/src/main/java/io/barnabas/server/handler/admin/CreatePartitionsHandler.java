@@ -31,9 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/**
- * Handles CreatePartitions 0 to 3, at the controller. It responds when the new partitions have leaders.
- */
+/** Handles CreatePartitions 0 to 3, at the controller. It responds when the new partitions have leaders. */
 public final class CreatePartitionsHandler implements RequestHandler<CreatePartitionsRequestData> {
     private static final short FIRST_VERSION_WITH_STRICT_QUOTA = 3;
 

@@ -37,9 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/**
- * Handles CreateTopics 0 to 7, at the controller. It responds when all partitions of the new topics have leaders.
- */
+/** Handles CreateTopics 0 to 7, at the controller. It responds when all partitions of the new topics have leaders. */
 public final class CreateTopicsHandler implements RequestHandler<CreateTopicsRequestData> {
     /** The log of KRaft controllers. A topic with this name would block a migration. */
     private static final String CLUSTER_METADATA_TOPIC = "__cluster_metadata";
@@ -156,7 +154,8 @@ public final class CreateTopicsHandler implements RequestHandler<CreateTopicsReq
     }
 
     /**
-     * Marks the result if the client lacks DescribeConfigs. Such a client can create a topic, but the response does not contain its configuration.
+     * Marks the result if the client lacks DescribeConfigs. Such a client can create a topic, but the response does not contain its
+     * configuration.
      */
     private static void noteWhetherConfigsAreVisible(RequestContext context, CreatableTopicResult result) {
         if (!context.isAllowed(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, result.name())) {

@@ -32,7 +32,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Handles DeleteTopics 0 to 6, by name or id, at the controller. It responds when the cluster does not know the topics any more, and their names can be used again. A replica that cannot be deleted yet keeps its name in use, but does not fail the request.
+ * Handles DeleteTopics 0 to 6, by name or id, at the controller. It responds when the cluster does not know the topics any more, and their
+ * names can be used again. A replica that cannot be deleted yet keeps its name in use, but does not fail the request.
  */
 public final class DeleteTopicsHandler implements RequestHandler<DeleteTopicsRequestData> {
     private static final short FIRST_VERSION_BY_TOPIC_ID = 6;
@@ -220,9 +221,7 @@ public final class DeleteTopicsHandler implements RequestHandler<DeleteTopicsReq
                 .allMatch(partition -> image.brokers().keySet().containsAll(partition.replicas()));
     }
 
-    /**
-     * Whether the topic is deleted, or already created again with the same name.
-     */
+    /** Whether the topic is deleted, or already created again with the same name. */
     private static boolean isGone(MetadataImage image, String name, Uuid id) {
         return image.topic(name) == null || !image.topicId(name).equals(id);
     }

@@ -56,9 +56,7 @@ public final class DescribeLogDirsHandler implements RequestHandler<DescribeLogD
         return new DescribeLogDirsResponseData().setErrorCode(error.code());
     }
 
-    /**
-     * Selects the requested partitions. A null list means all partitions.
-     */
+    /** Selects the requested partitions. A null list means all partitions. */
     private static Predicate<TopicPartition> wanted(DescribeLogDirsRequestData request) {
         if (request.topics() == null) {
             return partition -> true;

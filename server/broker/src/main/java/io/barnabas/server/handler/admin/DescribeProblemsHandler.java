@@ -10,15 +10,11 @@ import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.replica.BrokerProblems;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Handles DescribeProblems, the private API that reports this broker's problems.
- */
+/** Handles DescribeProblems, the private API that reports this broker's problems. */
 public final class DescribeProblemsHandler {
     private DescribeProblemsHandler() {}
 
-    /**
-     * Returns the handler. It needs the same permission as DescribeLogDirs, which also names all topics and paths.
-     */
+    /** Returns the handler. It needs the same permission as DescribeLogDirs, which also names all topics and paths. */
     public static RequestHandler<DescribeProblemsRequestData> of(BrokerProblems problems) {
         return new PrivateHandler<>(
                 ApiKeys.DESCRIBE_PROBLEMS,

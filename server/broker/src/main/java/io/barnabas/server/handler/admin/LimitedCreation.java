@@ -29,9 +29,7 @@ record LimitedCreation<W, T>(
         ToIntBiFunction<W, T> partitionsOf,
         BiFunction<List<W>, Boolean, Map<String, CompletableFuture<T>>> creation) {
 
-    /**
-     * Creates what the quota admits, and returns the completed outcome of each name. Never fails.
-     */
+    /** Creates what the quota admits, and returns the completed outcome of each name. Never fails. */
     CompletableFuture<Map<String, CompletableFuture<T>>> create(
             List<W> wanted, boolean validateOnly, RequestQuota quota, boolean strict) {
         if (validateOnly || !quota.limitsMutations()) {

@@ -25,9 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/**
- * Handles UpdateFeatures 0 to 1 (KIP-584). Each update succeeds or fails by itself.
- */
+/** Handles UpdateFeatures 0 to 1 (KIP-584). Each update succeeds or fails by itself. */
 public final class UpdateFeaturesHandler implements RequestHandler<UpdateFeaturesRequestData> {
     private static final byte UPGRADE = 1;
     private static final byte SAFE_DOWNGRADE = 2;
@@ -104,9 +102,7 @@ public final class UpdateFeaturesHandler implements RequestHandler<UpdateFeature
         return update.allowDowngrade() ? SAFE_DOWNGRADE : UPGRADE;
     }
 
-    /**
-     * Returns why the update is invalid, or null if it is valid.
-     */
+    /** Returns why the update is invalid, or null if it is valid. */
     private String whyImpossible(FeatureUpdateKey update, byte upgradeType) {
         if (update.feature().isEmpty()) {
             return "Feature name can not be empty.";

@@ -75,9 +75,7 @@ public final class AlterConfigsHandler implements RequestHandler<AlterConfigsReq
                                 .setErrorMessage(message)));
     }
 
-    /**
-     * Keeps the encryption setting if the replacement leaves it out. A tool that replaces all settings may not know it.
-     */
+    /** Keeps the encryption setting if the replacement leaves it out. A tool that replaces all settings may not know it. */
     private static Map<String, String> keepEncryption(Map<String, String> present, Map<String, String> replacement) {
         Map<String, String> kept = new HashMap<>(replacement);
         if (present.containsKey(LogConfigKeys.ENCRYPTION)) {

@@ -24,9 +24,7 @@ import org.slf4j.LoggerFactory;
 final class BrokerLoggers {
     private static final org.slf4j.Logger LOG = LoggerFactory.getLogger("kafka.server.ConfigAdminManager");
     private static final String ROOT = "root";
-    /**
-     * The log levels, in the order in which Apache Kafka names them.
-     */
+    /** The log levels, in the order in which Apache Kafka names them. */
     private static final List<String> LEVELS = List.of("DEBUG", "ERROR", "FATAL", "INFO", "TRACE", "WARN");
 
     private BrokerLoggers() {}
@@ -108,9 +106,7 @@ final class BrokerLoggers {
         }
     }
 
-    /**
-     * Changes the level of a logger. It logs this at WARN, because it changes what the log contains from here on.
-     */
+    /** Changes the level of a logger. It logs this at WARN, because it changes what the log contains from here on. */
     private static void apply(ConfigOp op) {
         Logger logger = existing(op.name());
         if (op.type() == ConfigOp.Type.SET) {

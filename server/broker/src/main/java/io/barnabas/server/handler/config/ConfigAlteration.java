@@ -172,9 +172,7 @@ public final class ConfigAlteration {
         }
     }
 
-    /**
-     * The id of this broker.
-     */
+    /** The id of this broker. */
     int brokerId() {
         return brokerId;
     }
@@ -185,7 +183,8 @@ public final class ConfigAlteration {
     }
 
     /**
-     * Reads the overrides, checks the change and writes the result. It decides before it writes, because the store's thread must not wait for files, ciphers and plugins.
+     * Reads the overrides, checks the change and writes the result. It decides before it writes, because the store's thread must not wait
+     * for files, ciphers and plugins.
      */
     private CompletableFuture<Void> decideAndWrite(
             ConfigEntity entity, Wanted wanted, boolean validateOnly, int attempts) {
@@ -240,9 +239,7 @@ public final class ConfigAlteration {
                         + ConfigResourceType.nameOf(resourceType));
     }
 
-    /**
-     * Refuses a topic that does not exist. The change itself refuses an empty name, because there is no default topic.
-     */
+    /** Refuses a topic that does not exist. The change itself refuses an empty name, because there is no default topic. */
     private void throwIfUnknownTopic(String topic) {
         if (!topic.isEmpty() && metadataCache.image().topic(topic) == null) {
             throw new ApiException(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The topic '" + topic + "' does not exist.");

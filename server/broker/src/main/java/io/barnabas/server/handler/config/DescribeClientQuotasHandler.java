@@ -70,9 +70,7 @@ public final class DescribeClientQuotasHandler implements RequestHandler<Describ
                 .setEntries(null);
     }
 
-    /**
-     * Reads the stored quotas that the filter can match, and no more: there may be thousands of users.
-     */
+    /** Reads the stored quotas that the filter can match, and no more: there may be thousands of users. */
     private CompletableFuture<Map<ConfigEntity, Map<String, String>>> read(QuotaFilter filter) {
         if (filter.has(QuotaEntity.IP)) {
             return quotas.ips();
@@ -101,9 +99,7 @@ public final class DescribeClientQuotasHandler implements RequestHandler<Describ
         return entries;
     }
 
-    /**
-     * Returns the quotas among an entity's settings. Users have their SCRAM credentials in the same place.
-     */
+    /** Returns the quotas among an entity's settings. Users have their SCRAM credentials in the same place. */
     private static List<ValueData> values(ConfigEntity path, Map<String, String> configs) {
         List<ValueData> values = new ArrayList<>();
         for (QuotaKey key : QuotaKey.values()) {

@@ -28,9 +28,7 @@ public final class CoordinatorTopic {
     /** How long a request waits for a topic that is being created. After that the client has to retry. Milliseconds. */
     private static final long LEADER_WAIT_MS = 2_000;
 
-    /**
-     * The minimum interval between two error lines. Clients retry ten times a second.
-     */
+    /** The minimum interval between two error lines. Clients retry ten times a second. */
     private static final long LOG_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
     /**
@@ -96,7 +94,8 @@ public final class CoordinatorTopic {
     }
 
     /**
-     * Creates the topic if enough brokers are alive. The future completes when the topic has a leader, or when there is no point in waiting longer. It never fails.
+     * Creates the topic if enough brokers are alive. The future completes when the topic has a leader, or when there is no point in waiting
+     * longer. It never fails.
      */
     public CompletableFuture<Void> create() {
         if (!metadataCache.image().brokers().isEmpty()) {

@@ -33,9 +33,7 @@ final class MetadataTopics {
         this.withAuthorizedOperations = withAuthorizedOperations;
     }
 
-    /**
-     * Describes a topic that exists.
-     */
+    /** Describes a topic that exists. */
     MetadataResponseTopic describe(TopicImage topic) {
         MetadataResponseTopic answer = named(topic.name()).setTopicId(topic.topicId());
         List<MetadataResponsePartition> partitions =
@@ -44,23 +42,17 @@ final class MetadataTopics {
         return answer.setPartitions(partitions);
     }
 
-    /**
-     * Returns the entry for a topic that does not exist or cannot be described.
-     */
+    /** Returns the entry for a topic that does not exist or cannot be described. */
     MetadataResponseTopic failed(String name, Errors error) {
         return named(name).setErrorCode(error.code());
     }
 
-    /**
-     * Returns the entry for a topic id that does not exist, or whose name the client may not see.
-     */
+    /** Returns the entry for a topic id that does not exist, or whose name the client may not see. */
     MetadataResponseTopic failed(Uuid topicId, Errors error) {
         return new MetadataResponseTopic().setName(null).setTopicId(topicId).setErrorCode(error.code());
     }
 
-    /**
-     * Returns the entry for a topic that the client may not see or create. The response does not tell whether it exists.
-     */
+    /** Returns the entry for a topic that the client may not see or create. The response does not tell whether it exists. */
     MetadataResponseTopic refused(String name) {
         return new MetadataResponseTopic().setName(name).setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
     }
@@ -100,9 +92,7 @@ final class MetadataTopics {
         return otherListenerOnly ? Errors.LISTENER_NOT_FOUND : Errors.LEADER_NOT_AVAILABLE;
     }
 
-    /**
-     * Removes unreachable brokers for version 0, whose clients cannot handle brokers that are not listed.
-     */
+    /** Removes unreachable brokers for version 0, whose clients cannot handle brokers that are not listed. */
     private List<Integer> reachableOf(List<Integer> brokers) {
         if (version > 0) {
             return brokers;

@@ -26,7 +26,8 @@ import java.util.Iterator;
  */
 final class DownConverter {
     /**
-     * The largest batch that is converted without measuring it, in bytes. Larger batches are measured first. Smaller ones cannot exceed {@link #MAX_UNPACKED}: gzip packs 1032 to 1 at best.
+     * The largest batch that is converted without measuring it, in bytes. Larger batches are measured first. Smaller ones cannot exceed
+     * {@link #MAX_UNPACKED}: gzip packs 1032 to 1 at best.
      */
     private static final int UNMEASURED_BATCH = 64 * 1024;
 
@@ -122,7 +123,8 @@ final class DownConverter {
     }
 
     /**
-     * Refuses a batch whose decompressed size exceeds the limit. The conversion holds a whole record in memory, so it must refuse a batch that decompresses to gigabytes.
+     * Refuses a batch whose decompressed size exceeds the limit. The conversion holds a whole record in memory, so it must refuse a batch
+     * that decompresses to gigabytes.
      */
     private void throwIfTooLarge(RecordBatch batch) {
         if (!batch.isCompressed()

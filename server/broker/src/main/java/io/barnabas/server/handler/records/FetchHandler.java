@@ -45,15 +45,11 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 
-/**
- * Handles Fetch 0 to 17 for consumers and followers, with or without a session.
- */
+/** Handles Fetch 0 to 17 for consumers and followers, with or without a session. */
 public final class FetchHandler implements RequestHandler<FetchRequestData> {
     private static final long INVALID_OFFSET = -1;
 
-    /**
-     * The first version whose clients send their rack and may be sent to a follower (KIP-392).
-     */
+    /** The first version whose clients send their rack and may be sent to a follower (KIP-392). */
     private static final short FIRST_VERSION_OF_FOLLOWER_READS = 11;
 
     private static final short FIRST_VERSION_WITH_REPLICA_STATE = 15;
@@ -92,9 +88,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
         return 17;
     }
 
-    /**
-     * Allows more elements than the default. A fetch without a session names all partitions that the fetcher reads from this broker.
-     */
+    /** Allows more elements than the default. A fetch without a session names all partitions that the fetcher reads from this broker. */
     @Override
     public int maxRequestElements() {
         return MAX_ELEMENTS;
@@ -196,16 +190,15 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
         }
 
         /**
-         * Whether the client can take a response with only an empty batch. The reader of kafka-go would jump back to offset 1, and so deliver the partition again and again.
+         * Whether the client can take a response with only an empty batch. The reader of kafka-go would jump back to offset 1, and so
+         * deliver the partition again and again.
          */
         @Override
         protected boolean takesOnlyEmptyBatch() {
             return context.apiVersion() != VERSION_OF_KAFKA_GO || fetch.kind() != FetchContext.Kind.SESSIONLESS;
         }
 
-        /**
-         * Returns the partitions that the client may read. The others get their error in the same response, and do not end the wait.
-         */
+        /** Returns the partitions that the client may read. The others get their error in the same response, and do not end the wait. */
         @Override
         protected List<FetchPartition> readable(List<FetchPartition> active) {
             if (access == FetchAccess.Fixed.EVERYTHING) {
@@ -395,9 +388,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
             return answer.setErrorCode(error.code()).setHighWatermark(-1);
         }
 
-        /**
-         * Returns the aborted transactions of a read; null unless the fetcher reads only what is committed.
-         */
+        /** Returns the aborted transactions of a read; null unless the fetcher reads only what is committed. */
         private List<AbortedTransaction> abortedTransactions(LogReadInfo info) {
             if (params().isolation() != FetchIsolation.TXN_COMMITTED) {
                 return null;

@@ -32,9 +32,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Handles ListOffsets 0 to 9: finds the offset of a timestamp, or the start or end of a log.
- */
+/** Handles ListOffsets 0 to 9: finds the offset of a timestamp, or the start or end of a log. */
 public final class ListOffsetsHandler implements RequestHandler<ListOffsetsRequestData> {
     private static final long INVALID_OFFSET = -1;
     private static final long NO_TIMESTAMP = -1;
@@ -216,9 +214,7 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
                 : FetchIsolation.HIGH_WATERMARK;
     }
 
-    /**
-     * Returns the start offsets of segments, latest first, for version 0. That version does not use the timestamps of records.
-     */
+    /** Returns the start offsets of segments, latest first, for version 0. That version does not use the timestamps of records. */
     private List<Long> boundaries(ListOffsetsRequestData request, String topic, ListOffsetsPartition asked) {
         List<Long> all = replicaManager
                 .partition(topic, asked.partitionIndex())

@@ -60,9 +60,7 @@ public final class OffsetForLeaderEpochHandler implements RequestHandler<OffsetF
                                                 .setEndOffset(INVALID_OFFSET)))));
     }
 
-    /**
-     * Selects the topics that the client may query. Followers need one permission for all topics, and consumers one for each (KIP-320).
-     */
+    /** Selects the topics that the client may query. Followers need one permission for all topics, and consumers one for each (KIP-320). */
     private static Predicate<String> allowed(RequestContext context, OffsetForLeaderEpochRequestData request) {
         if (Permissions.isClusterAllowed(context, AclOperation.CLUSTER_ACTION)) {
             return topic -> true;

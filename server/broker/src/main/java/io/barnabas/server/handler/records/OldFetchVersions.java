@@ -22,9 +22,7 @@ import org.slf4j.LoggerFactory;
  * KIP-110).
  */
 final class OldFetchVersions {
-    /**
-     * The first version that gets records without conversion.
-     */
+    /** The first version that gets records without conversion. */
     private static final short FIRST_VERSION_OF_BATCHES = 4;
 
     private static final short FIRST_VERSION_WITH_TIMESTAMPS = 2;

@@ -37,21 +37,15 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/**
- * Handles Produce 0 to 11. The records of versions 0 to 2 are rewritten, since logs hold no other format than magic 2.
- */
+/** Handles Produce 0 to 11. The records of versions 0 to 2 are rewritten, since logs hold no other format than magic 2. */
 public final class ProduceHandler implements RequestHandler<ProduceRequestData> {
     private static final long INVALID_OFFSET = -1;
     private static final long NO_TIMESTAMP = -1;
 
-    /**
-     * The client id of Apache's admin client, which alone may write to internal topics.
-     */
+    /** The client id of Apache's admin client, which alone may write to internal topics. */
     private static final String ADMIN_CLIENT_ID = "__admin_client";
 
-    /**
-     * The first version whose clients understand TRANSACTION_ABORTABLE.
-     */
+    /** The first version whose clients understand TRANSACTION_ABORTABLE. */
     private static final short FIRST_VERSION_WITH_ABORTABLE_ERRORS = 11;
 
     private final ReplicaManager replicaManager;
@@ -94,7 +88,9 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
     }
 
     /**
-     * Allows pipelining, except with acks=0 and during a controlled shutdown. With acks=0, only the response to its next request shows a producer that its records are written. During a controlled shutdown, a producer repeats every batch that was appended but not acknowledged. The next leader may be Apache's, which recognises only five, and without idempotence each is a duplicate.
+     * Allows pipelining, except with acks=0 and during a controlled shutdown. With acks=0, only the response to its next request shows a
+     * producer that its records are written. During a controlled shutdown, a producer repeats every batch that was appended but not
+     * acknowledged. The next leader may be Apache's, which recognises only five, and without idempotence each is a duplicate.
      */
     @Override
     public boolean pipelined(ProduceRequestData request) {
@@ -159,7 +155,8 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
     }
 
     /**
-     * Whether a broker writes dead letters with this request. A broker may have no other permission than ClusterAction. That lets it write only to topics with the prefix.
+     * Whether a broker writes dead letters with this request. A broker may have no other permission than ClusterAction. That lets it write
+     * only to topics with the prefix.
      */
     private boolean hasDeadLettersOfBroker(RequestContext context, ProduceRequestData request) {
         return Permissions.isBroker(context, Permissions.BROKER_PRODUCE_ID)
@@ -218,9 +215,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
             }
         }
 
-        /**
-         * Refuses the whole request if it has transactional records without a transactional id, or of several producers.
-         */
+        /** Refuses the whole request if it has transactional records without a transactional id, or of several producers. */
         void refuseIfNoProperTransaction(String transactionalId) {
             if (hasTransactionalRecords && (transactionalId == null || hasSeveralProducers)) {
                 Errors reason = transactionalId == null

@@ -22,9 +22,7 @@ import io.barnabas.server.handler.RequestHandler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Handles CreateAcls 0 to 3. It responds when this broker applies the new ACLs.
- */
+/** Handles CreateAcls 0 to 3. It responds when this broker applies the new ACLs. */
 public final class CreateAclsHandler implements RequestHandler<CreateAclsRequestData> {
     @Override
     public ApiKeys apiKey() {

@@ -26,9 +26,7 @@ import io.barnabas.server.handler.RequestHandler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Handles DeleteAcls 0 to 3. It responds when this broker does not apply the ACLs any more.
- */
+/** Handles DeleteAcls 0 to 3. It responds when this broker does not apply the ACLs any more. */
 public final class DeleteAclsHandler implements RequestHandler<DeleteAclsRequestData> {
     @Override
     public ApiKeys apiKey() {

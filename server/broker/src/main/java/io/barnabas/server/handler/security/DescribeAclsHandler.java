@@ -22,9 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * Handles DescribeAcls 0 to 3, from the ACLs that this broker applies.
- */
+/** Handles DescribeAcls 0 to 3, from the ACLs that this broker applies. */
 public final class DescribeAclsHandler implements RequestHandler<DescribeAclsRequestData> {
     @Override
     public ApiKeys apiKey() {

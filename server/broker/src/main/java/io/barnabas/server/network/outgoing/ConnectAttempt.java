@@ -21,7 +21,7 @@ import javax.net.ssl.SSLEngine;
  * refused only if every address refuses.
  */
 final class ConnectAttempt {
-    /** For one request of a login. */
+    /** The time-out of the requests of a login. */
     private static final long LOGIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     /** The lower and upper bound of the fraction of a login's lifetime after which the link re-authenticates. */
     private static final double MIN_LIFETIME_SHARE = 0.85;
@@ -44,7 +44,10 @@ final class ConnectAttempt {
         this.security = links.security(endPoint);
     }
 
-    /** On the event loop. The result is also delivered there, never before this method returns. */
+    /**
+     * Resolves the host and starts to connect. Call it on the event loop. The result is also delivered there, never before this method
+     * returns.
+     */
     void start() {
         links.hosts()
                 .addresses(endPoint.host())
@@ -60,7 +63,7 @@ final class ConnectAttempt {
                         link.loop());
     }
 
-    /** The connection is not needed any more. On the event loop. */
+    /** Abandons the attempt and closes its connection. Call it on the event loop. */
     void end() {
         if (current != null) {
             current.end();
@@ -120,7 +123,10 @@ final class ConnectAttempt {
         }
     }
 
-    /** Runs in a listener of a future. Netty would only log a failure, and the link would wait for ever. */
+    /**
+     * Starts the login, and refuses the connection if that throws. It runs in a listener of a future: Netty would only log a failure, and
+     * the link would wait for ever.
+     */
     private void logIn() {
         try {
             startLogin();
@@ -155,7 +161,7 @@ final class ConnectAttempt {
                 security.login(), current, link.loop(), links.hosts().executor(), deadlineNs, listener);
     }
 
-    /** The other broker closes the connection if the login has expired. */
+    /** Schedules the re-authentication. The other broker closes the connection if the login has expired. */
     private void repeatLater(long lifetimeMs) {
         if (lifetimeMs > 0) {
             double part = ThreadLocalRandom.current().nextDouble(MIN_LIFETIME_SHARE, MAX_LIFETIME_SHARE);

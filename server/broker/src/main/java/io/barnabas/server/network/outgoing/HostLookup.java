@@ -21,7 +21,7 @@ final class HostLookup implements AutoCloseable {
 
     private final ThreadPoolExecutor executor = DaemonThreads.pool("broker-host-lookup", 1, MAX_WAITING, IDLE_S);
 
-    /** Its addresses, at least one; fails with {@link UnknownHostException} in a {@link CompletionException}. */
+    /** Resolves a host to at least one address. The future fails with {@link UnknownHostException} in a {@link CompletionException}. */
     CompletableFuture<List<InetAddress>> addresses(String host) {
         byte[] literal = NetUtil.createByteArrayFromIpAddressString(host);
         try {

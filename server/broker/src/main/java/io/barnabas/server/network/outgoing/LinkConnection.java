@@ -154,7 +154,11 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** @param shared the end of the body if it is written separately, else null */
+    /**
+     * Encodes a request as a frame. Returns null if it cannot be encoded.
+     *
+     * @param shared the end of the body if it is written separately, else null
+     */
     private ByteBuf encode(RequestHeader header, ApiMessage body, byte[] shared) {
         ByteBuf frame = channel.alloc().ioBuffer(guessBytes);
         try {
@@ -234,7 +238,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
         maybeFlush();
     }
 
-    /** Owns the frame. */
+    /** Decodes a response and passes it to its request. It takes ownership of the frame. */
     private void onAnswer(ByteBuf frame) {
         PendingRequest request = inFlight.peek();
         ApiMessage response = null;

@@ -18,7 +18,11 @@ import javax.security.sasl.SaslException;
 final class LinkLogin {
     /** Receives the result on the event loop. */
     interface Listener {
-        /** @param lifetimeMs how long the login is valid, 0 for ever */
+        /**
+         * Reports a successful login.
+         *
+         * @param lifetimeMs how long the login is valid, 0 for ever
+         */
         void onLoggedIn(long lifetimeMs);
 
         void onRefused(String reason);
@@ -26,7 +30,7 @@ final class LinkLogin {
 
     private final SaslLogin login;
     private final LinkConnection connection;
-    /** Where requests are computed, and where they are sent. */
+    /** The executors on which requests are computed, and on which they are sent. */
     private final Executor computing;
 
     private final Executor sending;
@@ -50,7 +54,11 @@ final class LinkLogin {
         this.listener = listener;
     }
 
-    /** @param host the name of the other broker, as it is advertised */
+    /**
+     * Starts the login with the SASL handshake.
+     *
+     * @param host the name of the other broker, as it is advertised
+     */
     void start(String host) {
         step(() -> {
             authenticator = new SaslClientAuthenticator(login.newClient(host));

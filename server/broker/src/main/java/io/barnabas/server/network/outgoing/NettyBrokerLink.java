@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 final class NettyBrokerLink implements BrokerLink {
     static final Logger LOG = LoggerFactory.getLogger(NettyBrokerLink.class);
 
-    /** Requests without an answer that one link takes; its users have a few at most. */
+    /** The maximum number of requests without a response on one link. Its users have a few at most. */
     static final int MAX_OUTSTANDING = 1_000;
 
     private final NettyBrokerLinks links;
@@ -135,12 +135,12 @@ final class NettyBrokerLink implements BrokerLink {
         attempt.start();
     }
 
-    /** For a new connection of this link. */
+    /** Returns the bootstrap for a new connection of this link. */
     Bootstrap bootstrap() {
         return links.bootstrap(loop);
     }
 
-    /** On the event loop. */
+    /** Takes over a new connection and sends the waiting requests. Called on the event loop. */
     void onConnected(ConnectAttempt ended, LinkConnection made) {
         if (ended != attempt) {
             // The attempt is no longer needed.
@@ -155,7 +155,7 @@ final class NettyBrokerLink implements BrokerLink {
         made.maybeFlush();
     }
 
-    /** On the event loop. */
+    /** Fails the waiting requests after a failed attempt to connect. Called on the event loop. */
     void onNotConnected(ConnectAttempt ended, boolean refused, String reason) {
         if (ended == attempt) {
             attempt = null;
@@ -167,7 +167,7 @@ final class NettyBrokerLink implements BrokerLink {
         }
     }
 
-    /** On the event loop: the connection is not of use any more. */
+    /** Closes a broken connection and fails its requests. Called on the event loop. */
     void onBroken(LinkConnection broken, Cause why, String reason) {
         if (broken != connection) {
             // This is not the active connection, so only a login can be waiting on it.
@@ -184,7 +184,7 @@ final class NettyBrokerLink implements BrokerLink {
         }
     }
 
-    /** On the event loop: the other broker does not accept this connection any more. */
+    /** Closes a connection that the other broker no longer accepts. Called on the event loop. */
     void onRefused(LinkConnection refused, String reason) {
         LOG.error("Closing the connection to {}: {}", this, reason);
         onBroken(refused, Cause.MALFORMED, reason);
@@ -195,7 +195,7 @@ final class NettyBrokerLink implements BrokerLink {
         outstanding.incrementAndGet();
     }
 
-    /** A request was answered. */
+    /** Counts a request as no longer outstanding, after its response or its failure. */
     void onAnswered() {
         outstanding.decrementAndGet();
     }

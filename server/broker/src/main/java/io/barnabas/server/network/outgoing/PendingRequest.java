@@ -9,7 +9,7 @@ import io.barnabas.server.link.ResponseHandler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A request to another broker that has no answer yet. */
+/** A request to another broker that has no response yet. */
 final class PendingRequest {
     private static final Logger LOG = LoggerFactory.getLogger(NettyBrokerLink.class);
 
@@ -17,7 +17,7 @@ final class PendingRequest {
     private final short version;
     private final long deadlineNs;
     private final ResponseHandler handler;
-    /** Null until it is sent. */
+    /** The request's header; null until it is sent. */
     private RequestHeader header;
 
     PendingRequest(ApiMessage message, short version, long deadlineNs, ResponseHandler handler) {
