@@ -21,7 +21,10 @@ final class AwaitedFollowers {
     /** How long a fetch waits while another partition needs one: the follower may learn its new role a moment later. */
     static final int SHORT_WAIT_MS = 2;
 
-    /** A follower that does not fetch the partition by then cannot, and its other fetches wait as usual again. */
+    /**
+     * How long a follower's first fetch of a partition is awaited. A follower that does not fetch the partition by then cannot, and its
+     * other fetches wait as usual again.
+     */
     private static final long LIMIT_NS = 5_000_000_000L;
 
     private final Map<Integer, Follower> followers = new ConcurrentHashMap<>();
@@ -38,7 +41,7 @@ final class AwaitedFollowers {
         this.clockNs = clockNs;
     }
 
-    /** This broker leads the partition, and fetches of it are answered. Any thread. */
+    /** Registers the followers that have not fetched this newly led partition, and wakes their waiting fetches. Any thread. */
     void onLeader(Partition partition, Leader leader) {
         for (Replica replica : leader.followers()) {
             if (replica.progress().logEndOffset() < 0) {
@@ -49,7 +52,7 @@ final class AwaitedFollowers {
         }
     }
 
-    /** The follower fetches this partition. Any thread. */
+    /** Notes that the follower fetches this partition. Any thread. */
     void onFetch(int brokerId, FetchPartition partition) {
         Follower follower = followers.get(brokerId);
         if (follower != null) {

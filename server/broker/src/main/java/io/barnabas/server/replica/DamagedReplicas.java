@@ -42,7 +42,7 @@ final class DamagedReplicas {
 
     private volatile Others others;
 
-    /** Asks the replica on another broker. The futures fail without an answer. */
+    /** Queries the replica on another broker. The futures fail without a response. */
     interface Others {
         CompletableFuture<Boolean> isWhole(int broker, TopicPartition tp);
 
@@ -59,7 +59,7 @@ final class DamagedReplicas {
         DAMAGED
     }
 
-    /** The answers by broker. They count for {@link #GRACE_MS}. */
+    /** The results of the queries, by broker. They count for {@link #GRACE_MS}. */
     private record Survey(long askedMs, Map<Integer, Answer> answers) {
         Answer of(int broker) {
             return answers.getOrDefault(broker, Answer.NONE);
@@ -73,7 +73,7 @@ final class DamagedReplicas {
         this.nowMs = nowMs;
     }
 
-    /** Call before the first role. */
+    /** Sets the access to the other replicas. Call before the first role. */
     void setOthers(Others replicas) {
         others = replicas;
     }
@@ -150,7 +150,7 @@ final class DamagedReplicas {
         return log;
     }
 
-    /** Asks the other replicas. An answer that is news lets the role come again soon. */
+    /** Queries the other replicas. A new result makes the broker request its role again soon. */
     private void survey(TopicPartition tp, LeaderAndIsrState role, LogRepair repair, Survey known) {
         Survey next = new Survey(nowMs.getAsLong(), new ConcurrentHashMap<>());
         surveys.put(repair, next);
@@ -198,7 +198,10 @@ final class DamagedReplicas {
         });
     }
 
-    /** The controller may count this replica as eligible, or be adding it to the ISR, because of the old log. */
+    /**
+     * Marks a new log as incomplete if it replaces one that was set aside. The controller may count this replica as eligible, or be adding
+     * it to the ISR, because of the old log.
+     */
     private void markIfReplaced(TopicPartition tp, Uuid topicId, LogRepair repair) {
         Replica replica = new Replica(topicId, tp);
         Long oldEnd = unmarked.get(replica);

@@ -24,7 +24,7 @@ final class DelayedDeleteRecords extends DelayedOperation {
         this.done = done;
     }
 
-    /** On the event loop. */
+    /** Starts the wait. Call it on the event loop. */
     void begin(RequestTimer timer, long timeoutMs) {
         await(List.of(hosted.deleteWaits()), timer, timeoutMs);
     }

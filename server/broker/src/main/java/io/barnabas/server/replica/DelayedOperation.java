@@ -14,10 +14,7 @@ import org.slf4j.LoggerFactory;
  * continue.
  */
 abstract class DelayedOperation implements WaitList.Waiter {
-    /**
-     * A client may request a wait of weeks and then disconnect. This is the interval at which the connection is
-     * checked.
-     */
+    /** The interval at which the connection is checked. A client may request a wait of weeks and then disconnect. */
     private static final long LOOK_AFTER_MS = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(DelayedOperation.class);

@@ -31,7 +31,7 @@ final class DuplicateSearch {
         this.bytesLeft = maxBytes;
     }
 
-    /** Returns the answer to the duplicate, or null if the original was not found. Waits for the disk. */
+    /** Returns the append result of the original batch, or null if it was not found. Waits for the disk. */
     LogAppendInfo run() throws IOException {
         long end = wanted.maxOffset() + 1;
         for (long range = 1; isOpen() && end > log.logStartOffset(); range *= 2) {

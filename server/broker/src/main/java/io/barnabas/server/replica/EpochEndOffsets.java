@@ -12,11 +12,15 @@ import io.barnabas.metadata.LogEnd;
 import io.barnabas.partition.Partition;
 import java.util.function.Predicate;
 
-/** Answers OffsetForLeaderEpoch, also as the controller's query for {@link LogEnd}s. It does not use the disk. */
+/** Serves OffsetForLeaderEpoch, also as the controller's query for {@link LogEnd}s. It does not use the disk. */
 public final class EpochEndOffsets {
     private EpochEndOffsets() {}
 
-    /** @param allowed whether the sender may ask about a topic */
+    /**
+     * Builds the response, with an end offset or an error for each partition.
+     *
+     * @param allowed whether the sender may ask about a topic
+     */
     public static OffsetForLeaderEpochResponseData answer(
             ReplicaManager replicas, OffsetForLeaderEpochRequestData request, Predicate<String> allowed) {
         OffsetForLeaderEpochResponseData response = new OffsetForLeaderEpochResponseData();

@@ -48,7 +48,7 @@ public abstract class FetchOperation {
     protected abstract boolean isAbandoned();
 
     /**
-     * Reads, and answers or waits; called by ReplicaManager on the event loop.
+     * Reads, and then responds or waits. ReplicaManager calls it on the event loop.
      *
      * @param nowMs on the clock of the partitions
      * @param beforeRead runs when {@link #wanted} is known
@@ -99,14 +99,14 @@ public abstract class FetchOperation {
         subscription.end(this, wanted, reads);
     }
 
-    /** Without this, the subscription would stay in the wait lists forever. */
+    /** Ends a failed fetch in its subscription, which would otherwise stay in the wait lists forever. */
     private void abort() {
         subscription.end(this, List.of(), new PartitionRead[0]);
     }
 
     /**
-     * Respond at once if 1) the fetcher does not want to wait, 2) it has no partition to wait for, 3) there are enough
-     * bytes, or 4) a partition has an error or a diverging log to report.
+     * Whether to respond at once. That is so if the fetcher does not want to wait, has no partition to wait for, gets enough bytes, or must
+     * learn of an error or a diverging log.
      */
     private boolean isWorthAnswering(PartitionRead[] reads) {
         if (params.maxWaitMs() <= 0 || (reads.length == 0 && !subscription.hasIdle())) {
@@ -157,14 +157,14 @@ public abstract class FetchOperation {
             subscription.await(FetchOperation.this, this::onPartitionChange);
         }
 
-        /** Records came, became visible, or the partition's role changed. Several partitions may call at once. */
+        /** Ends the wait if the change of a partition has made enough bytes readable. Several partitions may call at once. */
         private void onPartitionChange(FetchPartition partition) {
             if (!hasEnded() && count(partition, reader.readableBytes(partition, params)) >= params.minBytes()) {
                 end();
             }
         }
 
-        /** Returns the bytes of all partitions. */
+        /** Sets the readable bytes of one partition, and returns those of all. */
         private synchronized long count(FetchPartition partition, int readable) {
             Integer before = readable == 0 ? bytes.remove(partition) : bytes.put(partition, readable);
             total += readable - (before == null ? 0 : before);

@@ -28,7 +28,7 @@ public record FetchParams(
         return replicaId >= 0;
     }
 
-    /** Whether both get the same answer for a partition without new records. */
+    /** Whether both get the same response for a partition without new records. */
     boolean readsLike(FetchParams other) {
         return replicaId == other.replicaId
                 && replicaEpoch == other.replicaEpoch

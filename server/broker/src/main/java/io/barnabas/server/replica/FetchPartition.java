@@ -53,7 +53,7 @@ public final class FetchPartition implements ReadPosition {
         fetcherLogStartOffset = request.logStartOffset();
     }
 
-    /** This broker has learned the name for the topic id. */
+    /** Sets the topic's name, once this broker has learned it for the topic id. */
     public void resolve(String name) {
         topic = name;
     }
@@ -88,7 +88,11 @@ public final class FetchPartition implements ReadPosition {
                 && !hosted.partition().hasRecordsFor(this);
     }
 
-    /** @param found the partition on this broker, null if it is not here */
+    /**
+     * Remembers the hosted partition that a read has found.
+     *
+     * @param found the partition on this broker, null if it is not here
+     */
     void onRead(HostedPartition found) {
         hosted = found;
     }
@@ -120,12 +124,12 @@ public final class FetchPartition implements ReadPosition {
         }
     }
 
-    /** Called after an error in a response, so that the next response contains the partition again. */
+    /** Makes the next response contain the partition again, after an error in this one. */
     public void onError() {
         toldHighWatermark = -1;
     }
 
-    /** Called when the partition is not hosted here. Returns whether it has been missing only briefly. */
+    /** Whether a partition that is not hosted here has been missing only briefly. The first call starts that time. */
     boolean isExpectedSoon(long nowNs) {
         if (missingSinceNs == 0) {
             missingSinceNs = nowNs;

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  */
 public final class FetchSubscription {
     private final Map<FetchPartition, Entry> entries = new LinkedHashMap<>();
-    /** In the order in which they are read. */
+    /** The active partitions, in the order in which they are read. */
     private final Set<Entry> active = new LinkedHashSet<>();
 
     /** The fetch in progress, or null. If a client sends another one without waiting, the older one reads nothing more. */
@@ -73,7 +73,11 @@ public final class FetchSubscription {
             }
         }
 
-        /** @param list null to leave the current list */
+        /**
+         * Moves the entry to this wait list.
+         *
+         * @param list null to leave the current list
+         */
         synchronized void listen(WaitList list) {
             if (ticket != null && (removed || !ticket.isIn(list))) {
                 ticket.leave();
@@ -101,7 +105,10 @@ public final class FetchSubscription {
         active.add(entry);
     }
 
-    /** An idle follower was caught up at each fetch of its session. The time only matters once the log has grown. */
+    /**
+     * Credits an idle follower with the fetches of its session. An idle follower was caught up at each fetch of its session. The time only
+     * matters once the log has grown.
+     */
     private void endIdleTime(Entry entry) {
         if (entry.idleFollower != null) {
             entry.idleFollower.onIdleUntil(lastFetchMs, params.replicaEpoch());
@@ -131,7 +138,7 @@ public final class FetchSubscription {
         return partitions;
     }
 
-    /** A partition whose records are in a response moves to the end, so that others are first the next time. */
+    /** Moves a partition whose records are in a response to the end, so that others are first the next time. */
     public synchronized void moveToEnd(FetchPartition partition) {
         Entry entry = entries.get(partition);
         if (active.size() > 1 && active.remove(entry)) {
@@ -165,7 +172,7 @@ public final class FetchSubscription {
     }
 
     /**
-     * A fetch begins. All partitions become active if it may get other answers than the one before.
+     * Begins a fetch. All partitions become active if it may get other results than the one before.
      *
      * @param newPermissions equal to those of the fetch before only if it may read the same topics
      * @param nowMs on the clock of the partitions
@@ -205,7 +212,7 @@ public final class FetchSubscription {
         }
     }
 
-    /** Changes of an active partition do not end a wait until it is read again. */
+    /** Unsubscribes an active partition, so that its changes do not end a wait until it is read again. */
     public void ignoreChanges(FetchPartition partition) {
         listen(partition, null);
     }
@@ -231,7 +238,7 @@ public final class FetchSubscription {
         missed.forEach(newWaiter);
     }
 
-    /** A fetch is answered. The partitions for which nothing is left to do become idle. */
+    /** Ends a fetch that has its response. The partitions for which nothing is left to do become idle. */
     void end(Object byFetch, List<FetchPartition> selected, PartitionRead[] reads) {
         synchronized (this) {
             if (byFetch == fetch) {

@@ -103,7 +103,7 @@ final class HostedPartition implements OwnedPartition {
         return appends;
     }
 
-    /** What an append must pass, in this order. Used only in events of the partition's owner. */
+    /** The checks that an append must pass, in this order. Used only in events of the partition's owner. */
     List<AppendCheck> checks() {
         return checks;
     }
@@ -142,7 +142,7 @@ final class HostedPartition implements OwnedPartition {
         topicId = id;
     }
 
-    /** The controller has told which replicas a reassignment adds and removes. Both are empty without one. */
+    /** Records which replicas a reassignment adds and removes. Both are empty without one. */
     void onReassignment(List<Integer> adding, List<Integer> removing) {
         addedReplicas = adding.isEmpty() && removing.isEmpty() ? null : List.copyOf(adding);
     }
@@ -176,12 +176,12 @@ final class HostedPartition implements OwnedPartition {
         }
     }
 
-    /** The log has grown. Runs as an event of the partition's owner. */
+    /** Wakes the waiting fetches of followers after the log has grown. Runs as an event of the partition's owner. */
     void onLogEnd() {
         logEndWaits.onChange();
     }
 
-    /** The role has changed or the replica was removed. All waiting requests check again. */
+    /** Makes all waiting requests check again, after the role has changed or the replica was removed. */
     void onRoleChange() {
         produceWaits.onChange();
         onFetchChange();
@@ -216,8 +216,8 @@ final class HostedPartition implements OwnedPartition {
     }
 
     /**
-     * The high watermark has moved. Requests with acks=all may be complete, and consumers may see more records. Called
-     * by the code that moved it, in an event of the partition's owner.
+     * Wakes requests with acks=all and consumers, and notifies the listener, after the high watermark has moved. Called by the code that
+     * moved it, in an event of the partition's owner.
      */
     @Override
     public void onHighWatermark() {
@@ -229,8 +229,8 @@ final class HostedPartition implements OwnedPartition {
     }
 
     /**
-     * The ISR has changed, which can affect requests with acks=all. An idle follower that has left it must be visited to
-     * join again. Runs as an event of the partition's owner.
+     * Wakes the waiting requests after a change of the ISR, which can affect those with acks=all. An idle follower that has left it must be
+     * visited to join again. Runs as an event of the partition's owner.
      */
     void onIsrChange() {
         onHighWatermark();
@@ -253,7 +253,7 @@ final class HostedPartition implements OwnedPartition {
     }
 
     /**
-     * A marker was appended that ends before {@code endOffset}. Runs as an event of the partition's owner, before the
+     * Notifies the listener of an appended marker that ends before {@code endOffset}. Runs as an event of the partition's owner, before the
      * watermark moves on.
      */
     void onTransactionMarker(long producerId, short producerEpoch, boolean committed, long endOffset) {
@@ -262,7 +262,10 @@ final class HostedPartition implements OwnedPartition {
         }
     }
 
-    /** The listener is not notified if its own append moves the high watermark. It checks by itself. */
+    /**
+     * Appends a coordinator's records as the leader, and wakes the waiting requests. The listener is not notified if its own append moves
+     * the high watermark. It checks by itself.
+     */
     @Override
     public LogAppendInfo append(MemoryRecords records, short requiredAcks, VerificationGuard guard) {
         try {

@@ -27,11 +27,11 @@ public interface InSyncReplicas {
             List<Long> brokerEpochs,
             byte leaderRecoveryState) {}
 
-    /** Receives the controller's answer. */
+    /** Receives the controller's response to a proposal. */
     @FunctionalInterface
     interface Verdict {
         /**
-         * On any thread.
+         * Receives the result, on any thread.
          *
          * @param error NONE, or why it was refused
          * @param state the state now; null with an error
@@ -39,6 +39,6 @@ public interface InSyncReplicas {
         void onVerdict(Errors error, LeaderAndIsr state);
     }
 
-    /** Sends the proposal, and retries until the controller answers. Proposals close in time share a request. */
+    /** Sends the proposal, and retries until the controller responds. Proposals close in time share a request. */
     void propose(Proposal proposal, Verdict verdict);
 }

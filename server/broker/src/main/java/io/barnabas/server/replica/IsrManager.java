@@ -22,15 +22,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Maintains the in-sync sets of the partitions that this broker leads. It processes followers' fetches, checks
+ * Maintains the in-sync replicas (ISR) of the partitions that this broker leads. It processes followers' fetches, checks
  * periodically which followers lag, and lets the controller confirm every change (KIP-497).
  */
 final class IsrManager {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.cluster.Partition");
     private static final long RETRY_MS = 500;
     /**
-     * A busy follower may report the same position of a partition thousands of times a second, for example without a
-     * fetch session. This is the interval at which it is processed.
+     * The interval at which an unchanged position of a follower is processed. A busy follower may report it thousands of times a second,
+     * for example without a fetch session.
      */
     private static final long RESOLUTION_MS = 100;
 
@@ -62,7 +62,7 @@ final class IsrManager {
         timer.scheduleWithFixedDelay(() -> maybeShrinkAll(partitions), intervalMs, intervalMs, TimeUnit.MILLISECONDS);
     }
 
-    /** Proposes to take out all followers that lag. */
+    /** Proposes to remove all lagging followers from their ISRs. */
     private void maybeShrinkAll(PartitionRegistry partitions) {
         partitions.forEach((tp, hosted) -> {
             try {
@@ -132,7 +132,7 @@ final class IsrManager {
         hosted.deleteWaits().onChange();
     }
 
-    /** Runs as an event of the partition's owner. */
+    /** Sends an ISR proposal to the controller. Runs as an event of the partition's owner. */
     private void submit(HostedPartition hosted, IsrProposal proposal) {
         if (!(hosted.partition().state() instanceof Leader leader)) {
             return;

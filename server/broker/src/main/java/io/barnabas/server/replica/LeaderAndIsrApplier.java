@@ -210,7 +210,10 @@ final class LeaderAndIsrApplier {
         return outcome;
     }
 
-    /** The controller has just created the partition, so a log with another topic id is left from a deleted topic. */
+    /**
+     * Sets aside a log that has another topic id. The controller has just created the partition, so a log with another topic id is left
+     * from a deleted topic.
+     */
     private void setAsideOtherTopic(TopicPartition tp, Uuid topicId) {
         Uuid ofLog = logs.topicId(tp);
         if (!ofLog.equals(Uuid.ZERO_UUID) && !topicId.equals(Uuid.ZERO_UUID) && !ofLog.equals(topicId)) {
@@ -306,7 +309,10 @@ final class LeaderAndIsrApplier {
         return Errors.NONE;
     }
 
-    /** After a fork, epochs do not show where this log and the leader's diverge. So none of it is kept in the replica. */
+    /**
+     * Sets aside the log of a replica outside the ISR if a restore of ZooKeeper has forked the leader epochs. After a fork, epochs do not
+     * show where this log and the leader's diverge. So none of it is kept in the replica.
+     */
     private void setAsideIfForked(TopicPartition tp, PartitionLog log, LeaderAndIsrState next) {
         if (!restored.getAsBoolean() || next.leaderId() < 0 || ledSinceRestore.contains(tp)) {
             return;

@@ -105,7 +105,7 @@ final class LogDirMoves {
         }
     }
 
-    /** The replica is not moved any more: it was deleted, or has another target. */
+    /** Abandons the replica's move, if it has one. */
     void stop(TopicPartition tp) {
         LogMove move = moves.remove(tp);
         if (move != null) {
@@ -164,7 +164,7 @@ final class LogDirMoves {
         }
     }
 
-    /** The move was cancelled, or the replica was removed from this broker. */
+    /** Whether the move was cancelled, or the replica was removed from this broker. */
     private boolean isOver(TopicPartition tp, HostedPartition hosted, LogMove move) {
         if (moves.get(tp) == move && hosted.partition().log() == null) {
             stop(tp);

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The logs that {@link LogManager} keeps. The simulation extends it to watch them. */
+/** Implements {@link PartitionLogs} with the logs that {@link LogManager} keeps. The simulation extends it to watch them. */
 public class LogManagerLogs implements PartitionLogs {
     private static final Logger LOG = LoggerFactory.getLogger(LogManagerLogs.class);
 

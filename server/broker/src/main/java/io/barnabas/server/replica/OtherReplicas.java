@@ -15,9 +15,9 @@ import io.barnabas.storage.log.OffsetQuery;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Asks another replica whether it has what a damaged one lacks, with requests that Apache's brokers answer too. */
+/** Finds out whether another replica has what a damaged one lacks, with requests that Apache's brokers serve too. */
 public final class OtherReplicas implements DamagedReplicas.Others {
-    /** Followers answer this replica id too. */
+    /** The replica id for which followers serve ListOffsets too. */
     private static final int DEBUGGING_CONSUMER = -2;
 
     private static final int WITH_MAX_TIMESTAMP = 7;
@@ -29,7 +29,7 @@ public final class OtherReplicas implements DamagedReplicas.Others {
         this.brokers = brokers;
     }
 
-    /** Only a log without gaps knows its largest time stamp. */
+    /** Whether the replica on that broker has no gaps. Only a log without gaps knows its largest time stamp. */
     @Override
     public CompletableFuture<Boolean> isWhole(int broker, TopicPartition tp) {
         ListOffsetsTopic topic = new ListOffsetsTopic()
@@ -61,7 +61,10 @@ public final class OtherReplicas implements DamagedReplicas.Others {
                         has(response.responses().get(0).partitions().get(0).errorCode()));
     }
 
-    /** A replica that will never tell, for example without the permission, counts as whole. So its records are kept. */
+    /**
+     * Whether this error code means that the replica has the records. It throws a retriable error. A replica that will never tell, for
+     * example without the permission, counts as whole. So its records are kept.
+     */
     private static boolean has(short errorCode) {
         Errors error = Errors.forCode(errorCode);
         if (error == Errors.KAFKA_STORAGE_ERROR || error == Errors.OFFSET_OUT_OF_RANGE) {

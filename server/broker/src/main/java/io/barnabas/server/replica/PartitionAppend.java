@@ -29,7 +29,7 @@ public final class PartitionAppend {
     private MemoryRecords records;
     private boolean isCompressed;
     private PendingUnpacking.Unpacked unpacked;
-    /** Null unless the append has waited with copies. */
+    /** Releases the heap counted for copies; null unless the append has waited with copies. */
     private Runnable releaseHeap;
 
     private AppendContext context;
@@ -56,7 +56,7 @@ public final class PartitionAppend {
         return partition;
     }
 
-    /** NONE when the records are in the log and, with acks=all, on all in-sync replicas. */
+    /** The append's error: NONE when the records are in the log and, with acks=all, on all in-sync replicas. */
     public Errors error() {
         return error;
     }
@@ -86,7 +86,7 @@ public final class PartitionAppend {
         release();
     }
 
-    /** The append has its result. */
+    /** Drops the records and their copies once the append has its result, and reports a refusal. */
     private void release() {
         if (error != Errors.NONE) {
             operation.onRefused(this);
@@ -128,7 +128,7 @@ public final class PartitionAppend {
         return releaseHeap != null;
     }
 
-    /** A producer's records are compressed, so they must not be unpacked without a limit. Call before {@link #start}. */
+    /** Marks a producer's records as compressed, so that they are not unpacked without a limit. Call before {@link #start}. */
     public void markCompressed() {
         isCompressed = true;
     }
@@ -141,7 +141,7 @@ public final class PartitionAppend {
         return operation.unpacking();
     }
 
-    /** Null unless the records are compressed and have been read. */
+    /** The result of unpacking; null unless the records are compressed and have been read. */
     PendingUnpacking.Unpacked unpacked() {
         return unpacked;
     }
@@ -193,7 +193,7 @@ public final class PartitionAppend {
         return operation.connection();
     }
 
-    /** Tells which schema ids exist. Null if the records do not come from a producer. */
+    /** The source of the existing schema ids. Null if the records do not come from a producer. */
     SchemaIds schemaIds() {
         return operation.schemaIds();
     }
@@ -218,7 +218,7 @@ public final class PartitionAppend {
         return true;
     }
 
-    /** The check that kept the append has its result. Runs as an event of the partition's owner. */
+    /** Continues with the result of the check that kept the append. Runs as an event of the partition's owner. */
     void resume(AppendCheck.Result result) {
         if (apply(result) && runChecks()) {
             appendAll(hosted, List.of(this));
@@ -267,7 +267,7 @@ public final class PartitionAppend {
         return new AppendCheck.Reject(refusal);
     }
 
-    /** Answers a rejected append. Returns whether the append continues. */
+    /** Applies the result of a check, and completes a rejected append. Returns whether the append continues. */
     private boolean apply(AppendCheck.Result result) {
         if (result instanceof AppendCheck.Reject reject) {
             error = reject.reason().error();
@@ -278,7 +278,10 @@ public final class PartitionAppend {
         return result == AppendCheck.Step.CONTINUE;
     }
 
-    /** A request that cannot be answered must not keep the others of its group from their answers. */
+    /**
+     * Notifies the operation that this append has finished. A failure is only logged, so that the other appends of the group still get
+     * their responses.
+     */
     private void tellOperation() {
         try {
             operation.onAppended();
@@ -349,7 +352,7 @@ public final class PartitionAppend {
         return false;
     }
 
-    /** The appends were one write, so the time of each is estimated by its size. */
+    /** Divides the time of a group among its appends. The appends were one write, so the time of each is estimated by its size. */
     private static void shareTime(List<PartitionAppend> group, long totalNs) {
         long totalBytes = 0;
         for (PartitionAppend append : group) {
@@ -389,7 +392,7 @@ public final class PartitionAppend {
         tellOperation();
     }
 
-    /** The search for the batch's original has ended. Exactly one argument is null. */
+    /** Completes the append with the result of the search for the batch's original. Exactly one argument is null. */
     void finishSearch(LogAppendInfo original, ApiException refusal) {
         info = original;
         failure = refusal;
@@ -415,7 +418,7 @@ public final class PartitionAppend {
         return true;
     }
 
-    /** The wait for the in-sync replicas took too long. */
+    /** Fails the append with REQUEST_TIMED_OUT unless the ISR has acknowledged it. */
     void onAcknowledgementTimeout() {
         if (!isAcknowledged()) {
             error = Errors.REQUEST_TIMED_OUT;

@@ -6,21 +6,21 @@ package io.barnabas.server.replica;
  */
 public interface PartitionListener {
     /**
-     * This broker leads. Also called when a new leader epoch or in-sync set does not change that.
+     * Called when this broker leads the partition, also when only its leader epoch or ISR has changed.
      *
      * @param sinceEpoch the first leader epoch of this leadership: the same as before unless another broker may have
      *     led in between
      */
     void onLeader(OwnedPartition partition, int sinceEpoch);
 
-    /** This broker does not lead (any more): it follows, or the replica is fenced, stopped or on a failed disk. */
+    /** Called when this broker does not lead (any more): it follows, or the replica is fenced, stopped or on a failed disk. */
     void onResigned(OwnedPartition partition);
 
-    /** Called when the high watermark, the in-sync set or the leadership may have changed. */
+    /** Called when the high watermark, the ISR or the leadership may have changed. */
     void onHighWatermark(OwnedPartition partition);
 
     /**
-     * A marker that ends a producer's transaction was appended here as leader (WriteTxnMarkers); it counts once the high
+     * Called when the leader has appended a marker that ends a producer's transaction (WriteTxnMarkers). The marker counts once the high
      * watermark has passed it.
      *
      * @param committed whether the transaction was committed; else it was aborted

@@ -74,7 +74,7 @@ public interface PartitionLogs {
     /** Whether the partition has a log that is not recovered yet: then {@link #getOrCreate} has to wait for it. */
     boolean isLoading(TopicPartition topicPartition);
 
-    /** Asks to recover this partition's log before others. */
+    /** Prioritizes the recovery of this partition's log. */
     void want(TopicPartition topicPartition);
 
     /**
@@ -86,7 +86,7 @@ public interface PartitionLogs {
     /** Sets the listener for the moment when logs that were refused can be created. It is called on any thread. Call once. */
     void setRoomListener(Runnable listener);
 
-    /** Calls that listener, because a log that was refused can be created now. */
+    /** Calls the listener for refused logs, because one of them can be created now. */
     void askForRoles();
 
     /** Renames the log's directory at once and deletes its files later. Does nothing if there is no log. */
@@ -103,11 +103,15 @@ public interface PartitionLogs {
      */
     void setAside(TopicPartition topicPartition, String reason);
 
-    /** While this is false, a shutdown counts as a crash, so that the controller does not rely on these logs afterwards. */
+    /**
+     * Allows or forbids a clean shutdown. While this is false, a shutdown counts as a crash, so that the controller does not rely on these
+     * logs afterwards.
+     */
     void allowCleanShutdown(boolean allowed);
 
     /**
-     * A move adds this broker to a partition that has a leader. Deletes a log from earlier times that may bring erased records back.
+     * Deletes a log from earlier times that may bring erased records back. Call it when a move adds this broker to a partition that has a
+     * leader.
      *
      * @param inSync the number of in-sync replicas, which this broker is not among
      */
@@ -137,10 +141,10 @@ public interface PartitionLogs {
     /** Deletes the withheld logs that were set aside, if their new copies are in sync and have their records. */
     void deleteReplaced(Predicate<TopicPartition> isInSync);
 
-    /** Tells which records the partition's log lacks. Empty if there is no log. It does not access the disk. */
+    /** The repair state of the partition's log: which records it lacks. Empty if there is no log. It does not access the disk. */
     Optional<LogRepair> repair(TopicPartition topicPartition);
 
-    /** The topic was deleted: data that {@link #prepare} has read for it is invalid. */
+    /** Drops what {@link #prepare} has read for a deleted topic. */
     void forget(String topic);
 
     /** The topic ids of the loaded logs that have one. It does not access the disk. */
@@ -149,7 +153,7 @@ public interface PartitionLogs {
     /** The topic id of a loaded log; {@link Uuid#ZERO_UUID} if there is none. */
     Uuid topicId(TopicPartition topicPartition);
 
-    /** Empty if the partition has no loaded log, or no records in it. */
+    /** The last batch of the partition's log; empty if it has no loaded log, or no records in it. */
     Optional<LastBatch> lastBatch(TopicPartition topicPartition);
 
     /** All directories with their logs. */

@@ -174,7 +174,7 @@ public final class PartitionOwner {
         }
     }
 
-    /** Events handle their own failures. A failure here is a bug, and must not stop the partition. */
+    /** Runs one event, and logs its failure. Events handle their own failures. A failure here is a bug, and must not stop the partition. */
     private static void run(Runnable event) {
         try {
             event.run();

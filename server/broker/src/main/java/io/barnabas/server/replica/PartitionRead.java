@@ -26,7 +26,11 @@ public record PartitionRead(Errors error, LogReadInfo info, int preferredReadRep
         return new PartitionRead(error, null, RackAwareReplicaSelector.NONE, false);
     }
 
-    /** @param error the error for a response that must contain the partition */
+    /**
+     * The result for a partition that is missing but may arrive in a moment.
+     *
+     * @param error the error for a response that must contain the partition
+     */
     static PartitionRead expectedSoon(Errors error) {
         return new PartitionRead(error, null, RackAwareReplicaSelector.NONE, true);
     }
@@ -47,7 +51,7 @@ public record PartitionRead(Errors error, LogReadInfo info, int preferredReadRep
                 && (error != Errors.NONE || info.divergingEpoch() != null || isElsewhere() || endsEarly());
     }
 
-    /** The same, but without records if they are one empty batch. */
+    /** Returns this result, but without records if they are one empty batch. */
     PartitionRead withoutOnlyEmptyBatch() {
         return error != Errors.NONE || !endsEarly() || info.data().cut() != FetchDataInfo.Cut.ONLY_EMPTY_BATCH
                 ? this

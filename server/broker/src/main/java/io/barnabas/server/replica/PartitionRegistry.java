@@ -40,7 +40,11 @@ final class PartitionRegistry {
         return get(topicPartition.topic(), topicPartition.partition());
     }
 
-    /** Returns the partition, or the error that explains why it is not here. */
+    /**
+     * Returns the partition.
+     *
+     * @throws ApiException NOT_LEADER_OR_FOLLOWER or UNKNOWN_TOPIC_OR_PARTITION if it is not hosted here
+     */
     HostedPartition getOrThrow(String topic, int partition) {
         HostedPartition hosted = get(topic, partition);
         if (hosted == null) {
@@ -49,7 +53,7 @@ final class PartitionRegistry {
         return hosted;
     }
 
-    /** The partition exists on other brokers, or is unknown to this broker. */
+    /** The error for a partition that is not hosted here: it exists on other brokers, or is unknown to this broker. */
     Errors whyNotHosted(String topic, int partition) {
         return metadataCache.contains(topic, partition)
                 ? Errors.NOT_LEADER_OR_FOLLOWER

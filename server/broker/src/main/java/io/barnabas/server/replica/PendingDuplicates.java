@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Refused batches that may be duplicates wait here while a thread of the log directory searches for their originals, one
- * at a time. They are never appended, so no other batch has to wait for them. All methods except {@link #search} are
- * called in an event of the partition's owner.
+ * Holds refused batches that may be duplicates while a thread of the log directory searches for their originals, one at a time. They are
+ * never appended, so no other batch has to wait for them. All methods except {@link #search} are called in an event of the partition's
+ * owner.
  */
 final class PendingDuplicates {
     /** The maximum number of waiting appends per partition. Their memory has a separate limit. */

@@ -14,7 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Appends with unknown schema ids wait here while the schema registry is asked. Later batches of the same connection wait
+ * Holds appends with unknown schema ids while the schema registry is queried. Later batches of the same connection wait
  * behind them, to keep their order. Other producers continue. All methods are called in an event of the partition's
  * owner.
  */
@@ -24,14 +24,18 @@ final class PendingSchemas implements AppendCheck {
      */
     private static final int MAX_WAITING = 1_000;
 
-    /** For decompression, shared by all partitions. */
+    /** The buffers for decompression, shared by all partitions. */
     private static final BufferSupplier BUFFERS = new BufferSupplier(16);
 
     private final HostedPartition hosted;
     private final Map<String, Queue<Waiting>> byConnection = new HashMap<>();
     private int size;
 
-    /** @param verdict null if the records are valid */
+    /**
+     * A waiting append, with the future result of its validation.
+     *
+     * @param verdict null if the records are valid
+     */
     private record Waiting(PartitionAppend append, CompletableFuture<RecordValidationException> verdict) {}
 
     PendingSchemas(HostedPartition hosted) {

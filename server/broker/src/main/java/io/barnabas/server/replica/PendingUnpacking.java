@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * continue.
  */
 final class PendingUnpacking implements AppendCheck {
-    /** The default of the producer's request.timeout.ms. It has given up by then. */
+    /** The longest wait in the queue: the default of the producer's request.timeout.ms. It has given up by then. */
     private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final HostedPartition hosted;
@@ -54,7 +54,7 @@ final class PendingUnpacking implements AppendCheck {
         return Step.WAIT;
     }
 
-    /** Runs on a thread of the queue. */
+    /** Unpacks a waiting append on a thread of the queue, and resumes it in an event of the partition's owner. */
     private void unpackQueued(PartitionAppend append, PartitionLog log, long queuedNs) {
         boolean isInTime = hosted.owner().nanoseconds() - queuedNs <= MAX_WAIT_NS;
         if (isInTime) {
@@ -76,7 +76,9 @@ final class PendingUnpacking implements AppendCheck {
         });
     }
 
-    /** Returns whether the budget was enough. A partition without a log refuses the append anyway. */
+    /**
+     * Unpacks and validates the records, and returns whether the budget was enough. A partition without a log refuses the append anyway.
+     */
     private boolean unpack(PartitionAppend append, PartitionLog log, UnpackBudget budget) {
         if (log == null || !append.isCompressed()) {
             return true;
@@ -90,7 +92,7 @@ final class PendingUnpacking implements AppendCheck {
         return unpacked != null;
     }
 
-    /** Returns null if the budget runs out. The batch is unchanged then. */
+    /** Reads the schema ids and validates the records, or returns null if the budget runs out. The batch is unchanged then. */
     private static Unpacked read(PartitionAppend append, PartitionLog log, UnpackBudget budget) {
         RecordSchemas schemas = null;
         try {

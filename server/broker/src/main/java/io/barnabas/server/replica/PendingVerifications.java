@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Appends that would begin a transaction in a partition wait here while its coordinator is asked (KIP-890 part 1).
+ * Holds appends that would begin a transaction in a partition while its coordinator verifies them (KIP-890 part 1).
  * Later batches of the same producer wait behind the first one, to keep their order. Other producers continue. All
  * methods are called in an event of the partition's owner.
  */
@@ -113,7 +113,7 @@ final class PendingVerifications implements AppendCheck {
         }
     }
 
-    /** The role has changed. The waiting appends check themselves whether they may continue. */
+    /** Resumes the waiting appends if this broker no longer leads, or is fenced. They check themselves whether they may continue. */
     void onRoleChange() {
         Partition partition = hosted.partition();
         if (byProducer.isEmpty() || (partition.state() instanceof Leader && !partition.isFenced())) {

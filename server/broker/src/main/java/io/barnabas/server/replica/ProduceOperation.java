@@ -23,7 +23,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  * </pre>
  */
 public abstract class ProduceOperation {
-    /** A compressed record of two bytes gets an error of two hundred. So many fit into the heap that a request has without a claim. */
+    /**
+     * The maximum number of record errors in a response. A compressed record of two bytes gets an error of two hundred. So many fit into
+     * the heap that a request has without a claim.
+     */
     private static final int MAX_RECORD_ERRORS = 100;
 
     private final short requiredAcks;
@@ -68,12 +71,14 @@ public abstract class ProduceOperation {
         schemaIds = ids;
     }
 
-    /** Tells which schema ids exist. Null if the records do not come from a producer. */
+    /** The source of the existing schema ids. Null if the records do not come from a producer. */
     final SchemaIds schemaIds() {
         return schemaIds;
     }
 
-    /** Only the records of producers are compressed, or wait behind such records. Called on any thread. */
+    /**
+     * The request's budget for unpacking. Only the records of producers are compressed, or wait behind such records. Called on any thread.
+     */
     protected RequestUnpacking unpacking() {
         throw new IllegalStateException("The records do not come from a producer");
     }
@@ -124,7 +129,7 @@ public abstract class ProduceOperation {
         return requiredAcks;
     }
 
-    /** Who wrote the records. */
+    /** The origin of the records. */
     AppendContext context() {
         return AppendContext.CLIENT;
     }
@@ -137,7 +142,7 @@ public abstract class ProduceOperation {
         return requiredAcks == 0 ? Runnable::run : loop;
     }
 
-    /** The records of one partition were appended. Runs as an event of the partition's owner. */
+    /** Called when the records of one partition were appended. Runs as an event of the partition's owner. */
     void onAppended(HostedPartition hosted, LogAppendInfo info) {
         // Nothing more to do for a producer's records.
     }
@@ -152,7 +157,7 @@ public abstract class ProduceOperation {
         // Only for operations that count it.
     }
 
-    /** The records are in the logs or were refused, and are not read any more. Called on any thread. */
+    /** Called on any thread when the records are in the logs or were refused, and are not read any more. */
     protected abstract void onRecordsAppended();
 
     /** Called on any thread when all partitions have their results, to send the response. */
@@ -161,7 +166,7 @@ public abstract class ProduceOperation {
     /** Whether the producer has disconnected. */
     protected abstract boolean isAbandoned();
 
-    /** Begins; called by ReplicaManager. */
+    /** Starts the operation. ReplicaManager calls it before the first append. */
     final void begin(RequestTimer requestTimer, WaitCounter waits, RefusedFirstBatches refusedFirstBatches) {
         refusals = refusedFirstBatches;
         timer = requestTimer;
@@ -169,7 +174,9 @@ public abstract class ProduceOperation {
         remaining.addAndGet(appends.size());
     }
 
-    /** Refusals before {@link #begin} do not count: they are about the request itself, so a retry would fail too. */
+    /**
+     * Records a refused append. Refusals before {@link #begin} do not count: they are about the request itself, so a retry would fail too.
+     */
     final void onRefused(PartitionAppend append) {
         if (refusals != null) {
             refusals.onRefused(append);
@@ -213,17 +220,13 @@ public abstract class ProduceOperation {
         new DelayedProduce().await(lists, timer, timeoutMs);
     }
 
-    /** acks=all waiting for the in-sync replicas. */
+    /** A request with acks=all that waits for the in-sync replicas (ISR). */
     private final class DelayedProduce extends DelayedOperation {
         DelayedProduce() {
             super(loop, counter);
         }
 
-        /**
-         * A partition's high watermark or leadership has changed. Case A: it is already complete. Case B: this broker
-         * does not lead any more, so it completes with an error. Case C: the high watermark has passed the records, so
-         * it completes. Otherwise it continues to wait.
-         */
+        /** Ends the wait once every append has its result, after a partition's high watermark or leadership has changed. */
         @Override
         public void onChange(int index) {
             if (appends.get(index).isAcknowledged() && allAcknowledged()) {

@@ -20,10 +20,10 @@ import org.slf4j.LoggerFactory;
  * ids out of the reserve, as in KIP-936. So a flood of ids stops neither new groups nor the producers of other users.
  */
 final class ProducerMemory {
-    /** A producer in one partition, with five batches. */
+    /** The heap of one producer in one partition, with five batches. */
     static final int ENTRY_BYTES = 400;
 
-    /** The default of producer.id.expiration.ms, after which the ids of the previous period can be gone. */
+    /** The period of a user's quota: the default of producer.id.expiration.ms, after which the ids of the previous period can be gone. */
     private static final long QUOTA_PERIOD_MS = TimeUnit.DAYS.toMillis(1);
 
     private static final int MAX_USERS = 10_000;
@@ -58,7 +58,10 @@ final class ProducerMemory {
         return coordinators;
     }
 
-    /** A log has more entries than before. Entries also vanish in many ways, so the sum is always taken from the logs. */
+    /**
+     * Counts new entries of a log, and recounts all if that is due. Entries also vanish in many ways, so the sum is always taken from the
+     * logs.
+     */
     void onGrowth(int newEntries) {
         if (uncountedBytes.addAndGet((long) newEntries * ENTRY_BYTES) > limitBytes / 64) {
             nextRecountMs = 0;

@@ -6,21 +6,20 @@ import io.barnabas.partition.Leader;
 import io.barnabas.partition.Replica;
 
 /**
- * Selects an in-sync replica in the consumer's rack that has the requested offset (KIP-392): the one with the highest
- * end offset, and among equals the one that caught up last. If the leader is in that rack or no replica is, the leader
- * serves the consumer.
+ * Selects a replica of the ISR in the consumer's rack that has the requested offset (KIP-392): the one with the highest end offset, and
+ * among equals the one that caught up last. If the leader is in that rack or no replica is, the leader serves the consumer.
  */
 final class RackAwareReplicaSelector {
-    /** As in replica.selector.class. */
+    /** The value of replica.selector.class that enables this selector. */
     static final String CLASS_NAME = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
 
-    /** Only the leader. */
+    /** The result if the leader serves the consumer. */
     static final int NONE = -1;
 
     private RackAwareReplicaSelector() {}
 
     /**
-     * Which other replica should serve.
+     * Selects the other replica that should serve the consumer.
      *
      * @param fetchOffset where the consumer reads
      * @return a broker id, or {@link #NONE}

@@ -16,10 +16,13 @@ import java.util.function.LongSupplier;
  * <p>One for all partitions, because a partition may not be hosted yet. Thread-safe.
  */
 final class RefusedFirstBatches implements AppendCheck {
-    /** Many entries are never used, because their producers go to other brokers. All are dropped at either limit. */
+    /**
+     * The maximum number of remembered refusals. Many entries are never used, because their producers go to other brokers. All are dropped
+     * at either limit.
+     */
     private static final int MAX_ENTRIES = 10_000;
 
-    /** The default of the producer's delivery.timeout.ms. */
+    /** The time without a refusal after which all entries are dropped: the default of the producer's delivery.timeout.ms. */
     private static final long MAX_QUIET_MS = 120_000;
 
     private record Key(String topic, int partition, long producerId) {}
@@ -34,7 +37,10 @@ final class RefusedFirstBatches implements AppendCheck {
         this.nowMs = nowMs;
     }
 
-    /** Call before the append's records are released, and before the connection's next batch is checked. */
+    /**
+     * Records a producer's first batch if it was refused with a retriable error. Call before the append's records are released, and before
+     * the connection's next batch is checked.
+     */
     void onRefused(PartitionAppend append) {
         RecordBatch batch = append.error().retriable() && append.records() != null
                 ? append.records().firstBatch()

@@ -10,7 +10,7 @@ import io.barnabas.common.Uuid;
 public interface ReplicaFetchers {
 
     /**
-     * The partition follows in this leader epoch. It may be called again for the same epoch.
+     * Makes the partition fetch from this leader in this leader epoch. It may be called again for the same epoch.
      *
      * @param topicId {@link Uuid#ZERO_UUID} when unknown
      * @param leaderId never -1
@@ -18,7 +18,7 @@ public interface ReplicaFetchers {
     void follow(OwnedPartition partition, Uuid topicId, int leaderId, int leaderEpoch);
 
     /**
-     * The partition leads, was stopped, has no leader, or its log directory failed. A response in flight may still
+     * Stops fetching a partition that leads, was stopped, has no leader, or whose log directory failed. A response in flight may still
      * arrive at the partition, which ignores responses of another leader epoch.
      */
     void unfollow(TopicPartition partition);

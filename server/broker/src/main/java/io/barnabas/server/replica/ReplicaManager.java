@@ -163,7 +163,7 @@ public final class ReplicaManager {
         logDirMoves.start(logScheduler);
     }
 
-    /** LeaderAndIsr: partitions get roles, logs are created. Blocks. */
+    /** Applies LeaderAndIsr: gives partitions their roles, and creates their logs. Blocks. */
     public synchronized LeaderAndIsrResponseData becomeLeaderOrFollower(
             LeaderAndIsrRequestData request, short version) {
         Errors refusal = admit(request.controllerEpoch(), request.brokerEpoch());
@@ -174,7 +174,7 @@ public final class ReplicaManager {
     }
 
     /**
-     * The log of a partition has finished loading or failed to. Its replica takes its waiting role. Blocks.
+     * Applies the role that waited for a log, which has finished loading or failed to. Blocks.
      *
      * @return NONE, or an error to report to the controller, which assumes that the role was applied
      */
@@ -182,19 +182,23 @@ public final class ReplicaManager {
         return leaderAndIsrApplier.onLogSettled(tp);
     }
 
-    /** Sets whom a replica asks whose log lacks segments. Call before the first role. */
+    /** Sets the access to other replicas for a replica whose log lacks segments. Call before the first role. */
     public void setOtherReplicas(OtherReplicas others) {
         damaged.setOthers(others);
     }
 
-    /** @param restored tells whether ZooKeeper was restored from a backup since this broker's last run */
+    /**
+     * Sets the source that knows whether ZooKeeper was restored.
+     *
+     * @param restored tells whether ZooKeeper was restored from a backup since this broker's last run
+     */
     public void setRestored(BooleanSupplier restored) {
         leaderAndIsrApplier.setRestored(restored);
     }
 
     /**
-     * This broker's registration has ended, so other leaders may have been elected. Each partition refuses clients until
-     * a controller has sent its role for a later registration. Never blocks.
+     * Fences all partitions, because this broker's registration has ended and other leaders may have been elected. Each partition refuses
+     * clients until a controller has sent its role for a later registration. Never blocks.
      *
      * @param epoch the epoch of that registration
      * @param stateChanges the executor of the controller's requests, which keeps the fence in order with them
@@ -239,7 +243,7 @@ public final class ReplicaManager {
         return hosted == null ? waitingRoles.contains(tp) : !(hosted.partition().state() instanceof Offline);
     }
 
-    /** UpdateMetadata: the image of the cluster changes, and replicas that have moved to other brokers stop. Blocks. */
+    /** Applies UpdateMetadata: changes the image of the cluster, and stops replicas that have moved to other brokers. Blocks. */
     public synchronized UpdateMetadataResponseData updateMetadata(UpdateMetadataRequestData request) {
         Errors refusal = admit(request.controllerEpoch(), request.brokerEpoch());
         if (refusal == Errors.NONE) {
@@ -269,7 +273,7 @@ public final class ReplicaManager {
         topicDeletionListeners.add(listener);
     }
 
-    /** The controlled shutdown begins. */
+    /** Notes that the controlled shutdown begins. */
     public void beginHandover() {
         isHandingOver = true;
     }
@@ -370,12 +374,16 @@ public final class ReplicaManager {
     /** Receives the result of {@link #deleteRecords}. */
     @FunctionalInterface
     public interface DeleteRecordsCallback {
-        /** @param lowWatermark the log start offset now, -1 with an error */
+        /**
+         * Receives the low watermark or the error.
+         *
+         * @param lowWatermark the log start offset now, -1 with an error
+         */
         void onDeleted(long lowWatermark, Errors error);
     }
 
     /**
-     * A hosted partition, to ask it for offsets.
+     * Returns a hosted partition, to read its offsets.
      *
      * @throws ApiException NOT_LEADER_OR_FOLLOWER or UNKNOWN_TOPIC_OR_PARTITION when it is not hosted here
      */
@@ -494,8 +502,8 @@ public final class ReplicaManager {
     }
 
     /**
-     * A follower has everything below its fetch offset. This is recorded before the read, so that the response contains
-     * the new high watermark.
+     * Updates a follower's progress in each fetched partition. A follower has everything below its fetch offset. This is recorded before
+     * the read, so that the response contains the new high watermark.
      */
     private void noteFollowerPositions(FetchOperation operation) {
         int follower = operation.params().replicaId();

@@ -17,7 +17,7 @@ import io.barnabas.server.config.keys.TransactionConfigs;
 public record ReplicaManagerConfig(
         int brokerId, long replicaLagTimeMaxMs, boolean rackAwareReads, long maxTransactionTimeoutMs, long stateBytes) {
 
-    /** As the broker is configured. */
+    /** Reads the settings from the broker's configuration. */
     public static ReplicaManagerConfig of(int brokerId, KafkaConfig config) {
         return new ReplicaManagerConfig(
                 brokerId,

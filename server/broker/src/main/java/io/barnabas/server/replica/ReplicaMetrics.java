@@ -22,7 +22,11 @@ final class ReplicaMetrics {
         this.partitions = partitions;
     }
 
-    /** @param maxTransactionTimeoutMs transaction.max.timeout.ms */
+    /**
+     * Registers the gauges.
+     *
+     * @param maxTransactionTimeoutMs transaction.max.timeout.ms
+     */
     static void register(Metrics metrics, PartitionRegistry partitions, long maxTransactionTimeoutMs) {
         ReplicaMetrics replicas = new ReplicaMetrics(metrics, partitions);
         replicas.count("PartitionCount", hosted -> true);

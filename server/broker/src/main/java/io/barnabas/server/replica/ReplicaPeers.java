@@ -18,7 +18,7 @@ public record ReplicaPeers(
         InSyncReplicas inSyncReplicas,
         ReplicationQuotaManager leaderQuota,
         ReplicationQuotaManager alterLogDirsQuota) {
-    /** Without a limit. */
+    /** Creates the services without replication quotas. */
     public ReplicaPeers(LongSupplier brokerEpoch, ReplicaFetchers fetchers, InSyncReplicas inSyncReplicas) {
         this(brokerEpoch, fetchers, inSyncReplicas, unlimited(), unlimited());
     }

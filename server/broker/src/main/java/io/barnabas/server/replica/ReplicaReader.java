@@ -157,8 +157,8 @@ final class ReplicaReader {
     }
 
     /**
-     * A follower may learn its role before this broker learns that it leads. An error would make it pause: Apache's
-     * followers then wait for a second.
+     * Returns the result for a partition that is not hosted here. A follower may learn its role before this broker learns that it leads. An
+     * error would make it back off: Apache's followers then wait for a second.
      */
     private PartitionRead notHosted(FetchPartition position, Errors error) {
         return position.replicaId() >= 0 && position.isExpectedSoon(clockNs.getAsLong())

@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
  */
 final class ReplicaStopper {
     private static final Logger LOG = LoggerFactory.getLogger("state.change.logger");
-    /** The topic is being deleted: no epoch can be newer. */
+    /** The leader epoch of a topic that is being deleted. No epoch can be newer. */
     private static final int EPOCH_DURING_DELETE = -2;
-    /** The request has no leader epoch. */
+    /** The leader epoch of a request that has none. */
     private static final int NO_EPOCH = -1;
 
     private final int brokerId;

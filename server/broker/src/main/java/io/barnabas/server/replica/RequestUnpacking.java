@@ -10,10 +10,13 @@ public final class RequestUnpacking {
     private static final int MAX_RATIO = 32;
     private static final int MAX_BYTES = 32 * 1024 * 1024;
 
-    /** Larger requests have their own half of the request memory, so they cannot delay usual ones. */
+    /**
+     * The largest request whose bytes count against its user in the queue. Larger requests have their own half of the request memory, so
+     * they cannot delay usual ones.
+     */
     private static final int MAX_USUAL_BYTES = 1024 * 1024 + 64 * 1024;
 
-    /** For the objects of a request. */
+    /** The estimated heap for the objects of a request. */
     private static final int OVERHEAD_BYTES = 1024;
 
     private final UnpackingQueue queue;

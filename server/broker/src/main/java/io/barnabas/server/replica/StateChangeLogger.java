@@ -21,7 +21,7 @@ final class StateChangeLogger {
     private StateChangeLogger() {}
 
     /**
-     * The partition has taken its role.
+     * Logs the role that a partition has taken.
      *
      * @param before its state before
      * @param told the request of the controller

@@ -35,7 +35,7 @@ public final class StrayLogs {
     private static final Logger LOG = LoggerFactory.getLogger(StrayLogs.class);
     private static final long INTERVAL_MS = 10_000;
     private static final int MAX_PER_CHECK = 1_000;
-    /** The last version that only a leader answers. It has zstd, and converts nothing. */
+    /** The last version of Fetch that only a leader serves. It has zstd, and converts nothing. */
     private static final int FETCH_FROM_LEADER = 10;
 
     private static final int FETCH_BY_TOPIC_ID = 13;
@@ -52,7 +52,11 @@ public final class StrayLogs {
     /** Sends a fetch to another broker. */
     @FunctionalInterface
     public interface Leaders {
-        /** @param reader runs while the response is valid */
+        /**
+         * Sends the fetch, and returns what the reader makes of the response.
+         *
+         * @param reader runs while the response is valid
+         */
         CompletableFuture<Boolean> fetch(
                 int broker, FetchRequestData request, int maxVersion, Function<FetchResponseData, Boolean> reader);
     }
@@ -78,13 +82,13 @@ public final class StrayLogs {
         this.stateChanges = stateChanges;
     }
 
-    /** Call once, when the broker is registered. It checks again and again, because logs load late and sessions end. */
+    /** Starts the periodic check. Call once, when the broker is registered. It repeats because logs load late and sessions end. */
     public void start(ScheduledExecutorService scheduler) {
         scheduler.scheduleWithFixedDelay(
                 Failures.guarded(this::check), INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** Asks the store and the leaders only if the metadata shows a stray log. */
+    /** Runs one check. It queries the store and the leaders only if the metadata shows a stray log. */
     void check() {
         logs.deleteReplaced(this::isInSync);
         if (!lastCheck.isDone()) {
@@ -110,7 +114,9 @@ public final class StrayLogs {
         });
     }
 
-    /** One at a time, because each answer holds a batch, and the controller's requests must get their turn. */
+    /**
+     * Runs a step for each suspect, one at a time, because each response holds a batch, and the controller's requests must get their turn.
+     */
     private CompletableFuture<?> inTurn(
             Map<TopicPartition, Uuid> suspects, BiFunction<TopicPartition, Uuid, CompletableFuture<Void>> step) {
         CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
@@ -124,7 +130,10 @@ public final class StrayLogs {
         return all;
     }
 
-    /** The high watermark on disk lags behind, so the last batch of the whole log may be committed, and is the one to compare. */
+    /**
+     * Deletes the log of a moved replica if the leader has its last batch, and otherwise sets it aside. The high watermark on disk lags
+     * behind, so the last batch of the whole log may be committed, and is the one to compare.
+     */
     private CompletableFuture<Void> clearMoved(TopicPartition tp, Uuid topicId, PartitionImage stored) {
         if (!isSafeElsewhere(stored)) {
             return CompletableFuture.completedFuture(null);
@@ -157,7 +166,10 @@ public final class StrayLogs {
                 stateChanges);
     }
 
-    /** False also after retention or compaction, or without the permission to read. Throws if it is worth asking again. */
+    /**
+     * Whether the response starts with this batch. False also after retention or compaction, or without the permission to read. It throws a
+     * retriable error.
+     */
     private static boolean has(FetchResponseData response, LastBatch batch) {
         Errors error = errorOf(response);
         if (error.retriable()) {
@@ -169,7 +181,10 @@ public final class StrayLogs {
         return found != null && LastBatch.of(found).equals(batch);
     }
 
-    /** The metadata is not enough: if a living topic has got another id, the replica that it names as the leader is offline too. */
+    /**
+     * Sets aside the log of a deleted topic once another broker is shown to lead the new topic of that name. The metadata is not enough: if
+     * a living topic has got another id, the replica that it names as the leader is offline too.
+     */
     private CompletableFuture<Void> clearBlocking(TopicPartition tp, Uuid oldId) {
         if (!blocksNewTopic(tp, oldId) || replicas.usesLog(tp)) {
             return CompletableFuture.completedFuture(null);
@@ -235,7 +250,11 @@ public final class StrayLogs {
         return image.topicId(tp.topic()).equals(topicId) && isSafeElsewhere(image.partition(tp));
     }
 
-    /** @param partition null if it does not exist */
+    /**
+     * Whether the partition is on other brokers only, has a leader and a full ISR, and is not being reassigned.
+     *
+     * @param partition null if it does not exist
+     */
     private boolean isSafeElsewhere(PartitionImage partition) {
         return partition != null
                 && !partition.replicas().contains(brokerId)

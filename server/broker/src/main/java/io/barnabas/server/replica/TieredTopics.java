@@ -17,7 +17,11 @@ import java.util.function.Function;
 public final class TieredTopics {
     private TieredTopics() {}
 
-    /** @param overrides the settings of one topic */
+    /**
+     * Whether a topic has remote.storage.enable=true.
+     *
+     * @param overrides the settings of one topic
+     */
     static boolean isTiered(Map<String, String> overrides) {
         String value = overrides.get(LogConfigKeys.REMOTE_STORAGE_ENABLE);
         return value != null && Boolean.parseBoolean(value.trim());

@@ -42,6 +42,7 @@ public final class TopicOverrides implements Function<String, Map<String, String
      * Reads all topics' overrides and follows changes from then on. Blocks; once, at start.
      *
      * @param listener receives every change with the topic and all its overrides; on the store's thread
+     * @throws ApiException REQUEST_TIMED_OUT if the store does not respond in time, or the error of the read
      */
     public void start(BiConsumer<String, Map<String, String>> listener) {
         // Add the listener before the read, so that no change is lost. Its values take precedence over those read.
@@ -113,7 +114,9 @@ public final class TopicOverrides implements Function<String, Map<String, String
         }
     }
 
-    /** Runs on the store's thread, so that reads and notifications keep their order. */
+    /**
+     * Stores the result of a read, and passes a change on. It runs on the store's thread, so that reads and notifications keep their order.
+     */
     private void onRead(String topic, Map<String, String> configs) {
         Map<String, String> before = overrides.put(topic, configs);
         if (before != null && !before.equals(configs)) {
@@ -131,7 +134,7 @@ public final class TopicOverrides implements Function<String, Map<String, String
         retryListener = listener;
     }
 
-    /** The topic was deleted. */
+    /** Drops the overrides of a deleted topic. */
     void forget(String topic) {
         overrides.remove(topic);
         unknown.remove(topic);

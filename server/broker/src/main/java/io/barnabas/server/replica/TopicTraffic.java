@@ -16,7 +16,7 @@ import java.util.List;
 final class TopicTraffic {
     private final String topic;
     private final BrokerTraffic all;
-    /** Null until something is counted. Elements are null until they are needed. */
+    /** The meters by the ordinal of their metric; null until something is counted. Elements are null until they are needed. */
     private volatile Meter[] meters;
 
     private boolean removed;
@@ -120,7 +120,7 @@ final class TopicTraffic {
         }
     }
 
-    /** This broker leads none of the topic's partitions any more. What leaders count disappears until it leads again. */
+    /** Removes the meters that only leaders count, when this broker leads none of the topic's partitions any more. */
     synchronized void onNotLeading() {
         for (TrafficMetric metric : TrafficMetric.values()) {
             if (metric.isOfLeader()) {
@@ -129,7 +129,7 @@ final class TopicTraffic {
         }
     }
 
-    /** The topic has no partition on this broker any more. */
+    /** Removes all meters, when the topic has no partition on this broker any more. */
     synchronized void remove() {
         removed = true;
         for (TrafficMetric metric : TrafficMetric.values()) {

@@ -8,15 +8,15 @@ enum TrafficMetric {
     BYTES_IN("BytesInPerSec", "bytes", true),
     /** Records larger than max.message.bytes. */
     BYTES_REJECTED("BytesRejectedPerSec", "bytes", true),
-    /** One for each partition of a request. */
+    /** Produce requests, one for each partition of a request. */
     TOTAL_PRODUCE_REQUESTS("TotalProduceRequestsPerSec", "requests", true),
-    /** Without errors that belong to normal operation, such as another leader. */
+    /** Failed Produce requests, without errors that belong to normal operation, such as another leader. */
     FAILED_PRODUCE_REQUESTS("FailedProduceRequestsPerSec", "requests", true),
     /** Records that were written in another format than the producer's. */
     PRODUCE_MESSAGE_CONVERSIONS("ProduceMessageConversionsPerSec", "requests", true),
-    /** To consumers. */
+    /** Bytes sent to consumers. */
     BYTES_OUT("BytesOutPerSec", "bytes", false),
-    /** One for each partition of a request, also of followers. */
+    /** Fetch requests, one for each partition of a request, also of followers. */
     TOTAL_FETCH_REQUESTS("TotalFetchRequestsPerSec", "requests", false),
     FAILED_FETCH_REQUESTS("FailedFetchRequestsPerSec", "requests", false),
     FETCH_MESSAGE_CONVERSIONS("FetchMessageConversionsPerSec", "requests", false),

@@ -66,7 +66,7 @@ public final class TransactionMarkerOperation extends ProduceOperation {
         return AppendContext.COORDINATOR;
     }
 
-    /** A marker is written alone in any case. */
+    /** Runs tasks at once, because a marker is written alone in any case. */
     @Override
     Executor turnEnd() {
         return Runnable::run;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Asks a transaction's coordinator whether partitions belong to an open transaction (KIP-890 part 1). So a delayed
+ * Verifies with a transaction's coordinator that partitions belong to an open transaction (KIP-890 part 1). So a delayed
  * record cannot open a transaction that never ends.
  */
 public interface TransactionVerifier {

@@ -12,11 +12,14 @@ import java.util.concurrent.Executor;
  * turns. So one user never has all threads. Thread-safe.
  */
 public final class UnpackingQueue {
-    /** A quarter of the default memory for usual requests, which the producers of all users need. */
+    /**
+     * The most request memory that one user's waiting tasks may hold. It is a quarter of the default memory for usual requests, which the
+     * producers of all users need.
+     */
     static final int MAX_HELD_BYTES = 8 * 1024 * 1024;
 
     private final Executor threads;
-    /** The first task of each user is running, or waits for a thread. */
+    /** The tasks by user. The first task of each user is running, or waits for a thread. */
     private final Map<Object, Queue<Runnable>> tasks = new HashMap<>();
 
     private final Map<Object, Long> heldBytes = new HashMap<>();

@@ -9,9 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The latest roles of partitions whose logs are still being recovered. The controller already has its answer. Clients
- * get retriable errors until the log is loaded and the role starts. On the thread that applies the controller's
- * requests.
+ * The latest roles of partitions whose logs are still being recovered. The controller already has its response. Clients get retriable
+ * errors until the log is loaded and the role starts. Used on the thread that applies the controller's requests.
  */
 final class WaitingRoles {
     private static final Logger LOG = LoggerFactory.getLogger("state.change.logger");

@@ -24,9 +24,9 @@ final class ApiMetrics implements IntConsumer {
     private final Histogram sending;
     private final Histogram total;
     private final Histogram bytes;
-    /** By version. Created when there is a request. Two threads may both find the same one in the registry. */
+    /** The request meters by version. Each is created with its first request. Two threads may both find the same one in the registry. */
     private final Meter[] requests;
-    /** By the ordinal of the error. */
+    /** The error meters, by the ordinal of the error. */
     private final Meter[] errors = new Meter[Errors.values().length];
 
     /** @param name of the API, such as {@code Fetch}, or of a kind of requests, such as {@code FetchFollower} */

@@ -8,9 +8,9 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.server.handler.RequestContext;
 
-/** Tells requests between brokers from those of clients. */
+/** Distinguishes requests between brokers from those of clients. */
 public final class BrokerRequests {
-    /** From this version on, brokers verify transactions for others with it (KIP-890). */
+    /** The first version of AddPartitionsToTxn with which brokers verify transactions for others (KIP-890). */
     private static final short FIRST_VERSION_OF_VERIFICATION = 4;
 
     private BrokerRequests() {}

@@ -34,7 +34,11 @@ public final class LoggableMessage {
         return json;
     }
 
-    /** @param isLogger whether the settings in this object are log levels, whose names are unknown and no secrets */
+    /**
+     * Replaces the secrets in a JSON object and in all that it contains.
+     *
+     * @param isLogger whether the settings in this object are log levels, whose names are unknown and no secrets
+     */
     private static void hideSecrets(Map<String, Object> json, boolean isLogger) {
         boolean hasLevels = isLogger || Byte.valueOf(BROKER_LOGGER).equals(json.get("resourceType"));
         for (Map.Entry<String, Object> field : json.entrySet()) {

@@ -20,7 +20,10 @@ public final class RequestMetrics implements RequestObserver {
     private static final int VERIFICATION = APIS + 2;
 
     private final Metrics metrics;
-    /** By the ordinal of the API, then the special kinds. Created with the first request, because most APIs are rarely used. */
+    /**
+     * The metrics by the ordinal of the API, then those of the special kinds. Created with the first request, because most APIs are rarely
+     * used.
+     */
     private final ApiMetrics[] kinds = new ApiMetrics[APIS + 3];
 
     public RequestMetrics(Metrics metrics) {
@@ -66,7 +69,7 @@ public final class RequestMetrics implements RequestObserver {
         return known == null ? create(index) : known;
     }
 
-    /** Two threads may do this at the same time. Both get the same values from the registry. */
+    /** Creates the metrics of one kind. Two threads may do this at the same time. Both get the same values from the registry. */
     private ApiMetrics create(int index) {
         ApiMetrics created;
         if (index == FETCH_CONSUMER) {

@@ -12,8 +12,8 @@ import io.barnabas.server.quota.ClientQuotas;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts what one request uses of its client's quotas, and tells the client how long its next request has to wait
- * (KIP-219). The server delays that request, whether or not the client waits.
+ * Counts what one request uses of its client's quotas, and sets the throttle time of its response (KIP-219). The server delays the client's
+ * next request, whether or not the client waits.
  */
 public final class RequestUsage implements RequestQuota {
     private static final double PERCENT_PER_NS = 100.0 / TimeUnit.SECONDS.toNanos(1);
@@ -24,7 +24,7 @@ public final class RequestUsage implements RequestQuota {
     private final boolean countsTime;
     private final boolean isFromBroker;
     private final long beginNs;
-    /** 0 until the handler has returned. */
+    /** The time at which the handler returned; 0 until then. */
     private long handledNs;
     /** The time that parts of the broker other than the handler have worked for the request. */
     private long workedNs;
@@ -33,7 +33,7 @@ public final class RequestUsage implements RequestQuota {
     private int mutationDelayMs;
     private long mutationNs;
 
-    /** Begins to count. Asks the authorizer, so call it where the handler runs. */
+    /** Begins to count. It calls the authorizer, so call it where the handler runs. */
     public RequestUsage(
             ClientQuotas quotas, ClientAccounts accounts, RequestContext context, ApiMessage request, Time time) {
         this.quotas = quotas;
@@ -48,7 +48,7 @@ public final class RequestUsage implements RequestQuota {
         }
     }
 
-    /** The handler has returned. */
+    /** Notes that the handler has returned. */
     public synchronized void onHandled() {
         handledNs = time.nanoseconds();
     }
@@ -59,7 +59,7 @@ public final class RequestUsage implements RequestQuota {
     }
 
     /**
-     * The request is answered. The response is about to be encoded, and gets the throttle time.
+     * Ends the counting, and sets the throttle time of the response before it is encoded.
      *
      * @param response null if there is none
      * @return how long the client's next request has to wait, milliseconds

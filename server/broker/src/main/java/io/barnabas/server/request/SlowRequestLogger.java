@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class SlowRequestLogger implements RequestObserver {
     private static final Logger LOG = LoggerFactory.getLogger(SlowRequestLogger.class);
 
-    /** About one page of output. */
+    /** The number of slow requests that are remembered: about one page of output. */
     private static final int MAX_REMEMBERED = 20;
 
     private final long limitNs;

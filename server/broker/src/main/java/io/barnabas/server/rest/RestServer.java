@@ -14,7 +14,7 @@ import java.util.Map;
  * @param credentials {@code user:password}, or null
  */
 public record RestServer(URI url, Password credentials) {
-    /** The broker and its console wait only some seconds. */
+    /** The limits of a request. The broker and its console wait only some seconds. */
     public static final RestClient.Limits LIMITS = new RestClient.Limits(1_000, 2_000, 16 << 20);
 
     private static final Map<String, String> HEADERS =

@@ -15,7 +15,7 @@ final class RegistryServers {
 
     private final List<RestServer> servers;
     private final RestClient client;
-    /** The index of the server that answered last. It is asked first. */
+    /** The index of the server that responded last. It is tried first. */
     private volatile int preferred;
 
     /** @throws io.barnabas.common.config.ConfigException if a certificate cannot be read */
@@ -72,7 +72,10 @@ final class RegistryServers {
         throw new IOException(server.url() + path + " answers with the HTTP status " + answer.status());
     }
 
-    /** A wrong path has the same status, but another error code, or none. */
+    /**
+     * Whether the body of a 404 response says that the schema does not exist. A wrong path has the same status, but another error code, or
+     * none.
+     */
     private static boolean isSchemaNotFound(byte[] body, String path) {
         try {
             Object code = Json.object(body, path).get("error_code");

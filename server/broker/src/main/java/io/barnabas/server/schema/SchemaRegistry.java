@@ -18,11 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers the schema ids that exist, and asks a schema registry about the others. An id that does not exist is not
+ * Caches the schema ids that exist, and looks the others up in a schema registry. An id that does not exist is not
  * remembered, because it may be registered at any time.
  */
 public final class SchemaRegistry implements SchemaIds {
-    /** Ids and GUIDs are small, and a registry has some thousands. */
+    /** The maximum number of cached ids. Ids and GUIDs are small, and a registry has some thousands. */
     private static final int MAX_KNOWN = 100_000;
 
     private static final int MAX_QUESTIONS = 1_000;
@@ -32,7 +32,7 @@ public final class SchemaRegistry implements SchemaIds {
     private static final Logger LOG = LoggerFactory.getLogger(SchemaRegistry.class);
 
     /**
-     * The times in which questions are answered, in milliseconds.
+     * The time limits of lookups, in milliseconds.
      *
      * @param limit after this time a question counts as not answered
      * @param secondLook the pause before an unknown id is looked up again. Registries behind a load balancer learn of new
@@ -47,10 +47,10 @@ public final class SchemaRegistry implements SchemaIds {
     private final ScheduledThreadPoolExecutor threads;
     private final Set<SchemaId> known = ConcurrentHashMap.newKeySet();
     private final Map<SchemaId, Question> questions = new HashMap<>();
-    /** While the registry does not answer, only one request at a time is sent to check whether it is back. */
+    /** Whether the last lookup has failed. Then only one request at a time is sent, to check whether the registry is back. */
     private boolean failing;
 
-    /** A question on its way to the registry. */
+    /** A lookup on its way to the registry. */
     private static final class Question {
         private final CompletableFuture<Answer> answer;
         /** The result for callers that came after the request was sent. The schema may have been registered since. */

@@ -13,7 +13,7 @@ import java.util.Optional;
  * takes no lock.
  */
 public final class AclAuthorizer implements Authorizer {
-    /** A check for any resource of a type has no references to a named resource. */
+    /** The audit of a check for any resource of a type. It has no references to a named resource. */
     private static final Audit SOME = new Audit(0, true);
 
     private final AuthorizerConfig config;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Decides what a client may do. It is asked on network threads, unless it {@link #mayBlock}. */
+/** Decides what a client may do. It is called on network threads, unless it {@link #mayBlock}. */
 public interface Authorizer {
     /** Allows everything. This is a broker without {@code authorizer.class.name}. */
     Authorizer ALLOW_ALL = new Authorizer() {
@@ -55,7 +55,7 @@ public interface Authorizer {
     }
 
     /**
-     * Tells it the broker's advertised listeners before they accept connections. May block.
+     * Starts the authorizer with the broker's advertised listeners, before they accept connections. May block.
      *
      * @return by the names of listeners: completes when it can decide about their requests. The others wait for all
      */

@@ -72,7 +72,7 @@ public final class AuthorizerLogger {
             count++;
         }
 
-        /** Returns null if there was none. */
+        /** The log line for the counted denials, or null if there was none. */
         synchronized String line() {
             if (count == 0) {
                 return null;

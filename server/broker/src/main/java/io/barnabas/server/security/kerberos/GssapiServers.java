@@ -42,7 +42,11 @@ public final class GssapiServers {
         return new KerberosPrincipal("any").getRealm();
     }
 
-    /** The server's side of one login. */
+    /**
+     * The server's side of one login.
+     *
+     * @throws SaslException if GSSAPI is not available
+     */
     @SuppressWarnings("removal") // Its replacement, Subject.callAs, exists since Java 18.
     public SaslServer newServer() throws SaslException {
         try {
@@ -53,7 +57,7 @@ public final class GssapiServers {
         }
     }
 
-    /** A client may act only as itself. */
+    /** Authorizes a client to act only as itself. */
     private static void authorize(Callback... callbacks) {
         for (Callback callback : callbacks) {
             if (callback instanceof AuthorizeCallback request) {

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * {@code sasl.kerberos.principal.to.local.rules}: from a Kerberos principal such as {@code alice/host@REALM} to the name of a
- * principal. The first rule that applies decides.
+ * Maps a Kerberos principal such as {@code alice/host@REALM} to the name of a principal, by {@code sasl.kerberos.principal.to.local.rules}.
+ * The first rule that applies decides.
  */
 public final class KerberosNames implements UnaryOperator<String> {
     private static final String KEY = "sasl.kerberos.principal.to.local.rules";
@@ -112,7 +112,11 @@ public final class KerberosNames implements UnaryOperator<String> {
         }
     }
 
-    /** @throws IllegalArgumentException if the text is no principal, or the rules give it no valid name */
+    /**
+     * Returns the short name of a Kerberos principal.
+     *
+     * @throws IllegalArgumentException if the text is no principal, or the rules give it no valid name
+     */
     @Override
     public String apply(String principal) {
         if (!principal.contains("@")) {

@@ -38,18 +38,18 @@ public final class BrokerSecurity {
     private final CertificateExpiry expiry = new CertificateExpiry();
     private final FileStates files = new FileStates();
     private volatile Map<String, ListenerSecurity> listeners = Map.of();
-    /** By the names of the listeners that brokers use among themselves. */
+    /** The protection of the links, by the names of the listeners that brokers use among themselves. */
     private final Map<String, ClientSecurity> links;
 
     private KafkaConfig config;
 
-    /** Runs no plugin. Logins that need one fail. */
+    /** Sets up the protection without running plugins. Logins that need one fail. */
     public BrokerSecurity(KafkaConfig config, ScramAccounts accounts) {
         this(config, accounts, null);
     }
 
     /**
-     * Blocks while plugins start.
+     * Sets up the protection of all listeners and links. Blocks while plugins start.
      *
      * @param accounts finds SCRAM credentials
      * @throws ConfigException if settings, certificates or login entries cannot be used; the message names the setting
@@ -208,7 +208,7 @@ public final class BrokerSecurity {
                 plugins);
     }
 
-    /** Clients of SASL_SSL need no certificate unless their own listener asks for it. */
+    /** Returns a listener's TLS settings. Clients of SASL_SSL need no certificate unless their own listener requires it. */
     private static TlsConfig serverTls(ListenerSettings settings, SecurityProtocol protocol) {
         TlsConfig tls = TlsConfig.of(settings.tls());
         return protocol == SecurityProtocol.SASL_SSL && !settings.isOwn(SslConfigs.SSL_CLIENT_AUTH)

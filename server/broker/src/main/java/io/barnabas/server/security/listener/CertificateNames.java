@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * {@code ssl.principal.mapping.rules}: from the distinguished name of a certificate to the name of a principal (KIP-371). The
+ * Maps the distinguished name of a certificate to the name of a principal, by {@code ssl.principal.mapping.rules} (KIP-371). The
  * first rule that matches decides.
  */
 public final class CertificateNames implements UnaryOperator<String> {
@@ -23,7 +23,11 @@ public final class CertificateNames implements UnaryOperator<String> {
 
     private final List<Rule> rules = new ArrayList<>();
 
-    /** @throws ConfigException if a rule has another form */
+    /**
+     * Parses the rules.
+     *
+     * @throws ConfigException if a rule has another form
+     */
     public CertificateNames(String text) {
         String rest = text.trim();
         while (!rest.isEmpty()) {
@@ -57,7 +61,11 @@ public final class CertificateNames implements UnaryOperator<String> {
                 KEY, text, "rules are DEFAULT or RULE:pattern/replacement/, with L or U at the end");
     }
 
-    /** @throws IllegalArgumentException if no rule matches, or its replacement cannot be used */
+    /**
+     * Returns the principal's name for a distinguished name.
+     *
+     * @throws IllegalArgumentException if no rule matches, or its replacement cannot be used
+     */
     @Override
     public String apply(String distinguishedName) {
         for (Rule rule : rules) {

@@ -16,7 +16,7 @@ import javax.net.ssl.SSLSession;
 
 /** Protects the connections of one listener. Its certificate can be replaced. Thread-safe. */
 public final class ListenerSecurity {
-    /** Neither encrypted nor authenticated. It loads no class of TLS or SASL. */
+    /** The security of a listener that neither encrypts nor authenticates. It loads no class of TLS or SASL. */
     public static final ListenerSecurity PLAINTEXT = new ListenerSecurity(
             SecurityProtocol.PLAINTEXT, null, UnaryOperator.identity(), null, LoginLimits.NONE, ListenerPlugins.NONE);
 

@@ -6,7 +6,7 @@ import io.barnabas.common.security.sasl.AbstractSaslServer;
 import io.barnabas.common.security.sasl.LoginRefusedException;
 import javax.security.sasl.SaslException;
 
-/** The server's side of OAUTHBEARER: one message with a token, and an answer in JSON if it is refused. */
+/** The server's side of OAUTHBEARER: one message with a token, and a response in JSON if it is refused. */
 public final class OAuthBearerServer extends AbstractSaslServer {
     private static final String SEPARATOR = "\1";
     private static final String BEARER = "auth=Bearer ";
@@ -36,7 +36,11 @@ public final class OAuthBearerServer extends AbstractSaslServer {
         }
     }
 
-    /** The token in a message {@code n,[a=NAME],^Aauth=Bearer TOKEN^A[NAME=VALUE^A]...^A} */
+    /**
+     * The token in a message {@code n,[a=NAME],^Aauth=Bearer TOKEN^A[NAME=VALUE^A]...^A}
+     *
+     * @throws SaslException if the message has another form
+     */
     public static String bearerToken(String message) throws SaslException {
         String[] parts = message.split(SEPARATOR, -1);
         boolean complete = message.startsWith("n,") && message.endsWith(SEPARATOR + SEPARATOR);

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * seconds. Thread-safe.
  */
 final class ProviderKeys implements VerificationKeyResolver {
-    /** Counted from the start of a fetch, for all logins together. */
+    /** The longest wait for a fetch. It is counted from the start of the fetch, for all logins together. */
     static final long MAX_WAIT_MS = 5_000;
     /** The shortest time between two fetches. */
     static final long PAUSE_MS = 1_000;
@@ -38,7 +38,7 @@ final class ProviderKeys implements VerificationKeyResolver {
     private volatile VerificationKeyResolver known = new JwksVerificationKeyResolver(List.of());
     private volatile long endedNs;
     private volatile boolean failed;
-    /** Null before the first login. */
+    /** The latest fetch; null before the first login. */
     private Fetch last;
 
     private record Fetch(Thread thread, long startedNs) {}

@@ -54,7 +54,11 @@ public final class ListenerPlugins {
         this.settings = settings;
     }
 
-    /** Loads the principal builder, if the listener has one. */
+    /**
+     * Loads the principal builder, if the listener has one.
+     *
+     * @throws ConfigException if its setting is misplaced, or the plugin cannot be used
+     */
     public void loadBuilder() {
         if (settings.isEmpty()) {
             return;
@@ -67,7 +71,11 @@ public final class ListenerPlugins {
         });
     }
 
-    /** Loads the server callback handler of a mechanism, and returns its servers. Empty if the built-in check applies. */
+    /**
+     * Loads the server callback handler of a mechanism, and returns its servers. Empty if the built-in check applies.
+     *
+     * @throws ConfigException if its setting is misplaced, or the plugin cannot be used
+     */
     public Optional<Supplier<SaslServer>> loadHandler(String mechanism) {
         String plain = Kind.SERVER_CALLBACK_HANDLER.key();
         String key = key(mechanism, Kind.SERVER_CALLBACK_HANDLER);
@@ -82,6 +90,8 @@ public final class ListenerPlugins {
     /**
      * Runs the third-party JAAS modules of a mechanism, as Apache's broker does when it opens a listener. They can prepare a
      * handler. Other login plugins matter only to the links, except with Kerberos.
+     *
+     * @throws ConfigException if a plugin cannot be used
      */
     public void runModules(String mechanism, List<PluginSetting> modules) {
         List<PluginSetting> plugins = loginPlugins(mechanism, modules);
@@ -91,7 +101,11 @@ public final class ListenerPlugins {
         }
     }
 
-    /** The login to other brokers. Empty if no plugin takes part in it. */
+    /**
+     * The login to other brokers. Empty if no plugin takes part in it.
+     *
+     * @throws ConfigException if a plugin cannot be used
+     */
     public Optional<SaslLogin> toOtherBrokers(String mechanism, List<PluginSetting> modules) {
         List<PluginSetting> plugins = loginPlugins(mechanism, modules);
         ofListener(Kind.CLIENT_CALLBACK_HANDLER).ifPresent(plugins::add);
@@ -110,7 +124,7 @@ public final class ListenerPlugins {
         return load(plugins.get(0)).map(it -> it.logIn(mechanism, plugins)).orElse(LoginAdapter.NOT_LOADED);
     }
 
-    /** Empty if the settings are only checked. */
+    /** Returns the adapter, which it opens for the first plugin. Empty if the settings are only checked. */
     private Optional<LoginAdapter> load(PluginSetting setting) {
         if (!PluginAdapters.areAvailable()) {
             throw new ConfigException(PluginAdapters.whyUnavailable(setting.name(), setting.className()));
@@ -131,7 +145,7 @@ public final class ListenerPlugins {
         return settings.stream().filter(setting -> setting.name().equals(key)).findFirst();
     }
 
-    /** The listener's own setting counts even if it names a built-in class. */
+    /** Returns the listener's plugin of this kind. The listener's own setting counts even if it names a built-in class. */
     private Optional<PluginSetting> ofListener(Kind kind) {
         return named(isSet(prefix + kind.key()) ? prefix + kind.key() : kind.key());
     }
@@ -140,7 +154,7 @@ public final class ListenerPlugins {
         return !settings.isEmpty() && config.originals().containsKey(key);
     }
 
-    /** Apache's broker ignores these spellings of a key, and admits the users of its built-in check. */
+    /** Refuses these spellings of a key. Apache's broker ignores them, and admits the users of its built-in check. */
     private void throwIfMisplaced(String key, List<String> spellings) {
         for (PluginSetting setting : settings) {
             if (!isSet(key) && spellings.stream().anyMatch(setting.name()::equalsIgnoreCase)) {
@@ -168,19 +182,25 @@ public final class ListenerPlugins {
         return hasBuilder || handledMechanisms.contains(mechanism);
     }
 
-    /** See {@link PluginPool#submit}. */
+    /**
+     * Runs work on the listener's pool, as {@link PluginPool#submit} does. The future fails with a {@link PluginException} if no plugin is
+     * loaded.
+     */
     public <T> CompletableFuture<T> submit(Supplier<T> work) {
         return pool == null
                 ? CompletableFuture.failedFuture(new PluginException("The listener's plugins are not loaded", null))
                 : pool.submit(work);
     }
 
-    /** Asks the builder about a client that has logged in. Only inside {@link #submit}. */
+    /** Has the builder name a client that has logged in. Only inside {@link #submit}. */
     public Identity build(Peer peer, SaslServer server, byte[] lastMessage) {
         return builder.build(peer, server, lastMessage);
     }
 
-    /** Asks the builder about a client of a listener without SASL. Does not block. */
+    /**
+     * Has the builder name a client of a listener without SASL. Does not block. The future fails with a {@link PluginException} if the
+     * plugin does.
+     */
     public CompletableFuture<Identity> identify(Peer peer) {
         return submit(() -> build(peer, null, null));
     }

@@ -23,13 +23,15 @@ public interface LoginAdapter {
     @FunctionalInterface
     interface PrincipalBuilder {
         /**
+         * Returns the identity of a client.
+         *
          * @param server has accepted the login; null on a listener without SASL
          * @param lastMessage the message that it has accepted
          */
         Identity build(Peer peer, SaslServer server, byte[] lastMessage);
     }
 
-    /** Called first, and once. */
+    /** Binds the adapter to its listener. Called first, and once. */
     void open(PluginHost host, KafkaConfig config, String listener);
 
     PrincipalBuilder principalBuilder(PluginSetting builder);

@@ -52,7 +52,7 @@ public final class BrokerLogins {
         return JaasConfig.section(section, module);
     }
 
-    /** A listener with its own section must not admit the users of the common one. */
+    /** Returns the name of the listener's JAAS section. A listener with its own section must not admit the users of the common one. */
     private String section() {
         String own = listener.toLowerCase(Locale.ROOT) + "." + SECTION;
         return JaasConfig.loginModules(own).isEmpty() ? SECTION : own;
@@ -72,7 +72,11 @@ public final class BrokerLogins {
                 .toList();
     }
 
-    /** @throws ConfigException if there is none; the message says where it belongs */
+    /**
+     * Returns the entry of a mechanism.
+     *
+     * @throws ConfigException if there is none; the message says where it belongs
+     */
     JaasEntry required(String mechanism) {
         return entry(mechanism)
                 .orElseThrow(() -> new ConfigException("Listener " + listener + " has no JAAS configuration for "
@@ -80,7 +84,11 @@ public final class BrokerLogins {
                         + " of the file in -D" + JaasConfig.FILE_PROPERTY + "."));
     }
 
-    /** The login of this broker to this listener of other brokers. */
+    /**
+     * The login of this broker to this listener of other brokers.
+     *
+     * @throws ConfigException if the mechanism has no usable JAAS configuration
+     */
     public SaslLogin toOtherBrokers(String mechanism, ListenerPlugins plugins) {
         return plugins.toOtherBrokers(mechanism, foreignModules(mechanism))
                 .orElseGet(() -> SaslLogins.of(

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SaslServerAuthenticator {
     private static final Logger LOG = LoggerFactory.getLogger(SaslServerAuthenticator.class);
-    /** A client that re-authenticates more often than this is refused. */
+    /** The minimum interval between re-authentications. A client that is faster is refused. */
     private static final long MIN_REAUTHENTICATION_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final String BUSY = "Authentication failed: the broker has too many logins to check at the moment";
@@ -50,7 +50,11 @@ public final class SaslServerAuthenticator {
         }
     }
 
-    /** @param built null unless a principal builder has named the client */
+    /**
+     * The result of a step that ran with plugins.
+     *
+     * @param built null unless a principal builder has named the client
+     */
     private record Outcome(Step step, Identity built) {}
 
     private enum State {
@@ -72,7 +76,7 @@ public final class SaslServerAuthenticator {
     private boolean byToken;
     private boolean expires;
     private long expiresNs;
-    /** Null if the credential cannot be revoked before it expires. */
+    /** Whether the credential was revoked; null if it cannot be revoked before it expires. */
     private BooleanSupplier revoked;
 
     private boolean isReauthentication;
@@ -198,7 +202,10 @@ public final class SaslServerAuthenticator {
         }
     }
 
-    /** One task does both, because a handler may leave data for the builder in its thread. */
+    /**
+     * Evaluates a message, and calls the principal builder if the login is complete. One task does both, because a handler may leave data
+     * for the builder in its thread.
+     */
     private Outcome exchangeAndBuild(byte[] message) {
         Step step = exchange(message);
         boolean builds = step.refusal() == null
@@ -207,7 +214,7 @@ public final class SaslServerAuthenticator {
         return new Outcome(step, builds ? servers.plugins().build(peer, server, message) : null);
     }
 
-    /** Touches nothing but the SASL server, because it may run on another thread. */
+    /** Evaluates one message of the client. It touches nothing but the SASL server, because it may run on another thread. */
     private Step exchange(byte[] message) {
         try {
             if (server == null) {
@@ -271,7 +278,10 @@ public final class SaslServerAuthenticator {
         return new Step(step.token(), lifetimeMs, null);
     }
 
-    /** The login ends with its credential, and earlier if clients must re-authenticate. */
+    /**
+     * Sets the login's expiry and returns its lifetime, 0 for ever. It ends with its credential, and earlier if clients must
+     * re-authenticate.
+     */
     private long lifetimeMs(Long credentialExpiresMs) {
         long maxMs = mechanism.maxReauthMs() > 0 ? mechanism.maxReauthMs() : Long.MAX_VALUE;
         expires = credentialExpiresMs != null || maxMs != Long.MAX_VALUE;

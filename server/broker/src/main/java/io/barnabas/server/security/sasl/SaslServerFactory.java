@@ -51,7 +51,11 @@ public final class SaslServerFactory {
         this.accounts = accounts;
     }
 
-    /** @throws ConfigException if a mechanism is not supported or lacks a setting */
+    /**
+     * Creates the enabled mechanisms.
+     *
+     * @throws ConfigException if a mechanism is not supported or lacks a setting
+     */
     public SaslServers create(ListenerPlugins plugins) {
         Map<String, Mechanism> mechanisms = new HashMap<>();
         for (String name : settings.get(SaslConfigs.SASL_ENABLED_MECHANISMS)) {
@@ -117,8 +121,8 @@ public final class SaslServerFactory {
     }
 
     /**
-     * Apache's broker accepts tokens without a signature unless a validator is configured, so that everybody can log in as the
-     * super user.
+     * Creates OAUTHBEARER, which needs signing keys unless unsigned tokens are explicitly allowed. Apache's broker accepts tokens without a
+     * signature unless a validator is configured, so that everybody can log in as the super user.
      */
     private Mechanism oauthBearer() {
         String name = "OAUTHBEARER";
@@ -139,7 +143,10 @@ public final class SaslServerFactory {
         return mechanism(name, () -> new OAuthBearerServer(validator), true, UnaryOperator.identity());
     }
 
-    /** With these options, Apache's broker demands a scope or reads another claim of tokens without a signature. */
+    /**
+     * Refuses the JAAS options of the unsecured validator. With these options, Apache's broker demands a scope or reads another claim of
+     * tokens without a signature.
+     */
     private static void throwIfUnsecuredValidator(JaasEntry entry) {
         for (String option : entry.options().keySet()) {
             if (option.startsWith("unsecuredValidator")) {

@@ -53,7 +53,7 @@ public final class SaslServers {
         return mechanisms.keySet().stream().sorted().toList();
     }
 
-    /** One permit for each byte. */
+    /** The limit on messages that wait for a login thread, with one permit for each byte. */
     Semaphore waitingBytes() {
         return waitingBytes;
     }
