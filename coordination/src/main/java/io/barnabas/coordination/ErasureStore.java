@@ -48,21 +48,21 @@ public interface ErasureStore {
             return reports.values().stream().mapToLong(Report::revision).sum();
         }
 
-        public boolean isSignedByAll() {
+        public boolean isConfirmedByAll() {
             return replicas.entrySet().stream().allMatch(each -> each.getValue().stream()
-                    .allMatch(broker -> receipt(each.getKey(), broker).isSigned()));
+                    .allMatch(broker -> receipt(each.getKey(), broker).isConfirmed()));
         }
 
         /**
-         * Whether all replicas were free of the keys at the same time. Receipts alone do not show that: a replica may sign, lose its log, and
-         * copy the old records from a leader that signs later.
+         * Whether all replicas were free of the keys at the same time. Receipts alone do not show that: a replica may confirm, lose its log, and
+         * copy the old records from a leader that confirms later.
          */
-        public boolean isConfirmedByAll() {
+        public boolean isReconfirmedByAll() {
             long revision = revision();
-            return isSignedByAll()
+            return isConfirmedByAll()
                     && liveBrokers.entrySet().stream()
                             .allMatch(each ->
-                                    !each.getValue() || report(each.getKey()).confirms() == revision);
+                                    !each.getValue() || report(each.getKey()).reconfirmedRevision() == revision);
         }
     }
 
@@ -109,7 +109,7 @@ public interface ErasureStore {
     /**
      * Pins the end offsets of an erasure. Leaves out the partitions that have another leader epoch by now: a deposed leader does not have the newest records.
      */
-    CompletableFuture<Void> fixEndOffsets(Progress seen, Map<TopicPartition, EndOffset> found);
+    CompletableFuture<Void> pinEndOffsets(Progress seen, Map<TopicPartition, EndOffset> found);
 
     /**
      * Returns the version of the request. It rises when the request changes, and pinning end offsets then fails. Receipts do not change it.

@@ -55,17 +55,17 @@ public record Erasure(
     /**
      * The progress that one replica reports.
      *
-     * @param signedMs when it had read all its files without finding a key; -1 if it has not
+     * @param confirmedMs when it had read all its files without finding a key; -1 if it has not
      * @param problem why it fails, as a sentence; else empty
      */
-    public record Receipt(long signedMs, long removedRecords, long readBytes, String problem) {
+    public record Receipt(long confirmedMs, long removedRecords, long readBytes, String problem) {
         /**
          * The receipt of a replica that has not begun.
          */
         public static final Receipt NONE = new Receipt(-1, 0, 0, "");
 
-        public boolean isSigned() {
-            return signedMs >= 0;
+        public boolean isConfirmed() {
+            return confirmedMs >= 0;
         }
     }
 
@@ -73,9 +73,9 @@ public record Erasure(
      * The receipts of one broker's replicas.
      *
      * @param revision rises with each change of the receipts
-     * @param confirms the revision of the whole erasure at which the broker saw all receipts, and its own still held; -1 for none
+     * @param reconfirmedRevision the revision of the whole erasure at which the broker saw all receipts, and its own still held; -1 for none
      */
-    public record Report(SortedMap<TopicPartition, Receipt> receipts, long revision, long confirms) {
+    public record Report(SortedMap<TopicPartition, Receipt> receipts, long revision, long reconfirmedRevision) {
         /**
          * The report of a broker that has written nothing.
          */
@@ -103,7 +103,7 @@ public record Erasure(
      * Returns a copy with further end offsets pinned. One that is pinned never changes.
      */
     public Erasure withEndOffsets(Map<TopicPartition, Long> found) {
-        List<Topic> fixed = new ArrayList<>();
+        List<Topic> pinned = new ArrayList<>();
         for (Topic topic : topics) {
             List<Long> ends = new ArrayList<>(topic.endOffsets());
             for (int i = 0; i < ends.size(); i++) {
@@ -111,9 +111,9 @@ public record Erasure(
                     ends.set(i, found.getOrDefault(new TopicPartition(topic.name(), i), UNFIXED));
                 }
             }
-            fixed.add(new Topic(topic.name(), topic.id(), ends));
+            pinned.add(new Topic(topic.name(), topic.id(), ends));
         }
-        return new Erasure(id, principal, reference, keys, fixed, state, createdMs, endedMs);
+        return new Erasure(id, principal, reference, keys, pinned, state, createdMs, endedMs);
     }
 
     /** The same without the values of the end offsets, which can be thousands. */

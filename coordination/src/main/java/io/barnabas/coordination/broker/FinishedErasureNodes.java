@@ -62,7 +62,7 @@ final class FinishedErasureNodes {
         });
     }
 
-    /** The writes that add an erasure to those of its topics which still exist. None if a broker has signed without marks. */
+    /** The writes that add an erasure to those of its topics which still exist. None if a broker has confirmed without marks. */
     CompletableFuture<List<Write>> writesToAdd(Progress done) {
         Uuid id = done.erasure().id();
         return Futures.values(done.reports().keySet().stream()

@@ -298,7 +298,7 @@ public final class StoreErasureStore implements ErasureStore {
     }
 
     @Override
-    public CompletableFuture<Void> fixEndOffsets(Progress seen, Map<TopicPartition, EndOffset> found) {
+    public CompletableFuture<Void> pinEndOffsets(Progress seen, Map<TopicPartition, EndOffset> found) {
         List<TopicPartition> partitions = List.copyOf(found.keySet());
         return store.getAll(
                         partitions.stream().map(TopicPartitionZNode::statePath).toList())

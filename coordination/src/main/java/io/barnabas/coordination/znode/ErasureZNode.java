@@ -130,7 +130,7 @@ public final class ErasureZNode {
         report.receipts().forEach((partition, receipt) -> {
             Map<String, Object> each = new LinkedHashMap<>();
             each.put("p", partition.partition());
-            each.put("signed", receipt.signedMs());
+            each.put("signed", receipt.confirmedMs());
             each.put("removed", receipt.removedRecords());
             each.put("read", receipt.readBytes());
             if (!receipt.problem().isEmpty()) {
@@ -143,13 +143,13 @@ public final class ErasureZNode {
         byTopic.forEach((topic, receipts) -> topics.add(new TreeMap<>(Map.of("name", topic, "receipts", receipts))));
         Map<String, Object> json = versioned();
         json.put("revision", report.revision());
-        json.put("confirms", report.confirms());
+        json.put("confirms", report.reconfirmedRevision());
         json.put("marks", true);
         json.put("topics", topics);
         return Json.bytes(json);
     }
 
-    /** Whether the broker of a report marks its logs before it signs. Earlier versions did not. */
+    /** Whether the broker of a report marks its logs before it confirms. Earlier versions did not. */
     public static boolean hasMarks(Uuid id, int broker, byte @Nullable [] report) {
         return Fields.of(reportPath(id, broker), report).has("marks");
     }

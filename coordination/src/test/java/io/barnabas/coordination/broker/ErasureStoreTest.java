@@ -93,37 +93,37 @@ class ErasureStoreTest {
         return erasures.read(ID).join().orElseThrow();
     }
 
-    private Report sign() {
+    private Report confirm() {
         Report report = new Report(new TreeMap<>(Map.of(T0, new Receipt(5, 1L << 40, 7, ""))), 1, -1);
         erasures.report(read(), 1, report).join();
         return report;
     }
 
     @Test
-    void shouldFixAnEndOffsetOnceAndOnlyFromTheCurrentLeader() {
-        erasures.fixEndOffsets(read(), Map.of(T0, new EndOffset(3, 7))).join();
+    void shouldPinAnEndOffsetOnceAndOnlyFromTheCurrentLeader() {
+        erasures.pinEndOffsets(read(), Map.of(T0, new EndOffset(3, 7))).join();
         assertEquals(Map.of(T0, Erasure.UNFIXED), read().erasure().endOffsets());
 
-        erasures.fixEndOffsets(read(), Map.of(T0, new EndOffset(1L << 40, 0))).join();
-        erasures.fixEndOffsets(read(), Map.of(T0, new EndOffset(9, 0))).join();
+        erasures.pinEndOffsets(read(), Map.of(T0, new EndOffset(1L << 40, 0))).join();
+        erasures.pinEndOffsets(read(), Map.of(T0, new EndOffset(9, 0))).join();
 
         assertEquals(Map.of(T0, 1L << 40), read().erasure().endOffsets());
     }
 
     @Test
-    void shouldNotFixAnEndOffsetThatWasReadBeforeABrokerStarted() {
+    void shouldNotPinAnEndOffsetThatWasReadBeforeABrokerStarted() {
         Progress before = read();
 
         erasures.raiseVersion(before).join();
         erasures.raiseVersion(before).join();
 
         assertEquals(erasures.version(before) + 1, erasures.version(read()));
-        assertThrows(CompletionException.class, erasures.fixEndOffsets(before, Map.of(T0, new EndOffset(3, 0)))::join);
+        assertThrows(CompletionException.class, erasures.pinEndOffsets(before, Map.of(T0, new EndOffset(3, 0)))::join);
     }
 
     @Test
     void shouldDeleteHashesAndSecretButKeepTheReceipts() {
-        Report report = sign();
+        Report report = confirm();
         assertArrayEquals(KEYS.hashes(), erasures.keys(ID).join().orElseThrow().hashes());
 
         erasures.end(read(), State.DONE, 9).join();
@@ -133,22 +133,22 @@ class ErasureStoreTest {
         assertEquals(Map.of(1, report), read().reports());
         assertEquals("GDPR-17", read().erasure().reference());
         assertEquals(Set.of("t"), erasures.finished().join().keySet());
-        assertThrows(CompletionException.class, this::sign);
+        assertThrows(CompletionException.class, this::confirm);
     }
 
     @Test
     void shouldNotEndIfAReplicaWasAddedOrAReceiptWithdrawn() {
-        sign();
-        Progress signed = read();
-        assertTrue(signed.isSignedByAll());
+        confirm();
+        Progress confirmed = read();
+        assertTrue(confirmed.isConfirmedByAll());
         assign(TOPIC_ID, 1, 2);
-        assertThrows(CompletionException.class, erasures.end(signed, State.DONE, 9)::join);
-        assertFalse(read().isSignedByAll());
+        assertThrows(CompletionException.class, erasures.end(confirmed, State.DONE, 9)::join);
+        assertFalse(read().isConfirmedByAll());
 
         assign(TOPIC_ID, 1);
-        signed = read();
-        erasures.report(signed, 1, new Report(new TreeMap<>(), 2, -1)).join();
-        assertThrows(CompletionException.class, erasures.end(signed, State.DONE, 9)::join);
+        confirmed = read();
+        erasures.report(confirmed, 1, new Report(new TreeMap<>(), 2, -1)).join();
+        assertThrows(CompletionException.class, erasures.end(confirmed, State.DONE, 9)::join);
     }
 
     private void finish(Uuid id, State how) {
@@ -194,8 +194,8 @@ class ErasureStoreTest {
     }
 
     @Test
-    void shouldNotRememberAnErasureThatABrokerOfAnEarlierVersionHasSigned() {
-        sign();
+    void shouldNotRememberAnErasureThatABrokerOfAnEarlierVersionHasConfirmed() {
+        confirm();
         server.write(List.of(Write.create(
                 ErasureZNode.reportPath(ID, 2), Json.bytes(Map.of("version", 1, "revision", 1, "confirms", -1)))));
 

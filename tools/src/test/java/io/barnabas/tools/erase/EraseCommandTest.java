@@ -102,8 +102,8 @@ class EraseCommandTest {
                     .setTopic("orders")
                     .setPartition(all.size() / 2)
                     .setBrokerId(1 + all.size() % 2)
-                    .setState(each.equals("unfixed") ? "working" : each)
-                    .setEndOffset(each.equals("unfixed") ? -1 : 40)
+                    .setState(each.equals("unpinned") ? "working" : each)
+                    .setEndOffset(each.equals("unpinned") ? -1 : 40)
                     .setSignedMs(-1)
                     .setProblem("The disk is full.");
             all.add(
@@ -287,11 +287,11 @@ class EraseCommandTest {
     }
 
     @Test
-    void shouldWriteTombstonesWhereTheKeyWasAndWhereItBelongsAfterTheEndsAreFixed() {
+    void shouldWriteTombstonesWhereTheKeyWasAndWhereItBelongsAfterTheEndsArePinned() {
         cluster.addPartition("orders", 1);
         serveProducers(Errors.NONE);
         states.addAll(List.of(
-                erasure("open", "working", "unfixed"),
+                erasure("open", "working", "unpinned"),
                 erasure("open", "working", "working"),
                 erasure("done", "signed", "signed")));
 
@@ -304,7 +304,7 @@ class EraseCommandTest {
     @Test
     void shouldFailAndStillShowTheReceiptsIfTombstonesAreMissing() {
         serveProducers(Errors.TOPIC_AUTHORIZATION_FAILED);
-        states.add(erasure("open", "signed", "unfixed"));
+        states.add(erasure("open", "signed", "unpinned"));
         assertEquals(1, run(EXECUTE + " --tombstone --timeout 0"));
         assertEquals(Set.of(), tombstones);
 
@@ -366,7 +366,7 @@ class EraseCommandTest {
     void shouldSendAReferenceAndExportItWithTheReceipts() {
         run(EXECUTE + " --no-wait --reference GDPR-17");
         states.add(erasure("open").setReference(requests.get(0).reference()));
-        states.add(erasure("open", "signed", "unfixed").setReference("GDPR-17"));
+        states.add(erasure("open", "signed", "unpinned").setReference("GDPR-17"));
         out.reset();
 
         assertEquals(0, run("--export"));

@@ -228,14 +228,15 @@ public final class ErasureRequests {
         SortedMap<TopicPartition, List<Integer>> replicas = progress.replicas();
         if (progress.erasure().state() == Erasure.State.DONE) {
             // They may have moved since.
-            SortedMap<TopicPartition, List<Integer>> signers = new TreeMap<>();
+            SortedMap<TopicPartition, List<Integer>> confirmers = new TreeMap<>();
             progress.reports().forEach((broker, report) -> report.receipts().forEach((partition, receipt) -> {
-                if (receipt.isSigned()) {
-                    signers.computeIfAbsent(partition, each -> new ArrayList<>())
+                if (receipt.isConfirmed()) {
+                    confirmers
+                            .computeIfAbsent(partition, each -> new ArrayList<>())
                             .add(broker);
                 }
             }));
-            replicas = signers;
+            replicas = confirmers;
         }
         Map<TopicPartition, Long> ends = progress.erasure().endOffsets();
         List<ErasedReplica> described = new ArrayList<>();
@@ -248,7 +249,7 @@ public final class ErasureRequests {
                     .setBrokerId(broker)
                     .setEndOffset(ends.getOrDefault(partition, Erasure.UNFIXED))
                     .setState(state)
-                    .setSignedMs(receipt.signedMs())
+                    .setSignedMs(receipt.confirmedMs())
                     .setRemovedRecords(receipt.removedRecords())
                     .setReadBytes(receipt.readBytes())
                     .setProblem(state.equals("failing") ? receipt.problem() : null));
@@ -262,7 +263,7 @@ public final class ErasureRequests {
      * @param isOurs null if the broker does not run
      */
     private static String state(Receipt receipt, @Nullable Boolean isOurs) {
-        if (receipt.isSigned()) {
+        if (receipt.isConfirmed()) {
             return "signed";
         }
         return isOurs == null

@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Follows the open erasures of the cluster. In each round it starts the work that is due and takes one step in the store: it pins end
- * offsets, writes this broker's receipts, confirms them when all replicas have one, or ends the erasure when all have confirmed. Without
+ * offsets, writes this broker's receipts, reconfirms them when all replicas have one, or ends the erasure when all have reconfirmed. Without
  * open erasures it has no timer.
  */
 public final class ErasureRunner implements AutoCloseable {
@@ -67,7 +67,7 @@ public final class ErasureRunner implements AutoCloseable {
     private final LogAges ages;
     private final Loop loop;
     private final Map<Uuid, OpenErasure> open = new ConcurrentSkipListMap<>();
-    private final Map<Uuid, Fixing> fixing = new HashMap<>();
+    private final Map<Uuid, Pinning> pinning = new HashMap<>();
     private final Set<Uuid> takenHere = new HashSet<>();
     private final Set<String> erasedTopics = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Cluster cluster;
@@ -82,12 +82,12 @@ public final class ErasureRunner implements AutoCloseable {
     private record Stored(List<OpenErasure> open, Map<String, FinishedErasures> finished) {}
 
     /** The search for the end offsets of one erasure. It runs beside the rounds, because a leader may take seconds to respond. */
-    private static final class Fixing {
+    private static final class Pinning {
         final EndOffsets offsets;
         long nextMs;
         boolean running;
 
-        Fixing(EndOffsets offsets, long nextMs) {
+        Pinning(EndOffsets offsets, long nextMs) {
             this.offsets = offsets;
             this.nextMs = nextMs;
         }
@@ -134,7 +134,7 @@ public final class ErasureRunner implements AutoCloseable {
      */
     private CompletableFuture<Void> fenceEndOffsets() {
         List<CompletableFuture<Void>> raised = open.values().stream()
-                .filter(each -> !each.unfixed().isEmpty())
+                .filter(each -> !each.unpinned().isEmpty())
                 .map(each -> store.raiseVersion(each.progress()))
                 .toList();
         return raised.isEmpty()
@@ -190,7 +190,7 @@ public final class ErasureRunner implements AutoCloseable {
     /** Called when this broker has stored a request, so that it pins the end offsets at once. */
     void onTaken(Uuid id) {
         loop.execute(() -> {
-            Fixing known = fixing.get(id);
+            Pinning known = pinning.get(id);
             if (known == null) {
                 takenHere.add(id);
             } else {
@@ -227,7 +227,7 @@ public final class ErasureRunner implements AutoCloseable {
                         Futures.all(open.values().stream().map(this::step).toList()))
                 .whenComplete((nothing, thrown) -> {
                     inRound = false;
-                    fixing.keySet().retainAll(open.keySet());
+                    pinning.keySet().retainAll(open.keySet());
                     if (thrown != null) {
                         // Mostly another broker has written first.
                         LOG.debug(
@@ -284,21 +284,21 @@ public final class ErasureRunner implements AutoCloseable {
 
     private CompletableFuture<Void> step(OpenErasure erasure) {
         Progress seen = erasure.progress();
-        fixEndOffsets(erasure);
-        // After the progress was read: a confirmation says that the receipts held when all others had signed.
+        pinEndOffsets(erasure);
+        // After the progress was read: a reconfirmation says that the receipts held when all others had confirmed.
         boolean clean = erasure.work(() -> loop.execute(this::wake));
         SortedMap<TopicPartition, Receipt> receipts = erasure.receipts();
         Report stored = seen.report(brokerId);
         if (!receipts.equals(stored.receipts())) {
             return written(store.report(seen, brokerId, new Report(receipts, stored.revision() + 1, -1)));
         }
-        if (!seen.isSignedByAll() || !clean) {
+        if (!seen.isConfirmedByAll() || !clean) {
             return CompletableFuture.completedFuture(null);
         }
-        if (stored.confirms() != seen.revision()) {
+        if (stored.reconfirmedRevision() != seen.revision()) {
             return written(store.report(seen, brokerId, new Report(receipts, stored.revision(), seen.revision())));
         }
-        if (!seen.isConfirmedByAll()) {
+        if (!seen.isReconfirmedByAll()) {
             return CompletableFuture.completedFuture(null);
         }
         return written(store.end(seen, Erasure.State.DONE, rewrites.time().milliseconds()))
@@ -311,25 +311,25 @@ public final class ErasureRunner implements AutoCloseable {
         return loop.adopt(write).whenComplete((nothing, thrown) -> stale = true);
     }
 
-    private void fixEndOffsets(OpenErasure erasure) {
+    private void pinEndOffsets(OpenErasure erasure) {
         Cluster known = requireNonNull(cluster);
         Progress seen = erasure.progress();
         MetadataImage image = known.metadata().image();
-        Fixing search = fixing.computeIfAbsent(
+        Pinning search = pinning.computeIfAbsent(
                 seen.erasure().id(),
-                id -> new Fixing(
+                id -> new Pinning(
                         new EndOffsets(new PartitionOffsets(known.brokers(), known.metadata()::image), loop),
                         loop.nowMs() + (takenHere.remove(id) ? 0 : HEAD_START_MS)));
-        List<TopicPartition> unfixed = erasure.unfixed();
-        if (search.running || loop.nowMs() < search.nextMs || unfixed.isEmpty()) {
+        List<TopicPartition> unpinned = erasure.unpinned();
+        if (search.running || loop.nowMs() < search.nextMs || unpinned.isEmpty()) {
             return;
         }
         search.running = true;
         search.offsets
-                .find(image, unfixed, store.version(seen))
+                .find(image, unpinned, store.version(seen))
                 .thenCompose(found -> found.isEmpty()
                         ? CompletableFuture.completedFuture(null)
-                        : written(store.fixEndOffsets(seen, found)))
+                        : written(store.pinEndOffsets(seen, found)))
                 .whenComplete((nothing, thrown) -> {
                     search.running = false;
                     search.nextMs = loop.nowMs() + ROUND_MS;

@@ -36,9 +36,9 @@ final class LogAges {
     /**
      * The erasures as they were last read from the store.
      *
-     * @param signed the topics of the open erasures that all replicas have signed at some time. These may finish at any moment
+     * @param confirmed the topics of the open erasures that all replicas have confirmed at some time. These may finish at any moment
      */
-    private record Known(Set<Uuid> open, Map<Uuid, List<String>> signed, Map<String, FinishedErasures> finished) {
+    private record Known(Set<Uuid> open, Map<Uuid, List<String>> confirmed, Map<String, FinishedErasures> finished) {
         FinishedErasures finishedOf(UnifiedLog log) {
             return finished.getOrDefault(log.topicPartition().topic(), FinishedErasures.NONE)
                     .of(log.topicId().orElse(Uuid.ZERO_UUID));
@@ -48,8 +48,8 @@ final class LogAges {
             return finishedOf(log).isAnyMissedBy(log.topicPartition().partition(), mark.finished(), mark.further());
         }
 
-        Set<Uuid> signedOf(UnifiedLog log) {
-            return signed.entrySet().stream()
+        Set<Uuid> confirmedOf(UnifiedLog log) {
+            return confirmed.entrySet().stream()
                     .filter(each ->
                             each.getValue().contains(log.topicPartition().topic()))
                     .map(Map.Entry::getKey)
@@ -80,13 +80,14 @@ final class LogAges {
      */
     void update(List<Progress> open, Map<String, FinishedErasures> finished) {
         Known before = known;
-        Map<Uuid, List<String>> signed = new HashMap<>();
+        Map<Uuid, List<String>> confirmed = new HashMap<>();
         open.stream()
-                .filter(each -> each.isSignedByAll()
-                        || before.signed().containsKey(each.erasure().id()))
-                .forEach(each -> signed.put(each.erasure().id(), each.erasure().topicNames()));
-        Known now =
-                new Known(open.stream().map(each -> each.erasure().id()).collect(Collectors.toSet()), signed, finished);
+                .filter(each -> each.isConfirmedByAll()
+                        || before.confirmed().containsKey(each.erasure().id()))
+                .forEach(each ->
+                        confirmed.put(each.erasure().id(), each.erasure().topicNames()));
+        Known now = new Known(
+                open.stream().map(each -> each.erasure().id()).collect(Collectors.toSet()), confirmed, finished);
         known = now;
         behind = false;
         unsure.removeIf(log -> !isMarkOutdated(log));
@@ -104,9 +105,9 @@ final class LogAges {
         if (unsure.contains(log) || log.size() == 0) {
             log.repair().updateErasureMark(mark -> {
                 Known now = known;
-                Set<Uuid> signed = now.signedOf(log);
-                return now.isAnyMissedBy(log, mark) || !mark.further().containsAll(signed)
-                        ? now.renew(log, mark, signed)
+                Set<Uuid> confirmed = now.confirmedOf(log);
+                return now.isAnyMissedBy(log, mark) || !mark.further().containsAll(confirmed)
+                        ? now.renew(log, mark, confirmed)
                         : mark;
             });
             if (wasBehind) {

@@ -42,7 +42,7 @@ final class LogErasure {
             long highWatermark,
             long logEnd,
             long readBytes,
-            long signedMs,
+            long confirmedMs,
             long blockedAtEnd,
             BatchEraser.@Nullable Left left) {
         /** Whether the reason for an incomplete erasure has gone. */
@@ -152,7 +152,7 @@ final class LogErasure {
             return unsigned(left.sentence());
         }
         return held.blockedAtEnd() < 0
-                ? new Receipt(held.signedMs(), removed.get(), held.readBytes(), "")
+                ? new Receipt(held.confirmedMs(), removed.get(), held.readBytes(), "")
                 : unsigned(
                         "The last record of the log has an old format. It can be erased when another record follows it.");
     }

@@ -94,7 +94,7 @@ final class OpenErasure {
     }
 
     /** The partitions that still exist, and have no end offset. */
-    List<TopicPartition> unfixed() {
+    List<TopicPartition> unpinned() {
         View now = view;
         return now.progress().replicas().keySet().stream()
                 .filter(each -> now.ends().getOrDefault(each, 0L) == Erasure.UNFIXED)
@@ -105,7 +105,7 @@ final class OpenErasure {
     boolean concerns(TopicPartition partition) {
         View now = view;
         return now.ends().containsKey(partition)
-                && !now.progress().receipt(partition, brokerId).isSigned();
+                && !now.progress().receipt(partition, brokerId).isConfirmed();
     }
 
     /** Erases a log before it is served. Whatever it has is older than an end offset that is pinned later. */
@@ -210,9 +210,9 @@ final class OpenErasure {
             sweep(BEFORE_RECEIPTS, onWorked);
             return false;
         }
-        // Once more when all have signed, because a replica that was removed meanwhile has left a directory behind.
+        // Once more when all have confirmed, because a replica that was removed meanwhile has left a directory behind.
         Progress progress = progress();
-        return clean && sweep(progress.isSignedByAll() ? progress.revision() : BEFORE_RECEIPTS, onWorked);
+        return clean && sweep(progress.isConfirmedByAll() ? progress.revision() : BEFORE_RECEIPTS, onWorked);
     }
 
     private boolean sweep(long stage, Runnable onWorked) {
@@ -291,7 +291,7 @@ final class OpenErasure {
             return erasure.unsigned("The log or its directory has failed.");
         }
         if (sweptFor == NOT_SWEPT) {
-            // An erasure does not wait for a broker that has signed and then stopped.
+            // An erasure does not wait for a broker that has confirmed and then stopped.
             return erasure.unsigned(sweepProblem);
         }
         // A copy in another directory may have old records. It is erased when it has taken the log's place.
@@ -299,7 +299,7 @@ final class OpenErasure {
             return erasure.unsigned("");
         }
         Receipt receipt = erasure.receipt(log, end);
-        if (receipt.isSigned() && !isMarked(log)) {
+        if (receipt.isConfirmed() && !isMarked(log)) {
             // The erasure could finish, and the log would then count as a restored one.
             MarkFailure failure = markFailures.get(partition);
             return erasure.unsigned(failure == null ? "" : failure.problem());

@@ -51,15 +51,15 @@ class LogAgesTest {
         ages.update(List.copyOf(open.values()), Map.of(TP.topic(), finished));
     }
 
-    private void begin(int erasure, boolean signedByAll) {
+    private void begin(int erasure, boolean confirmedByAll) {
         Erasure request = new Erasure(
                 new Uuid(1, erasure), "User:a", "", 1, List.of(topic(TOPIC_ID, 1)), Erasure.State.OPEN, 0, -1);
-        var replicas = new TreeMap<>(Map.of(TP, signedByAll ? List.<Integer>of() : List.of(1)));
+        var replicas = new TreeMap<>(Map.of(TP, confirmedByAll ? List.<Integer>of() : List.of(1)));
         open.put(erasure, new Progress(request, new TreeMap<>(), replicas, Map.of(), Map.of()));
         read();
     }
 
-    private void sign(int erasure) throws IOException {
+    private void confirm(int erasure) throws IOException {
         begin(erasure, false);
         ages.onErased(logs.log(), new Uuid(1, erasure));
     }
@@ -100,9 +100,9 @@ class LogAgesTest {
         finish(1);
         assertTrue(isOutdatedAfterARestart());
 
-        sign(2);
+        confirm(2);
         finish(2);
-        sign(3);
+        confirm(3);
         assertTrue(isOutdatedAfterARestart());
 
         ages.accept(logs.log());
@@ -115,10 +115,10 @@ class LogAgesTest {
         // Given a backup with only the second erasure
         getRoleAndRecords();
         begin(1, false);
-        sign(2);
+        confirm(2);
         finish(2);
         byte[] backup = Files.readAllBytes(markFile());
-        sign(1);
+        confirm(1);
         finish(1);
         assertFalse(isOutdatedAfterARestart());
 
@@ -132,9 +132,9 @@ class LogAgesTest {
     @Test
     void shouldKeepASmallMarkThroughManyErasuresAndOneThatStaysOpen() throws IOException {
         getRoleAndRecords();
-        sign(100);
+        confirm(100);
         for (int erasure = 1; erasure <= 25; erasure++) {
-            sign(erasure);
+            confirm(erasure);
             finish(erasure);
         }
         finish(100);
@@ -204,7 +204,7 @@ class LogAgesTest {
         getRoleAndRecords();
         FinishedErasures backup = finished;
         for (int erasure = 1; erasure <= 30; erasure++) {
-            sign(erasure);
+            confirm(erasure);
             finish(erasure);
             backup = erasure == 1 ? finished : backup;
         }
@@ -212,7 +212,7 @@ class LogAgesTest {
         // When, then
         finished = backup;
         assertFalse(isOutdatedAfterARestart());
-        sign(31);
+        confirm(31);
         finish(31);
         assertFalse(isOutdatedAfterARestart());
         finish(32);
@@ -222,7 +222,7 @@ class LogAgesTest {
     @Test
     void shouldWriteARemovedMarkAgainAndLoadALogWithADamagedOne() throws IOException {
         getRoleAndRecords();
-        sign(1);
+        confirm(1);
         finish(1);
 
         Files.delete(markFile());

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A broker may stop as soon as it has signed, and the erasure then ends without it. So its receipt must hold by itself. */
+/** A broker may stop as soon as it has confirmed, and the erasure then ends without it. So its receipt must hold by itself. */
 class OpenErasureTest {
     private static final int BROKER = 1;
     private static final long END = 3;
@@ -79,35 +79,35 @@ class OpenErasureTest {
     }
 
     @Test
-    void shouldClearLeftoverDirectoriesBeforeItSigns() throws IOException {
+    void shouldClearLeftoverDirectoriesBeforeItConfirms() throws IOException {
         Path segment = logs.log().logSegments().get(0).logFile();
         Path copy = Files.createDirectory(logs.root.resolve("orders-0.abc-future"));
         Files.copy(segment, copy.resolve(segment.getFileName()));
 
-        assertTrue(round().isSigned());
+        assertTrue(round().isConfirmed());
         assertFalse(logs.isOnDisk("alice"));
     }
 
     @Test
-    void shouldNotSignForRecordsOfADeposedLeaderUntilTheirFilesAreGone() throws IOException {
+    void shouldNotConfirmForRecordsOfADeposedLeaderUntilTheirFilesAreGone() throws IOException {
         // They are older than the request, but lie above the end of the new leader's log.
         logs.append(30, "alice");
         logs.log().updateHighWatermark(END);
-        assertFalse(round().isSigned());
+        assertFalse(round().isConfirmed());
 
         logs.log().truncateTo(END);
 
-        assertTrue(round().isSigned());
+        assertTrue(round().isConfirmed());
         assertFalse(logs.isOnDisk("alice"));
     }
 
     @Test
-    void shouldNotSignBeforeTheLogHasItsMark() throws IOException {
+    void shouldNotConfirmBeforeTheLogHasItsMark() throws IOException {
         Files.createDirectories(logs.log().directory().resolve("erasure.mark.tmp/obstacle"));
 
         Receipt receipt = round();
 
-        assertFalse(receipt.isSigned());
+        assertFalse(receipt.isConfirmed());
         assertTrue(receipt.problem().contains("mark cannot be written"), receipt.problem());
     }
 
@@ -119,12 +119,12 @@ class OpenErasureTest {
 
         erasure.update(progress(END, BROKER));
 
-        assertTrue(round().isSigned());
+        assertTrue(round().isConfirmed());
         assertFalse(logs.log().repair().erasureMark().further().isEmpty());
     }
 
     @Test
-    void shouldSignWhenLaterRecordsAreCommitted() {
+    void shouldConfirmWhenLaterRecordsAreCommitted() {
         logs.append(1, "alice");
         logs.log().updateHighWatermark(END);
         round();
@@ -132,7 +132,7 @@ class OpenErasureTest {
         logs.append(2, "alice");
         logs.log().updateHighWatermark(END + 1);
 
-        assertTrue(round().isSigned());
+        assertTrue(round().isConfirmed());
     }
 
     @Test
@@ -142,7 +142,7 @@ class OpenErasureTest {
         erasure.eraseAtStart(logs.log(), () -> false);
         logs.append(2, "alice");
 
-        // When the end offset is fixed after the partition has moved to another broker
+        // When the end offset is pinned after the partition has moved to another broker
         erasure.update(progress(END + 5, BROKER + 1));
         round();
 
@@ -158,7 +158,7 @@ class OpenErasureTest {
     }
 
     @Test
-    void shouldEraseAroundADamagedBatchAndSignWhenItIsDeleted() throws IOException {
+    void shouldEraseAroundADamagedBatchAndConfirmWhenItIsDeleted() throws IOException {
         // Given a flipped bit in the value of the fourth batch
         logs.append(1, "bob");
         overwrite((int) logs.log().size() - 2, '!');
@@ -172,13 +172,13 @@ class OpenErasureTest {
         // Then
         assertFalse(logs.isOnDisk("alice"));
         assertTrue(logs.isOnDisk("MARK bob"));
-        assertFalse(receipt.isSigned());
+        assertFalse(receipt.isConfirmed());
         assertTrue(receipt.problem().contains("at offset 3 "), receipt.problem());
         assertFalse(erasure.work(() -> {}));
 
         logs.log().maybeIncrementLogStartOffset(20);
         logs.log().deleteOldSegments();
-        assertTrue(round().isSigned());
+        assertTrue(round().isConfirmed());
     }
 
     /** The positions in a header are those of base offset, length, magic, last offset and largest time. */
@@ -198,7 +198,7 @@ class OpenErasureTest {
         Receipt receipt = round();
 
         // Then
-        assertFalse(receipt.isSigned());
+        assertFalse(receipt.isConfirmed());
         assertTrue(receipt.problem().contains("at offset 3 "), receipt.problem());
         assertArrayEquals(before, Files.readAllBytes(damaged));
         Files.write(damaged, new byte[0]);
@@ -218,18 +218,18 @@ class OpenErasureTest {
 
         erasure.eraseAtStart(logs.log(), () -> false);
 
-        assertTrue(round().isSigned());
+        assertTrue(round().isConfirmed());
         assertFalse(logs.isOnDisk("alice"));
     }
 
     @Test
-    void shouldNotSignWhileALeftoverDirectoryCannotBeCleared() throws IOException {
+    void shouldNotConfirmWhileALeftoverDirectoryCannotBeCleared() throws IOException {
         Path stray = Files.createDirectory(logs.root.resolve("orders-0.abc-stray"));
         Files.writeString(stray.resolve("encryption.key"), "damaged");
 
         Receipt receipt = round();
 
-        assertFalse(receipt.isSigned());
+        assertFalse(receipt.isConfirmed());
         assertTrue(receipt.problem().contains("orders-0.abc-stray"), receipt.problem());
     }
 }

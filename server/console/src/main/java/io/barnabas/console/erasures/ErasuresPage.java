@@ -35,7 +35,7 @@ public final class ErasuresPage implements Page {
     private final int brokerId;
     private final Templates templates;
 
-    /** An open erasure with the replicas that have not signed. */
+    /** An open erasure with the replicas that have not confirmed. */
     public record Open(DescribedErasure erasure, List<ReplicaNote> unsigned) {}
 
     /**

@@ -56,7 +56,7 @@ class ErasuresPageTest {
     }
 
     @Test
-    void shouldListOpenErasuresFirstWithTheReplicasThatHaveNotSigned() {
+    void shouldListOpenErasuresFirstWithTheReplicasThatHaveNotConfirmed() {
         // Given
         add("done", "older");
         DescribedErasure open = add("open", "orders")

@@ -22,7 +22,7 @@ final class ErasedKeys {
         this.committedBefore = committedBefore;
     }
 
-    /** Until the end offset is fixed, a replica that starts erases its whole log. */
+    /** Until the end offset is pinned, a replica that starts erases its whole log. */
     boolean mayRemove(Record record) {
         return matches(record, endOffset == Erasure.UNFIXED ? Long.MAX_VALUE : endOffset);
     }

@@ -221,7 +221,7 @@ public final class ErasureRules extends Invariant {
                             .get(broker.id())
                             .receipts()
                             .getOrDefault(history.partition, Erasure.Receipt.NONE)
-                            .isSigned()) {
+                            .isConfirmed()) {
                 start.unsigned()
                         .computeIfAbsent(history, each -> new ArrayList<>())
                         .add(erased);
