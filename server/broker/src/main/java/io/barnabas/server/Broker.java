@@ -343,7 +343,7 @@ public final class Broker {
         ScheduledExecutorService logScheduler = ports.executors().logScheduler();
         // Before the first LeaderAndIsr request.
         ports.logs().setSettledListener(tp -> localBroker.onLogSettled(tp, this::requestLeaderAndIsr));
-        ports.logs().setRoomListener(this::requestLeaderAndIsr);
+        ports.logs().setFreeSpaceListener(this::requestLeaderAndIsr);
         followConfigs(ports.coordination().configStore());
         controller = ports.coordination()
                 .startController(

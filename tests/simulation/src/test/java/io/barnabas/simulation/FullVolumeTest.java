@@ -51,14 +51,14 @@ class FullVolumeTest {
         // Given
         LogManager manager = started();
         AtomicInteger reports = new AtomicInteger();
-        manager.setRoomListener(reports::incrementAndGet);
+        manager.setFreeSpaceListener(reports::incrementAndGet);
         manager.getOrCreateLog(TP, Optional.empty(), true);
         volume.fill(0);
         assertThrows(DiskFullException.class, () -> manager.getOrCreateLog(TP, Optional.of(new Uuid(1, 2)), true));
 
         // When
         volume.makeRoom();
-        manager.lookForRoom();
+        manager.checkFreeSpace();
 
         // Then
         assertEquals(1, reports.get());

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Reads the keys to erase. It refuses input that may have been changed on its way: the brokers would erase another key, and sign
+ * Reads the keys to erase. It refuses input that may have been changed on its way: the brokers would erase another key, and confirm
  * for it. No message contains a key.
  */
 final class RecordKeys {

@@ -41,7 +41,7 @@ public final class Balancer implements AutoCloseable {
     private boolean electAgain;
 
     /** The reason why no broker can be elected, or an empty string. */
-    private volatile String damage = "";
+    private volatile String electionError = "";
 
     private volatile int leader = NO_LEADER;
     private volatile @Nullable ActiveBalancer active;
@@ -153,7 +153,7 @@ public final class Balancer implements AutoCloseable {
     }
 
     private ApiException notLeader() {
-        String why = damage;
+        String why = electionError;
         return why.isEmpty()
                 ? new ApiException(Errors.NOT_CONTROLLER, "This broker does not run the balancer.")
                 : new ApiException(Errors.INVALID_REQUEST, why);
@@ -175,7 +175,7 @@ public final class Balancer implements AutoCloseable {
         loop.adopt(store.elect(current == null ? null : current.stored().term()))
                 .whenComplete((election, thrown) -> {
                     if (thrown == null) {
-                        damage = "";
+                        electionError = "";
                         follow(election.leader(), election.term());
                     } else {
                         onFailure(Futures.cause(thrown));
@@ -195,12 +195,12 @@ public final class Balancer implements AutoCloseable {
         String why = cause instanceof IllegalArgumentException
                 ? "The balancer cannot run until its znode is repaired or deleted: " + cause.getMessage()
                 : "";
-        if (!why.isEmpty() && !why.equals(damage)) {
+        if (!why.isEmpty() && !why.equals(electionError)) {
             LOG.error(why);
         } else {
             LOG.debug("The election of the balancer is repeated: {}", cause.toString());
         }
-        damage = why;
+        electionError = why;
         if (!why.isEmpty()) {
             follow(NO_LEADER, null);
         }

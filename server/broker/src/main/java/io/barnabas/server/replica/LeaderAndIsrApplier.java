@@ -182,7 +182,7 @@ final class LeaderAndIsrApplier {
         if (isNew && logs.isLoading(tp)) {
             waiting.put(tp, new WaitingRoles.Role(controller, topicId, state));
             if (state.leader() == brokerId) {
-                logs.want(tp);
+                logs.prioritize(tp);
             }
             return Errors.NONE;
         }

@@ -81,8 +81,8 @@ public class LogManagerLogs implements PartitionLogs {
     }
 
     @Override
-    public void want(TopicPartition topicPartition) {
-        logManager.loading().want(topicPartition);
+    public void prioritize(TopicPartition topicPartition) {
+        logManager.loading().prioritize(topicPartition);
     }
 
     @Override
@@ -91,8 +91,8 @@ public class LogManagerLogs implements PartitionLogs {
     }
 
     @Override
-    public void setRoomListener(Runnable listener) {
-        logManager.setRoomListener(listener);
+    public void setFreeSpaceListener(Runnable listener) {
+        logManager.setFreeSpaceListener(listener);
         overrides.setRetryListener(listener);
     }
 

@@ -75,7 +75,7 @@ public interface PartitionLogs {
     boolean isLoading(TopicPartition topicPartition);
 
     /** Prioritizes the recovery of this partition's log. */
-    void want(TopicPartition topicPartition);
+    void prioritize(TopicPartition topicPartition);
 
     /**
      * Sets the listener for logs that have finished loading. It is called on any thread. Call once, before the first
@@ -84,7 +84,7 @@ public interface PartitionLogs {
     void setSettledListener(Consumer<TopicPartition> listener);
 
     /** Sets the listener for the moment when logs that were refused can be created. It is called on any thread. Call once. */
-    void setRoomListener(Runnable listener);
+    void setFreeSpaceListener(Runnable listener);
 
     /** Calls the listener for refused logs, because one of them can be created now. */
     void askForRoles();

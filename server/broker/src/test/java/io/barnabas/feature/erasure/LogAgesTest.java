@@ -170,7 +170,7 @@ class LogAgesTest {
     void shouldTrustALogThatWasCreatedBetweenTheRegistrationAndTheNextRead() throws IOException {
         // Given
         int[] askedForRoles = {0};
-        logs.manager.setRoomListener(() -> askedForRoles[0]++);
+        logs.manager.setFreeSpaceListener(() -> askedForRoles[0]++);
         finish(1);
         ages.onRegistered();
         getRoleAndRecords();

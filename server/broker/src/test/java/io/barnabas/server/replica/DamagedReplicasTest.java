@@ -107,14 +107,14 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
     void shouldRefuseToBeInSyncBesideAnotherReplicaAndAskForItsRoleAgain() {
         // Given
         int[] requests = {0};
-        manager.setRoomListener(() -> requests[0]++);
+        manager.setFreeSpaceListener(() -> requests[0]++);
         tell(0, 0, 1);
 
         // When
         assertThrows(ApiException.class, () -> tell(0, 0, 1));
         assertThrows(ApiException.class, () -> tell(1, 0, 1));
         for (int second = 0; second < 8; second++) {
-            manager.lookForRoom();
+            manager.checkFreeSpace();
         }
 
         // Then

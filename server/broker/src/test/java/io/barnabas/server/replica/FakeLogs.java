@@ -63,7 +63,7 @@ final class FakeLogs implements PartitionLogs {
     }
 
     @Override
-    public void want(TopicPartition topicPartition) {
+    public void prioritize(TopicPartition topicPartition) {
         wanted.add(topicPartition);
     }
 
@@ -129,7 +129,7 @@ final class FakeLogs implements PartitionLogs {
     public void setSettledListener(Consumer<TopicPartition> listener) {}
 
     @Override
-    public void setRoomListener(Runnable listener) {}
+    public void setFreeSpaceListener(Runnable listener) {}
 
     @Override
     public void allowCleanShutdown(boolean allowed) {}

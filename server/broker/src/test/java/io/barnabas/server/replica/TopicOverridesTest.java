@@ -191,7 +191,7 @@ class TopicOverridesTest {
         overrides.start(manager::updateTopicConfig);
         LogManagers.start(manager, overrides);
         LogManagerLogs logs = new LogManagerLogs(manager, overrides);
-        logs.setRoomListener(retries::incrementAndGet);
+        logs.setFreeSpaceListener(retries::incrementAndGet);
         return logs;
     }
 

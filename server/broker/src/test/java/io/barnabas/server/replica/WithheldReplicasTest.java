@@ -153,7 +153,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
 
     private int straysAfterACheck(boolean inSync) {
         logs.deleteReplaced(tp -> inSync);
-        manager.lookForRoom();
+        manager.checkFreeSpace();
         return manager.strays().all().size();
     }
 
@@ -189,12 +189,12 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
     void shouldKeepItsLogAndFetchNothingUntilTheLeaderServes() {
         // Given
         int[] askedForRoles = {0};
-        manager.setRoomListener(() -> askedForRoles[0]++);
+        manager.setFreeSpaceListener(() -> askedForRoles[0]++);
 
         // When
         tell(1, 1);
         tell(1, 1);
-        manager.lookForRoom();
+        manager.checkFreeSpace();
 
         // Then
         assertNotServed();
@@ -207,12 +207,12 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
     void shouldAskForTheRoleAgainButNotCountAsRestoredIfTheMarkFindsNoRoom() {
         // Given
         int[] askedForRoles = {0};
-        manager.setRoomListener(() -> askedForRoles[0]++);
+        manager.setFreeSpaceListener(() -> askedForRoles[0]++);
         isDiskFull = true;
 
         // When
         assertEquals(Errors.KAFKA_STORAGE_ERROR, tell(1, 1));
-        manager.lookForRoom();
+        manager.checkFreeSpace();
 
         // Then
         assertFalse(log().repair().isWithheld());

@@ -23,7 +23,7 @@ final class LoadJob {
      * many groups and transactions depend, then the shortest ones. A log that must be erased counts with its whole size,
      * and never as requested: it may take hours.
      */
-    static final Comparator<LoadJob> ORDER = Comparator.comparing((LoadJob job) -> !job.wanted || job.hasWork)
+    static final Comparator<LoadJob> ORDER = Comparator.comparing((LoadJob job) -> !job.prioritized || job.hasWork)
             .thenComparing(job -> !job.isInternal())
             .thenComparingLong(job -> job.unflushedBytes)
             .thenComparing(job -> job.topicPartition.topic())
@@ -43,7 +43,7 @@ final class LoadJob {
     private final LoadHook hook;
 
     /** Whether the log is requested. It may change only while the job is in no queue. */
-    private boolean wanted;
+    private boolean prioritized;
 
     private boolean hasWork;
     private long unflushedBytes;
@@ -71,8 +71,8 @@ final class LoadJob {
     }
 
     /** Marks the log as requested, which gives it priority. */
-    void want() {
-        wanted = true;
+    void prioritize() {
+        prioritized = true;
     }
 
     boolean isCancelled() {

@@ -205,7 +205,7 @@ final class LogDirs {
     }
 
     /** Checks the free space of all volumes, and which stray directories still take some. */
-    void lookForRoom() {
+    void checkFreeSpace() {
         for (LogDir dir : online()) {
             dir.space().look();
             dir.strays().forgetRemoved();

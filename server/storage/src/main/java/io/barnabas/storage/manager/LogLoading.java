@@ -75,9 +75,9 @@ public final class LogLoading {
             longOnes.add(job);
         }
 
-        synchronized void want(LoadJob job) {
+        synchronized void prioritize(LoadJob job) {
             boolean waits = longOnes.remove(job);
-            job.want();
+            job.prioritize();
             if (waits) {
                 longOnes.add(job);
             }
@@ -176,10 +176,10 @@ public final class LogLoading {
     }
 
     /** Gives a requested log priority over the others that wait. */
-    public void want(TopicPartition tp) {
+    public void prioritize(TopicPartition tp) {
         LoadJob job = jobs.get(tp);
         if (job != null) {
-            waiting.get(job.directory()).want(job);
+            waiting.get(job.directory()).prioritize(job);
         }
     }
 

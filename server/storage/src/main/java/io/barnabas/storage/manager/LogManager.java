@@ -69,7 +69,7 @@ public final class LogManager implements AutoCloseable {
     private volatile Consumer<LogDir> logDirFailureListener = dir -> {};
     private volatile Consumer<TopicPartition> settledListener = tp -> {};
 
-    private volatile Runnable roomListener = () -> {};
+    private volatile Runnable freeSpaceListener = () -> {};
     private volatile boolean refusedLogs;
     private volatile boolean logsWaitForDescriptors;
     private volatile LogCleaning cleaning = LogCleaning.NONE;
@@ -107,7 +107,8 @@ public final class LogManager implements AutoCloseable {
         this.keys = new LogKeys(dirs.keys(), configs, loading, strays, copies, this::askForRoles);
         this.tasks = new LogTasks(settings, scheduler, logs.values());
         // Retention may free disk space, so it does not wait for its interval when a disk is full.
-        dirs.all().forEach(dir -> dir.space().setListeners(() -> scheduler.execute(this::cleanupLogs), this::onRoom));
+        dirs.all().forEach(dir -> dir.space()
+                .setListeners(() -> scheduler.execute(this::cleanupLogs), this::onFreeSpace));
         this.flusher = new LogFlusher(settings.limits().unflushedBytes(), environment.pools());
     }
 
@@ -328,7 +329,7 @@ public final class LogManager implements AutoCloseable {
         return dirs.areAllOffline();
     }
 
-    private void onRoom() {
+    private void onFreeSpace() {
         if (refusedLogs) {
             refusedLogs = false;
             askForRoles();
@@ -336,23 +337,23 @@ public final class LogManager implements AutoCloseable {
     }
 
     /** Sets the listener for free disk space or file descriptors after logs could not be created. It must not block. */
-    public void setRoomListener(Runnable listener) {
-        roomListener = listener;
+    public void setFreeSpaceListener(Runnable listener) {
+        freeSpaceListener = listener;
     }
 
     /** Has the controller send all roles again, through the listener for free space. */
     public void askForRoles() {
-        roomListener.run();
+        freeSpaceListener.run();
     }
 
     /** Checks the free space of the volumes, and counts the file descriptors. */
-    public void lookForRoom() {
+    public void checkFreeSpace() {
         environment.descriptors().count();
         if (logsWaitForDescriptors && environment.descriptors().hasRoomForLogs()) {
             logsWaitForDescriptors = false;
             askForRoles();
         }
-        dirs.lookForRoom();
+        dirs.checkFreeSpace();
         dirs.reportGaps(logs.values(), this::askForRoles);
     }
 

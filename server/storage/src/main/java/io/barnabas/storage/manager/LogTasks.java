@@ -18,7 +18,7 @@ final class LogTasks {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
     /** The interval at which the free space is checked and the file descriptors are counted. */
-    private static final long LOOK_FOR_ROOM_MS = 1_000;
+    private static final long FREE_SPACE_CHECK_MS = 1_000;
 
     private final LogManagerSettings settings;
     private final ScheduledExecutorService scheduler;
@@ -47,7 +47,7 @@ final class LogTasks {
         every(settings.flushRecoveryOffsetCheckpointMs(), manager::advanceRecoveryPoints);
         every(settings.flushStartOffsetCheckpointMs(), manager::checkpointLogStartOffsets);
         running.add(scheduler.scheduleWithFixedDelay(
-                manager::lookForRoom, LOOK_FOR_ROOM_MS, LOOK_FOR_ROOM_MS, TimeUnit.MILLISECONDS));
+                manager::checkFreeSpace, FREE_SPACE_CHECK_MS, FREE_SPACE_CHECK_MS, TimeUnit.MILLISECONDS));
         // As in Apache Kafka, the first check follows a whole interval.
         long expiryMs = settings.producerIdExpirationCheckIntervalMs();
         Runnable expire = () -> logs.forEach(log -> guarded(log, UnifiedLog::removeExpiredProducers));

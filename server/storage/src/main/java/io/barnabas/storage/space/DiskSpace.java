@@ -31,7 +31,7 @@ public final class DiskSpace {
     private long blindUntilMs = Long.MIN_VALUE;
     private volatile Room room = Room.UNKNOWN;
     private volatile Runnable onFull = () -> {};
-    private volatile Runnable onRoom = () -> {};
+    private volatile Runnable onFreeSpace = () -> {};
 
     /**
      * Creates the tracker without checking the volume.
@@ -49,7 +49,7 @@ public final class DiskSpace {
     /** Sets the listeners for a full volume and for free space again. They must not block. */
     public void setListeners(Runnable becameFull, Runnable hasRoom) {
         onFull = becameFull;
-        onRoom = hasRoom;
+        onFreeSpace = hasRoom;
     }
 
     /**
@@ -190,6 +190,6 @@ public final class DiskSpace {
                 "Log directory {} has disk space again: {} bytes are free on its volume. Producers can " + "continue",
                 directory,
                 usable);
-        onRoom.run();
+        onFreeSpace.run();
     }
 }

@@ -117,7 +117,7 @@ class EncryptedLogTest {
         ManualScheduler thread = new ManualScheduler();
         new LogRewrites(logs.manager, logs.rewriter, thread, Time.SYSTEM).start();
         List<String> roleRequests = new ArrayList<>();
-        logs.manager.setRoomListener(() -> roleRequests.add("sent"));
+        logs.manager.setFreeSpaceListener(() -> roleRequests.add("sent"));
         thread.periodic.forEach(Runnable::run);
         assertEquals(30, logs.records().size());
         assertEquals(List.of("sent"), roleRequests);

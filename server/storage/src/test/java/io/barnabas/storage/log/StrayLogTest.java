@@ -113,7 +113,7 @@ class StrayLogTest {
         assertEquals(stray, strays().get(0).path());
         assertEquals(List.of(0L, 1L), logs.strayOffsets());
         PlatformFiles.deleteTree(stray);
-        logs.manager.lookForRoom();
+        logs.manager.checkFreeSpace();
         assertEquals(List.of(), strays());
     }
 

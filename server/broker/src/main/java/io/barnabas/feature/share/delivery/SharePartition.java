@@ -85,7 +85,7 @@ public final class SharePartition {
     /** Registers the metrics, and starts the alarm and the watch of the log. Call it once, before any other method. */
     synchronized void start() {
         Gauge inFlight = () -> count(InFlightRecords::size);
-        Gauge givenUp = () -> count(InFlightRecords::givenUpCount);
+        Gauge deadLetters = () -> count(InFlightRecords::pendingDeadLetterCount);
         removeMetrics = services.metrics()
                 .register(
                         key.groupId(),
@@ -94,7 +94,7 @@ public final class SharePartition {
                                 "InFlightMessageCount",
                                 inFlight,
                                 "ArchivingMessageCount",
-                                givenUp,
+                                deadLetters,
                                 "AcquisitionLockTimeoutPerSec",
                                 expiredLocks));
         log.watch().start(this::onLogChange);
@@ -142,26 +142,26 @@ public final class SharePartition {
      * @param minOneBatch whether the first batch may exceed {@code maxBytes}
      * @throws ApiException if the partition cannot be read
      */
-    public synchronized Delivery acquire(AcquireRequest demand, int maxBytes, boolean minOneBatch) {
+    public synchronized Delivery acquire(AcquireRequest request, int maxBytes, boolean minOneBatch) {
         throwIfClosed();
         usedMs = services.nowMs();
         DeliveryLimits limits = limits();
         try {
             records.skip(Long.MIN_VALUE, log.startOffset());
             FetchDataInfo read = log.read(records.nextOffset(limits), maxBytes, minOneBatch);
-            return read == null ? Delivery.NOTHING : acquire(read, demand, limits);
+            return read == null ? Delivery.NOTHING : acquire(read, request, limits);
         } finally {
             afterChange(limits);
         }
     }
 
-    private Delivery acquire(FetchDataInfo read, AcquireRequest demand, DeliveryLimits limits) {
-        Acquisition acquisition = new Acquisition(records, demand, limits, usedMs);
+    private Delivery acquire(FetchDataInfo read, AcquireRequest request, DeliveryLimits limits) {
+        Acquisition acquisition = new Acquisition(records, request, limits, usedMs);
         setAlarm(usedMs + limits.lockMs());
         try {
             return new Delivery(ShareLog.offer(read, acquisition), acquisition.acquired());
         } catch (IOException | CorruptRecordException e) {
-            unlock(demand.owner(), acquisition.acquired());
+            unlock(request.owner(), acquisition.acquired());
             // A segment can be deleted or truncated at any time.
             LOG.warn("Could not read the log for {}. The client will ask again: {}", this, e.toString());
             throw new ApiException(e instanceof IOException ? Errors.KAFKA_STORAGE_ERROR : Errors.CORRUPT_MESSAGE);
@@ -218,7 +218,7 @@ public final class SharePartition {
             writing = true;
             services.execute(this::write);
         }
-        if (!archiving && records.givenUpCount() > 0) {
+        if (!archiving && records.pendingDeadLetterCount() > 0) {
             archiving = true;
             services.execute(this::writeDeadLetters);
         }
@@ -307,16 +307,16 @@ public final class SharePartition {
      */
     private synchronized void writeDeadLetters() {
         if (isOpen()) {
-            List<PendingDeadLetter> givenUp = records.givenUp(MAX_DEAD_LETTERS_PER_WRITE, limits());
+            List<PendingDeadLetter> letters = records.pendingDeadLetters(MAX_DEAD_LETTERS_PER_WRITE, limits());
             stored().thenCompose(nothing -> services.deadLetters()
-                            .write(key.groupId(), log.watch().partition(), givenUp))
-                    .whenCompleteAsync((count, failure) -> onDeadLetters(givenUp, count, failure), services::execute);
+                            .write(key.groupId(), log.watch().partition(), letters))
+                    .whenCompleteAsync((count, failure) -> onDeadLetters(letters, count, failure), services::execute);
         }
     }
 
-    private synchronized void onDeadLetters(List<PendingDeadLetter> givenUp, Integer written, Throwable failure) {
+    private synchronized void onDeadLetters(List<PendingDeadLetter> letters, Integer written, Throwable failure) {
         if (failure == null) {
-            records.archive(givenUp.subList(0, written));
+            records.archive(letters.subList(0, written));
             archiving = false;
             deadLetterFailures = 0;
             afterChange(limits());
@@ -325,7 +325,7 @@ public final class SharePartition {
             LOG.warn(
                     "Could not write the dead letter of {} at offset {}. The record stays in flight. Trying again in {} ms: {}",
                     this,
-                    givenUp.get(0).offset(),
+                    letters.get(0).offset(),
                     backoffMs,
                     Futures.cause(failure).toString());
             services.schedule(this::writeDeadLetters, backoffMs);

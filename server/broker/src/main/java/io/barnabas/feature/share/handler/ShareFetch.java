@@ -158,9 +158,9 @@ final class ShareFetch implements WaitingFetches.Fetch {
         for (PartitionResult result : results) {
             if (isReadable(result) && recordsLeft > 0 && (bytes == 0 || bytes < maxBytes)) {
                 boolean isExact = request.shareAcquireMode() == RECORD_LIMIT;
-                AcquireRequest demand = new AcquireRequest(session, (int) recordsLeft, isExact, request.batchSize());
+                AcquireRequest acquire = new AcquireRequest(session, (int) recordsLeft, isExact, request.batchSize());
                 try {
-                    result.delivery = result.partition.acquire(demand, maxBytes - bytes, bytes == 0);
+                    result.delivery = result.partition.acquire(acquire, maxBytes - bytes, bytes == 0);
                 } catch (ApiException e) {
                     fail(result, e);
                 }

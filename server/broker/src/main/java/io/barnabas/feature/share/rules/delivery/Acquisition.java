@@ -15,7 +15,7 @@ public final class Acquisition {
     static final int MAX_EXCESS = 10_000;
 
     private final InFlightRecords records;
-    private final AcquireRequest demand;
+    private final AcquireRequest request;
     private final long deadlineMs;
     private final long firstNewOffset;
     private final long stopOffset;
@@ -26,14 +26,14 @@ public final class Acquisition {
     /** The number of new records that may still be put in flight. */
     private long room;
 
-    public Acquisition(InFlightRecords records, AcquireRequest demand, DeliveryLimits limits, long nowMs) {
+    public Acquisition(InFlightRecords records, AcquireRequest request, DeliveryLimits limits, long nowMs) {
         this.records = records;
-        this.demand = demand;
+        this.request = request;
         this.deadlineMs = nowMs + limits.lockMs();
         this.firstNewOffset = records.endOffset();
         this.stopOffset = stopOffset(records, limits.maxDeliveries());
         this.position = records.nextOffset(limits);
-        this.wanted = demand.maxRecords();
+        this.wanted = request.maxRecords();
         this.room = limits.maxInFlight() - records.size();
     }
 
@@ -74,7 +74,7 @@ public final class Acquisition {
     public boolean offer(long from, long to) {
         skipTo(from);
         long wantedBefore = wanted;
-        int excess = demand.isExact() ? 0 : MAX_EXCESS;
+        int excess = request.isExact() ? 0 : MAX_EXCESS;
         for (Run<RecordStatus> run : records.between(position, Math.min(to, stopOffset))) {
             long length = run.value().isAvailable() ? Math.min(run.length(), wanted + excess) : 0;
             if (run.from() >= firstNewOffset) {
@@ -91,11 +91,11 @@ public final class Acquisition {
     }
 
     private void lock(long from, long to, int deliveryCount) {
-        records.lock(from, to, deliveryCount, demand.owner(), deadlineMs);
+        records.lock(from, to, deliveryCount, request.owner(), deadlineMs);
         long first = from;
         if (!acquired.isEmpty()) {
             StateBatch last = acquired.get(acquired.size() - 1);
-            boolean isFull = !demand.isExact() && from - last.firstOffset() >= demand.rangeSize();
+            boolean isFull = !request.isExact() && from - last.firstOffset() >= request.rangeSize();
             if (last.lastOffset() + 1 == from && last.deliveryCount() == deliveryCount && !isFull) {
                 first = acquired.remove(acquired.size() - 1).firstOffset();
             }

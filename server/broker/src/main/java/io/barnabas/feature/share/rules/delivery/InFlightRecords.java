@@ -206,7 +206,7 @@ public final class InFlightRecords {
      * The records that wait for their dead letters, in ascending order. The store does not know why a record was given up, so a new
      * leader takes a rejected last delivery for a failed one.
      */
-    public List<PendingDeadLetter> givenUp(int maxRecords, DeliveryLimits limits) {
+    public List<PendingDeadLetter> pendingDeadLetters(int maxRecords, DeliveryLimits limits) {
         List<PendingDeadLetter> found = new ArrayList<>();
         for (Run<RecordStatus> run : inFlight()) {
             RecordStatus status = run.value();
@@ -221,7 +221,7 @@ public final class InFlightRecords {
     }
 
     /** The number of records that wait for their dead letters. */
-    public long givenUpCount() {
+    public long pendingDeadLetterCount() {
         return inFlight().stream()
                 .filter(run -> run.value().state() == DeliveryState.ARCHIVING)
                 .mapToLong(Run::length)

@@ -87,8 +87,8 @@ class DeliveryModelTest {
     }
 
     private void acquire(String member) {
-        AcquireRequest demand = new AcquireRequest(member, 1 + random.nextInt(20), random.nextBoolean(), 5);
-        Acquisition acquisition = new Acquisition(records, demand, LIMITS, 0);
+        AcquireRequest request = new AcquireRequest(member, 1 + random.nextInt(20), random.nextBoolean(), 5);
+        Acquisition acquisition = new Acquisition(records, request, LIMITS, 0);
         for (int i = 0; i < batches.size() && acquisition.wantsMore(); i++) {
             acquisition.offer(batches.get(i)[0], batches.get(i)[1]);
         }
@@ -110,7 +110,7 @@ class DeliveryModelTest {
                 records.unlock(range.firstOffset(), range.lastOffset() + 1, member);
             }
         }
-        assertTrue(!demand.isExact() || count <= demand.maxRecords());
+        assertTrue(!request.isExact() || count <= request.maxRecords());
     }
 
     private void acknowledge(String member) {

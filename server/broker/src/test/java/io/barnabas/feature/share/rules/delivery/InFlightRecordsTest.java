@@ -22,8 +22,8 @@ class InFlightRecordsTest {
     private DeliveryLimits limits = new DeliveryLimits(5, 2000, 1000, true, false);
     private long[][] batches = {{0, 10}, {10, 20}, {20, 30}, {30, 40}, {40, 50}, {50, 60}};
 
-    private String acquire(AcquireRequest demand) {
-        Acquisition acquisition = new Acquisition(records, demand, limits, 0);
+    private String acquire(AcquireRequest request) {
+        Acquisition acquisition = new Acquisition(records, request, limits, 0);
         for (int i = 0; i < batches.length && acquisition.wantsMore(); i++) {
             acquisition.offer(batches[i][0], batches[i][1]);
         }
