@@ -1,6 +1,9 @@
 package io.barnabas.sql.format;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NumericNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
@@ -75,7 +78,12 @@ public final class RowWriter {
         Row fields = toRow.apply(fields(row));
         ObjectNode key = JsonNodeFactory.instance.objectNode();
         for (int column : keyColumns) {
-            key.set(format.row().getFields().get(column).getName(), RowToJson.value(fields.getField(column)));
+            JsonNode value = RowToJson.value(fields.getField(column));
+            // A later run finds another type in the target, such as DOUBLE for the DECIMAL 10.50.
+            if (value instanceof NumericNode number && !number.isNaN()) {
+                value = DecimalNode.valueOf(number.decimalValue().stripTrailingZeros());
+            }
+            key.set(format.row().getFields().get(column).getName(), value);
         }
         return RowToJson.text(key).getBytes(StandardCharsets.UTF_8);
     }

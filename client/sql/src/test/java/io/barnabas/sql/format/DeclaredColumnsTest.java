@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.table.types.logical.utils.LogicalTypeParser;
 import org.junit.jupiter.api.Test;
@@ -119,5 +121,23 @@ class DeclaredColumnsTest {
         declare("d STRING");
         assertEquals("{'d':'+10000-01-01'}", topic.json(value));
         assertFalse(RowWriter.canWrite(topic.format()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"DECIMAL(10, 2) | 10.5", "DOUBLE | 10.5", "DECIMAL(10, 2) | 100", "DOUBLE | 100", "INT | 100"})
+    void shouldWriteTheSameKeyForEachTypeOfNumber(String type, String number) throws IOException {
+        // Given
+        declare("v " + type);
+        RowData row = topic.read(add("{'v':" + number + "}"));
+        TopicFormat format = topic.format();
+
+        // When
+        byte[] key =
+                new RowWriter(format, data -> SampleTopic.external(format, data), topic::byId).key(row, new int[] {0});
+
+        // Then
+        assertEquals("{\"v\":" + number + "}", new String(key, StandardCharsets.UTF_8));
     }
 }
