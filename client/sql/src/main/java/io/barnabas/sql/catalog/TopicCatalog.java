@@ -274,7 +274,13 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
             throw new CatalogException("The format of a table can be 'json' or 'avro', not '" + format + "'");
         }
         if (!hasRecords(topic)) {
-            declare(topic, row, "avro".equals(format));
+            // The records will have the schema of the subject. As JSON, all of them would be skipped.
+            TopicFormat ofSubject = format == null ? format(topic) : null;
+            if (ofSubject == null) {
+                declare(topic, row, "avro".equals(format));
+            } else {
+                declare(topic, ofSubject.withColumns(row));
+            }
             return;
         }
         if (format != null && !format.equalsIgnoreCase(format(topic).kind().name())) {
@@ -288,12 +294,14 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
 
     /** Creates a topic, or gives columns to an empty one. */
     public void declare(String topic, RowType row, boolean avro) {
-        TopicFormat format;
         try {
-            format = avro ? TopicFormat.declared(row, topic, settings.registry()) : TopicFormat.declared(row);
+            declare(topic, avro ? TopicFormat.declared(row, topic, settings.registry()) : TopicFormat.declared(row));
         } catch (IOException e) {
             throw new UnreadableTopicException(topic, e);
         }
+    }
+
+    private void declare(String topic, TopicFormat format) {
         if (!names().contains(topic)) {
             topics.create(topic);
         }

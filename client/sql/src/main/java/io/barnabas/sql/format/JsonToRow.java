@@ -119,7 +119,12 @@ final class JsonToRow {
     }
 
     private static TimestampData timestamp(LogicalType type, JsonNode value) {
-        TimestampData time = TimeText.read(value.asText());
+        TimestampData time = value.isNumber()
+                ? TimeForm.read(
+                        value.isIntegralNumber() && value.canConvertToLong()
+                                ? (Object) value.longValue()
+                                : (Object) value.doubleValue())
+                : TimeText.read(value.asText());
         long nanosPerUnit = (long) Math.pow(10, TimestampType.MAX_PRECISION - LogicalTypeChecks.getPrecision(type));
         return time != null && time.toInstant().get(ChronoField.NANO_OF_SECOND) % nanosPerUnit == 0 ? time : null;
     }

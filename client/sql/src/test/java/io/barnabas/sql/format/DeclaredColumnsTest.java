@@ -45,6 +45,8 @@ class DeclaredColumnsTest {
             DOUBLE | '-Infinity' | '-Infinity'
             FLOAT | 'NaN' | 'NaN'
             TIMESTAMP(0) | '1969-12-31 23:59:59.000' | '1969-12-31T23:59:59'
+            TIMESTAMP_LTZ(3) | 1767225600123 | '2026-01-01T00:00:00.123Z'
+            TIMESTAMP_LTZ(3) | 1767225600.5 | '2026-01-01T00:00:00.500Z'
             """)
     void shouldReadAValueExactly(String type, String value, String shown) throws IOException {
         declare("v " + type);
@@ -75,6 +77,8 @@ class DeclaredColumnsTest {
             DATE | '2026-02-30'
             TIME(3) | '12:00:00.0001'
             TIMESTAMP(3) | '2026-01-01 00:00:00.0001'
+            TIMESTAMP(3) | 1767225600000001
+            TIMESTAMP(3) | 0
             ARRAY<ROW<n BIGINT>> | [{'n':0.5}]
             MAP<STRING, BIGINT> | {'k':0.5}
             """)
