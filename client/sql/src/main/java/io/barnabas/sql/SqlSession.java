@@ -38,6 +38,8 @@ final class SqlSession implements AutoCloseable {
     private static final Pattern CREATE_AS = Pattern.compile(
             "\\bCREATE\\s+TABLE\\s+(`[^`]+`|\\w+).*\\bAS[\\s(]+(?:SELECT|WITH|VALUES|TABLE)\\b",
             Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+    private static final Pattern CREATE_VIEW =
+            Pattern.compile("\\bCREATE\\s+(?:TEMPORARY\\s+)?VIEW\\b", Pattern.CASE_INSENSITIVE);
     private static final Pattern TARGET =
             Pattern.compile("\\bINSERT\\s+INTO\\s+(`[^`]+`|\\w+)", Pattern.CASE_INSENSITIVE);
     private static final Pattern SINK = Pattern.compile("^LogicalSink\\(", Pattern.MULTILINE);
@@ -107,6 +109,8 @@ final class SqlSession implements AutoCloseable {
         catalog.setJob(isOfJob ? job.next() : null);
         if (isOfJob) {
             catalog.restoreFormats(job.formats());
+        } else if (job != null && CREATE_VIEW.matcher(statement).find()) {
+            catalog.restoreFormats(job.formatsForViews());
         }
         catalog.setTargets(TARGET.matcher(statement)
                 .results()

@@ -87,14 +87,16 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
         return new HashMap<>(formats);
     }
 
-    /** Uses these formats until {@link #refresh}, instead of samples, unless a declaration has other columns. */
+    /** Uses these formats until {@link #refresh}, instead of samples. Declarations still decide on the columns. */
     public void restoreFormats(Map<String, TopicFormat> earlier) {
         restored.putAll(earlier);
         earlier.forEach((topic, format) -> {
-            if (!declared.containsKey(topic)
-                    || (format != null
-                            && format.row().equals(declared.get(topic).row()))) {
-                formats.put(topic, format);
+            TopicFormat columns = declared.get(topic);
+            if (format != null) {
+                TopicFormat current = format.withMoreSettings(settings.client());
+                formats.put(topic, columns == null ? current : current.withColumns(columns.row()));
+            } else if (columns == null) {
+                formats.put(topic, null);
             }
         });
     }

@@ -3,10 +3,13 @@ package io.barnabas.sql.format;
 import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
+import io.barnabas.schema.serde.MessageIndexes;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.apache.avro.Schema;
 import org.apache.flink.table.types.logical.DecimalType;
@@ -105,6 +108,17 @@ public record TopicFormat(
             return new TopicFormat(read, declared, schema, message).withDeclaredTime();
         }
         return new TopicFormat(read, new RowType(fields), schema, message, time, timeDigits);
+    }
+
+    /** The same values, with those settings of {@link MessageIndexes} that this format does not have yet. */
+    public TopicFormat withMoreSettings(Map<String, String> settings) {
+        if (message == null) {
+            return this;
+        }
+        Map<String, String> all = new HashMap<>(settings);
+        all.putAll(message.finder().settings());
+        return new TopicFormat(
+                kind, row, schema, new ProtobufMessage(message.indexes(), new MessageIndexes(all)), time, timeDigits);
     }
 
     TopicFormat withDeclaredTime() {

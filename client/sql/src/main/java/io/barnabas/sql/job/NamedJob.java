@@ -70,8 +70,21 @@ public final class NamedJob {
 
     /** The formats that the topics had when the next INSERT first ran. */
     public Map<String, TopicFormat> formats() {
+        return formats(started.size() + 1);
+    }
+
+    /** The same for all further INSERT statements, because each of them may use a view. */
+    public Map<String, TopicFormat> formatsForViews() {
+        Map<String, TopicFormat> all = new HashMap<>();
+        for (int number = started.size() + 1; Files.exists(folder.resolve(String.valueOf(number))); number++) {
+            formats(number).forEach(all::putIfAbsent);
+        }
+        return all;
+    }
+
+    private Map<String, TopicFormat> formats(int number) {
         try {
-            Definition first = Definition.read(Path.of(next().folder()));
+            Definition first = Definition.read(folder.resolve(String.valueOf(number)));
             return first == null ? Map.of() : first.formats();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.sql.connector.ConnectorSettings;
 import io.barnabas.sql.format.Registry;
+import io.barnabas.sql.format.TopicFormat;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -172,6 +173,23 @@ class TopicCatalogTest {
 
         // Then
         assertTrue(schema("prices").contains("`price` DOUBLE"), schema("prices"));
+    }
+
+    @Test
+    void shouldRestoreTheFormatOfADeclaredTopicThatRetentionHasEmptied() throws Exception {
+        // Given: the format has a ts that the declaration leaves out
+        topics.add("prices", "{\"price\": 10, \"ts\": 1767225600000}");
+        createPrices(Map.of(), Column.physical("price", DataTypes.DOUBLE()));
+        assertTrue(catalog.hasColumns("prices"));
+        Map<String, TopicFormat> first = catalog.formats();
+
+        // When
+        topics.values.get("prices").clear();
+        catalog.refresh();
+        catalog.restoreFormats(first);
+
+        // Then
+        assertEquals(first, catalog.formats());
     }
 
     @Test

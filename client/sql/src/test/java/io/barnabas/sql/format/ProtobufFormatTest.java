@@ -143,8 +143,11 @@ class ProtobufFormatTest {
 
         // Then
         assertThrows(UnfitValueException.class, () -> topic.read(either));
+        TopicFormat ofJob = topic.format();
         topic.settings.put("protobuf.message.0.1", "Order.Payment");
         assertEquals("{'paid':50}", topic.json(either));
+        TopicFormat resumed = ofJob.withMoreSettings(topic.settings);
+        assertEquals(50, resumed.newReader(topic::byId).read(either).getInt(0));
     }
 
     @Test
