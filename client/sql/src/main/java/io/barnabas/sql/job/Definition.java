@@ -1,23 +1,48 @@
 package io.barnabas.sql.job;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.barnabas.sql.format.TopicFormat;
 import java.io.IOException;
-import java.io.Serializable;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
-import org.apache.flink.util.InstantiationUtil;
+import org.apache.flink.table.types.logical.RowType;
+import org.apache.flink.table.types.logical.utils.LogicalTypeParser;
 
 /**
- * The facts about an INSERT that must stay the same for its checkpoints to be valid.
+ * The facts about an INSERT that must stay the same for its checkpoints to be valid. Later versions must read its file, which
+ * has the names of these components and those of {@link TopicFormat}.
  *
  * @param plan Flink's plan, which includes views and options, with the types of the columns and the time zone
  * @param formats by topic, with null for an empty one. A later sample of the records could have other columns.
  * @param topicIds by topic
  */
-record Definition(String plan, Map<String, TopicFormat> formats, Map<String, String> topicIds) implements Serializable {
-    private static final String FILE = "definition";
+record Definition(String plan, Map<String, TopicFormat> formats, Map<String, String> topicIds) {
+    private static final String FILE = "definition.json";
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .registerModule(new SimpleModule()
+                    .addSerializer(RowType.class, new JsonSerializer<>() {
+                        @Override
+                        public void serialize(RowType row, JsonGenerator out, SerializerProvider provider)
+                                throws IOException {
+                            out.writeString(row.asSerializableString());
+                        }
+                    })
+                    .addDeserializer(RowType.class, new JsonDeserializer<>() {
+                        @Override
+                        public RowType deserialize(JsonParser in, DeserializationContext context) throws IOException {
+                            return (RowType) LogicalTypeParser.parse(in.getText(), Definition.class.getClassLoader());
+                        }
+                    }));
 
     /** Returns null if the folder has none. */
     static Definition read(Path folder) throws IOException {
@@ -26,15 +51,26 @@ record Definition(String plan, Map<String, TopicFormat> formats, Map<String, Str
             return null;
         }
         try {
-            return InstantiationUtil.deserializeObject(Files.readAllBytes(file), Definition.class.getClassLoader());
-        } catch (IOException | ClassNotFoundException e) {
+            return JSON.readValue(file.toFile(), Definition.class);
+        } catch (IOException e) {
             throw new IOException("Cannot read " + file + ": " + e);
         }
     }
 
+    /** Writes the file durably, with the folders of the INSERT and of the job. */
     void write(Path folder) throws IOException {
         Path next = Files.createDirectories(folder).resolve(FILE + ".new");
-        Files.write(next, InstantiationUtil.serializeObject(this));
+        JSON.writeValue(next.toFile(), this);
+        flush(next);
         Files.move(next, folder.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+        flush(folder);
+        flush(folder.resolve(".."));
+        flush(folder.resolve("../.."));
+    }
+
+    private static void flush(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
     }
 }

@@ -135,11 +135,14 @@ public final class NamedJob {
     private void begin(CommitTopic commits, String plan, Map<String, TopicFormat> formats) throws IOException {
         Map<String, String> ids = commits.ids(formats.keySet());
         String id = commits.create();
-        if (id == null) {
+        if (id == null && commits.lastCheckpoint() == null) {
+            throw new IllegalStateException(title() + " was started before, but has written nothing. Unless it runs"
+                    + " elsewhere, delete the topic " + next().commitTopic() + " and run the job again");
+        } else if (id == null) {
             throw refusal("it has run before, or runs elsewhere, and its checkpoints are not in " + next().folder());
         }
         ids.put(next().commitTopic(), id);
-        new Definition(plan, new HashMap<>(formats), ids).write(Path.of(next().folder()));
+        new Definition(plan, formats, ids).write(Path.of(next().folder()));
     }
 
     private void check(Definition first, String plan, CommitTopic commits) {

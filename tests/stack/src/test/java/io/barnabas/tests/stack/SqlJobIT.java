@@ -182,6 +182,12 @@ class SqlJobIT {
         second.terminate();
         assertEquals(1, second.err().size(), second::transcript);
 
+        // When: a command has crashed between creating its topic and writing its folder
+        create("_sql-job.crashed.1", 1);
+
+        // Then
+        refused("delete the topic _sql-job.crashed.1", sql("--job", "crashed", "--job-dir", work.toString(), FILTER));
+
         // When: retention deletes records that the job has not read
         order();
         order();
