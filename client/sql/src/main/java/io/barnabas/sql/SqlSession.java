@@ -188,6 +188,10 @@ final class SqlSession implements AutoCloseable {
             // The transactions of several targets would not commit together.
             throw new IllegalArgumentException("A job cannot run a statement set. Write separate INSERT statements");
         }
+        if (!plan.contains("TableSourceScan(")) {
+            // Flink keeps no checkpoint of a statement that has ended, so each run would write its rows.
+            throw new IllegalArgumentException("An INSERT of a job must read a topic. Run this one without --job");
+        }
         Configuration ofJob = job.start(plan, catalog.formats());
         // Settings of the table environment would stay in this one, and later statements would restore the same
         // checkpoint.
@@ -203,7 +207,13 @@ final class SqlSession implements AutoCloseable {
     /** The catalog cannot tell CREATE TABLE AS from a declaration, which it accepts for a topic with records. */
     private void refuseSecondCopy(String statement) {
         Matcher target = CREATE_AS.matcher(statement);
-        if (target.find() && catalog.hasRecords(target.group(1).replace("`", ""))) {
+        if (!target.find()) {
+            return;
+        }
+        if (job != null) {
+            throw new IllegalArgumentException("CREATE TABLE AS cannot resume. Use INSERT INTO in a job");
+        }
+        if (catalog.hasRecords(target.group(1).replace("`", ""))) {
             throw new IllegalArgumentException(
                     "The topic " + target.group(1) + " already has records. Use INSERT INTO to add to them");
         }

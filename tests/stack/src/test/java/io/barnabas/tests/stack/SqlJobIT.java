@@ -177,6 +177,8 @@ class SqlJobIT {
         refused("old copy", job("old", FILTER));
         refused("has run before", job("empty", FILTER));
         refused("has changed", job("old", FILTER.replace("> 2", "> 3")));
+        refused("must read a topic", job("values", "INSERT INTO big VALUES (1, 3)"));
+        refused("cannot resume", job("copy", "CREATE TABLE copy AS SELECT id FROM orders"));
         refused("has no key", sql("INSERT INTO sums SELECT SUM(amount) AS owes FROM orders GROUP BY customer"));
         orderUntilCurrent(second, List.of("big"));
         second.terminate();
