@@ -3,8 +3,10 @@ package io.barnabas.sql.connector;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.flink.api.common.eventtime.WatermarkGeneratorSupplier;
@@ -30,6 +32,7 @@ final class LiveReader
                 ConsumerRecord<byte[], byte[]>, RowData, KafkaPartitionSplit, LiveReader.Partition> {
     private final WatermarkGeneratorSupplier<RowData> watermarks;
     private final Duration emptyFor;
+    private final Set<String> splitIds = new HashSet<>();
     /** Whether this task has waited long enough for partitions. A cluster can have more tasks than partitions. */
     private volatile boolean mayBeIdle;
 
@@ -78,6 +81,18 @@ final class LiveReader
             rows.clear();
             partition.offset.setCurrentOffset(record.offset() + 1);
         }
+    }
+
+    /** Flink assigns a new partition twice if two searches for partitions follow each other closely, as after an outage. */
+    @Override
+    public void addSplits(List<KafkaPartitionSplit> splits) {
+        List<KafkaPartitionSplit> added = new ArrayList<>();
+        for (KafkaPartitionSplit split : splits) {
+            if (splitIds.add(split.splitId())) {
+                added.add(split);
+            }
+        }
+        super.addSplits(added);
     }
 
     @Override

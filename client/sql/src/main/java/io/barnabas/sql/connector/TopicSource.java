@@ -104,6 +104,12 @@ final class TopicSource implements ScanTableSource, SupportsReadingMetadata, Sup
 
     private KafkaSource<RowData> source(RecordReader reader) {
         Properties client = new Properties();
+        if (!settings.bounded()) {
+            // After Flink's 5 minutes, the windows of a new partition's first events would have ended.
+            client.setProperty("partition.discovery.interval.ms", "5000");
+            // Flink ends the statement if a search for partitions times out in an outage.
+            client.setProperty("default.api.timeout.ms", String.valueOf(Integer.MAX_VALUE));
+        }
         client.putAll(consumerSettings());
         KafkaSourceBuilder<RowData> builder = KafkaSource.<RowData>builder()
                 .setTopics(topic)
