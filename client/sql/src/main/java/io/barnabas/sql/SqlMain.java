@@ -80,7 +80,12 @@ public final class SqlMain extends BaseCommand {
         return options.job == null
                 ? null
                 : new NamedJob(
-                        options.job, options.jobDir, options.clientSettings(), options.skipDeleted, err::println);
+                        options.job,
+                        options.jobDir,
+                        options.clientSettings(),
+                        options.skipDeleted,
+                        options.skipUnfit,
+                        err::println);
     }
 
     @Override

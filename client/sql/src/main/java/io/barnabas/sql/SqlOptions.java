@@ -76,6 +76,11 @@ final class SqlOptions {
             description = "Let a job go on although records were deleted before it read them.")
     boolean skipDeleted;
 
+    @Option(
+            names = "--skip-unfit",
+            description = "Let a job skip and count the records with a value that does not fit its column.")
+    boolean skipUnfit;
+
     @Heading("Output")
     @Option(names = "--json", description = "Print JSON also on a terminal.")
     boolean json;
@@ -131,8 +136,8 @@ final class SqlOptions {
         if (job != null && (untilNow || flink != null)) {
             throw new UsageException("The option --job does not work with --until-now or --flink.");
         }
-        if (job == null && skipDeleted) {
-            throw new UsageException("The option --skip-deleted needs --job.");
+        if (job == null && (skipDeleted || skipUnfit)) {
+            throw new UsageException("The options --skip-deleted and --skip-unfit need --job.");
         }
     }
 

@@ -26,6 +26,7 @@ import org.apache.flink.util.CloseableIterator;
 /** Runs statements one after the other and prints their results. */
 final class StatementRunner {
     private static final long REFRESH_MS = 100;
+    private static final long REPORT_SECONDS = 10;
     private static final long CANCEL_LIMIT_SECONDS = 5;
 
     private final SqlSession session;
@@ -207,6 +208,10 @@ final class StatementRunner {
             last.finish();
         }
         LateEvents.print();
+        printSkipped();
+    }
+
+    private synchronized void printSkipped() {
         SkippedRecords.takeAll()
                 .forEach((topic, skipped) -> err.println("Skipped records of " + topic + ": " + skipped.records()
                         + ". The first has " + skipped.first() + "."));
@@ -223,10 +228,16 @@ final class StatementRunner {
 
     /** Waits until all INSERT statements have ended, or one has failed. Most of them run until the process ends. */
     void awaitInserts() throws ExecutionException, InterruptedException {
-        while (!inserts.isEmpty()) {
-            CompletableFuture.anyOf(inserts.toArray(CompletableFuture<?>[]::new))
-                    .get();
-            inserts.removeIf(insert -> insert.isDone() && !insert.isCompletedExceptionally());
+        ScheduledFuture<?> reports =
+                refresher.scheduleWithFixedDelay(this::printSkipped, REPORT_SECONDS, REPORT_SECONDS, TimeUnit.SECONDS);
+        try {
+            while (!inserts.isEmpty()) {
+                CompletableFuture.anyOf(inserts.toArray(CompletableFuture<?>[]::new))
+                        .get();
+                inserts.removeIf(insert -> insert.isDone() && !insert.isCompletedExceptionally());
+            }
+        } finally {
+            reports.cancel(false);
         }
         finish();
     }

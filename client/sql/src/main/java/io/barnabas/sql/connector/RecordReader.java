@@ -29,6 +29,7 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
     private final TopicFormat format;
     private final List<RecordColumn> recordColumns;
     private final Registry registry;
+    private final JobSettings job;
     private final TypeInformation<RowData> type;
 
     private transient ValueReader values;
@@ -36,12 +37,20 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
     private transient RowData.FieldGetter[] fields;
     private transient Counter skipped;
 
-    /** @param recordColumns they follow those of the value */
+    /**
+     * @param recordColumns they follow those of the value
+     * @param job null unless the statement is an INSERT of a named job
+     */
     RecordReader(
-            TopicFormat format, List<RecordColumn> recordColumns, Registry registry, TypeInformation<RowData> type) {
+            TopicFormat format,
+            List<RecordColumn> recordColumns,
+            Registry registry,
+            JobSettings job,
+            TypeInformation<RowData> type) {
         this.format = format;
         this.recordColumns = List.copyOf(recordColumns);
         this.registry = registry;
+        this.job = job;
         this.type = type;
     }
 
@@ -71,15 +80,26 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
             byte[] value = format.kind() == TopicFormat.Kind.TEXT ? record.value() : SchemaHeader.value(record);
             row = row(record, values.read(value));
         } catch (UnfitValueException e) {
+            if (job != null && job.skipsUnfit()) {
+                skip(record, e.problem());
+                return;
+            }
+            String reason = job == null
+                    ? e.getMessage()
+                    : e.problem() + ". To resume without such records, add --skip-unfit. Other types need a new job,"
+                            + " which writes all results again";
             throw new UnfitValueException(
-                    "The record at " + place(record) + " of " + record.topic() + " cannot be read. " + e.getMessage());
+                    "The record at " + place(record) + " of " + record.topic() + " cannot be read. " + reason);
         } catch (IOException e) {
-            skipped.inc();
-            String place = place(record) + ": " + e.getMessage();
-            SkippedRecords.add(record.topic(), new SkippedRecords.Skipped(1, place));
+            skip(record, e.getMessage());
             return;
         }
         out.collect(row);
+    }
+
+    private void skip(ConsumerRecord<?, ?> record, String reason) {
+        skipped.inc();
+        SkippedRecords.add(record.topic(), new SkippedRecords.Skipped(1, place(record) + ": " + reason));
     }
 
     private static String place(ConsumerRecord<?, ?> record) {

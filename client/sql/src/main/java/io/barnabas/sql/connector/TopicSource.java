@@ -67,8 +67,8 @@ final class TopicSource implements ScanTableSource, SupportsReadingMetadata, Sup
 
     @Override
     public ScanRuntimeProvider getScanRuntimeProvider(ScanContext context) {
-        RecordReader reader =
-                new RecordReader(format, recordColumns, settings.registry(), context.createTypeInformation(type));
+        RecordReader reader = new RecordReader(
+                format, recordColumns, settings.registry(), settings.job(), context.createTypeInformation(type));
         return new DataStreamScanProvider() {
             @Override
             public DataStream<RowData> produceDataStream(

@@ -12,14 +12,27 @@ import org.apache.flink.table.types.logical.LogicalType;
 public final class UnfitValueException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
+    private final String problem;
+
     public UnfitValueException(String message) {
-        super(message);
+        this(message, "");
+    }
+
+    private UnfitValueException(String problem, String declaration) {
+        super(problem + declaration);
+        this.problem = problem;
+    }
+
+    /** The message without the advice to declare other columns, which a job cannot follow. */
+    public String problem() {
+        return problem;
     }
 
     /** @param type that of the column, or of the part of it that has the value */
     public static UnfitValueException of(String value, String column, LogicalType type) {
-        return new UnfitValueException("The value " + value + " in the column " + column + " does not fit the type "
-                + type.asSummaryString() + ". Declare the columns that you need with CREATE TABLE before the statement,"
-                + " with a wider type for this one. STRING fits every value");
+        return new UnfitValueException(
+                "The value " + value + " in the column " + column + " does not fit the type " + type.asSummaryString(),
+                ". Declare the columns that you need with CREATE TABLE before the statement,"
+                        + " with a wider type for this one. STRING fits every value");
     }
 }

@@ -37,6 +37,7 @@ public final class NamedJob {
     private final Path folder;
     private final Map<String, String> client;
     private final boolean skipsDeleted;
+    private final boolean skipsUnfit;
     private final Consumer<String> notices;
     /** Held until the process ends. */
     private final FileChannel lock;
@@ -47,12 +48,19 @@ public final class NamedJob {
      * @param jobs the folder that has a folder for each job
      * @throws IOException if another command runs the job
      */
-    public NamedJob(String name, Path jobs, Map<String, String> client, boolean skipsDeleted, Consumer<String> notices)
+    public NamedJob(
+            String name,
+            Path jobs,
+            Map<String, String> client,
+            boolean skipsDeleted,
+            boolean skipsUnfit,
+            Consumer<String> notices)
             throws IOException {
         this.name = name;
         this.folder = Files.createDirectories(jobs.resolve(name).toAbsolutePath());
         this.client = client;
         this.skipsDeleted = skipsDeleted;
+        this.skipsUnfit = skipsUnfit;
         this.notices = notices;
         lock = FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (lock.tryLock() == null) {
@@ -65,7 +73,7 @@ public final class NamedJob {
     public JobSettings next() {
         String number = String.valueOf(started.size() + 1);
         return new JobSettings(
-                "_sql-job." + name + '.' + number, folder.resolve(number).toString(), skipsDeleted);
+                "_sql-job." + name + '.' + number, folder.resolve(number).toString(), skipsDeleted, skipsUnfit);
     }
 
     /** The formats that the topics had when the next INSERT first ran. */

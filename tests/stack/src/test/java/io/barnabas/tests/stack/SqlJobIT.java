@@ -27,6 +27,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -212,6 +213,56 @@ class SqlJobIT {
         refused("the topic orders was deleted", job("jobs", FILTER));
     }
 
+    @Test
+    void shouldGoOnAfterABadRecordANewPartitionAndRetention() throws Exception {
+        // Given
+        String statements =
+                "CREATE TABLE orders (id INT, amount INT); CREATE VIEW few AS SELECT * FROM orders WHERE id < 1;"
+                        + "CREATE VIEW sent AS SELECT parcel FROM parcels;"
+                        + "INSERT INTO big SELECT id FROM few; INSERT INTO shipped SELECT parcel FROM sent WHERE parcel < 1";
+        RunningProcess first = job("jobs", statements);
+        awaitValues(first, "big", "{'id':0}");
+        awaitValues(first, "shipped", "{'parcel':0}");
+
+        // When
+        producer.send(new ProducerRecord<>("orders", 0, null, json("{'id':-1,'amount':0.5}")))
+                .get();
+        producer.send(new ProducerRecord<>("orders", 0, null, json("{'id':-2}")))
+                .get();
+
+        // Then
+        refused("add --skip-unfit", first);
+
+        // When
+        admin.deleteRecords(Map.of(new TopicPartition("parcels", 0), RecordsToDelete.beforeOffset(-1)))
+                .all()
+                .get();
+        RunningProcess second = job("jobs", "--skip-unfit", "--skip-deleted", statements);
+
+        // Then
+        awaitValues(second, "big", "{'id':0}", "{'id':-2}");
+        second.awaitLine("Skipped records of orders: 1.", LIMIT);
+
+        // When
+        admin.createPartitions(Map.of("orders", NewPartitions.increaseTo(3)))
+                .all()
+                .get();
+        producer.send(new ProducerRecord<>("orders", 2, null, json("{'id':-3}")))
+                .get();
+
+        // Then
+        awaitValues(second, "big", "{'id':0}", "{'id':-2}", "{'id':-3}");
+    }
+
+    private void awaitValues(RunningProcess job, String target, String... values) {
+        List<String> expected = Stream.of(values).map(SqlJobIT::json).sorted().toList();
+        Await.until(
+                "the results",
+                LIMIT,
+                () -> poll(job) && actual().get(target).equals(expected),
+                () -> actual() + job.transcript());
+    }
+
     /** Mostly hits the time between a checkpoint and its commit. The next run aborts that transaction, as its timeout would. */
     private void killAtCheckpoint(RunningProcess job) {
         Set<File> before = checkpoints();
@@ -363,8 +414,10 @@ class SqlJobIT {
                 .get();
     }
 
-    private RunningProcess job(String folder, String statements) {
-        return sql("--job", "report", "--job-dir", work.resolve(folder).toString(), "--max-delay", "1", statements);
+    private RunningProcess job(String folder, String... arguments) {
+        Stream<String> options =
+                Stream.of("--job", "report", "--job-dir", work.resolve(folder).toString(), "--max-delay", "1");
+        return sql(Stream.concat(options, Stream.of(arguments)).toArray(String[]::new));
     }
 
     private RunningProcess sql(String... arguments) {
