@@ -28,7 +28,11 @@ import org.apache.flink.table.api.ValidationException;
 import org.apache.flink.table.api.bridge.java.StreamTableEnvironment;
 import org.apache.flink.table.api.config.TableConfigOptions;
 import org.apache.flink.table.api.config.TableConfigOptions.ColumnExpansionStrategy;
+import org.apache.flink.table.types.logical.CharType;
+import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.RowType;
+import org.apache.flink.table.types.logical.VarCharType;
+import org.apache.flink.table.types.logical.utils.LogicalTypeDuplicator;
 
 /** Plans and starts statements. */
 final class SqlSession implements AutoCloseable {
@@ -243,7 +247,14 @@ final class SqlSession implements AutoCloseable {
                                 + " needs a name for each column. Name the results of functions with AS, such as COUNT(*) AS total");
             }
         }
-        catalog.declare(topic, row, false);
+        // The literal '' has the type CHAR(0), which a job cannot store.
+        LogicalType columns = row.accept(new LogicalTypeDuplicator() {
+            @Override
+            public LogicalType visit(CharType type) {
+                return type.getLength() == 0 ? VarCharType.STRING_TYPE : type;
+            }
+        });
+        catalog.declare(topic, (RowType) columns, false);
     }
 
     @Override

@@ -219,10 +219,10 @@ class SqlJobIT {
         String statements =
                 "CREATE TABLE orders (id INT, amount INT); CREATE VIEW few AS SELECT * FROM orders WHERE id < 1;"
                         + "CREATE VIEW sent AS SELECT parcel FROM parcels;"
-                        + "INSERT INTO big SELECT id FROM few; INSERT INTO shipped SELECT parcel FROM sent WHERE parcel < 1";
+                        + "INSERT INTO big SELECT id FROM few; INSERT INTO shipped SELECT parcel, '' AS note FROM sent WHERE parcel < 1";
         RunningProcess first = job("jobs", statements);
         awaitValues(first, "big", "{'id':0}");
-        awaitValues(first, "shipped", "{'parcel':0}");
+        awaitValues(first, "shipped", "{'parcel':0,'note':''}");
 
         // When
         producer.send(new ProducerRecord<>("orders", 0, null, json("{'id':-1,'amount':0.5}")))
