@@ -16,6 +16,7 @@ import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +61,8 @@ final class SqlErrors {
                         + ". Retention may have deleted them. To go on with the oldest records, add --skip-deleted");
             } else if (cause instanceof InvalidProducerEpochException || cause instanceof ProducerFencedException) {
                 return "The job's transaction has timed out, or another command runs the job. Run it again to resume";
+            } else if (cause instanceof UnknownTopicOrPartitionException) {
+                return "A topic of the statement no longer exists";
             } else if (cause instanceof NoSuchFileException file) {
                 return "The file " + file.getFile() + " does not exist";
             }
