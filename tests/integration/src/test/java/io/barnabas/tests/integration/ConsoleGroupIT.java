@@ -130,7 +130,7 @@ class ConsoleGroupIT {
             consumer.signal(signal);
 
             assertEquals(signal.equals("INT") ? SIGINT_EXIT : SIGTERM_EXIT, consumer.awaitExit(LIMIT));
-            assertEquals(List.of("Processed a total of 3 messages"), consumer.err());
+            assertEquals(List.of("Processed a total of 3 messages"), consumer.consumerErr());
             produce(topic, 0, "4");
             RunningProcess next = ran("--topic", topic, "--group", signal, "--from-beginning", "--max-messages", "1");
             assertEquals(List.of("4"), next.out(), next.transcript());

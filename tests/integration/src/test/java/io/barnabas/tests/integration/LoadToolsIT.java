@@ -82,7 +82,7 @@ class LoadToolsIT {
         assertEquals(0, consumed.awaitExit(LIMIT), consumed.transcript());
         assertEquals(CONSUMER_HEADER, consumed.out().get(0), consumed.transcript());
         assertEquals("20000", CONSUMER_TOTAL.matcher(consumed.out().get(1)).replaceAll("$1"), consumed.transcript());
-        assertEquals(List.of(), consumed.err());
+        assertEquals(List.of(), consumed.consumerErr());
     }
 
     @Test

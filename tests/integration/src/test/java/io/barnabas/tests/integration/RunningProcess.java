@@ -140,6 +140,13 @@ public final class RunningProcess implements AutoCloseable {
         }
     }
 
+    /** Standard error without the hint that a consumer prints if the brokers need over 3 seconds to create the offsets topic. */
+    public List<String> consumerErr() {
+        return err().stream()
+                .filter(line -> !line.contains("still has no coordinator"))
+                .toList();
+    }
+
     public boolean said(String text) {
         return out().stream().anyMatch(line -> line.contains(text))
                 || err().stream().anyMatch(line -> line.contains(text));

@@ -69,7 +69,7 @@ class ToolsIT {
                 "--property",
                 "print.offset=true");
         assertSays(consumed, 0, List.of("Offset:0\ta\tone", "Offset:1\tb\ttwo", "Offset:2\tc\tthree"));
-        assertEquals(List.of("Processed a total of 3 messages"), consumed.err());
+        assertEquals(List.of("Processed a total of 3 messages"), consumed.consumerErr());
     }
 
     @Test
