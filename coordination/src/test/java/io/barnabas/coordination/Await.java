@@ -22,7 +22,7 @@ public final class Await {
     }
 
     /** Lets other threads run for about this long. Use it to vary the timing, not to wait for a condition. */
-    public static void pause(int ms) {
+    public static void backOff(int ms) {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(ms));
     }
 

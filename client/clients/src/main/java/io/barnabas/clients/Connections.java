@@ -25,7 +25,7 @@ final class Connections {
     private static final long SILENCE_MS = 30_000;
 
     /** The shortest pause after a refused login. Another attempt at once would fail as well. */
-    private static final long REFUSED_PAUSE_MS = 100;
+    private static final long REFUSED_BACKOFF_MS = 100;
 
     /** Ids from here on are second connections to brokers that also have a connection under their own id. */
     private static final int COORDINATOR_IDS = Integer.MAX_VALUE / 2;
@@ -180,7 +180,7 @@ final class Connections {
         everConnected = true;
         History history = history(connection.node().id());
         history.refusal = refusal;
-        history.nextAttemptMs = Math.max(history.nextAttemptMs, nowMs + REFUSED_PAUSE_MS);
+        history.nextAttemptMs = Math.max(history.nextAttemptMs, nowMs + REFUSED_BACKOFF_MS);
     }
 
     /** Why the node refused the last login. Null if it did not, or if it can be tried again. */

@@ -33,7 +33,7 @@ final class BrokerProgress {
     /**
      * The shortest interval between writes. Every broker sees every change, so without it each change would cost ZooKeeper one write per broker.
      */
-    private static final long PAUSE_MS = 1_000;
+    private static final long MIN_WRITE_INTERVAL_MS = 1_000;
 
     /**
      * The limit of the disk's lead over the znode that still counts as a restore. Each counter begins at a random number. So a disk that is further ahead has another counter: it was copied from another
@@ -134,11 +134,11 @@ final class BrokerProgress {
                     if (thrown != null) {
                         LOG.debug("Could not count a change. The next one makes up for it", Futures.cause(thrown));
                     }
-                    disk.schedule(() -> afterPause(covered), PAUSE_MS, TimeUnit.MILLISECONDS);
+                    disk.schedule(() -> afterInterval(covered), MIN_WRITE_INTERVAL_MS, TimeUnit.MILLISECONDS);
                 });
     }
 
-    private void afterPause(int covered) {
+    private void afterInterval(int covered) {
         if (unwritten.addAndGet(-covered) > 0) {
             write();
         }

@@ -69,7 +69,7 @@ import org.slf4j.LoggerFactory;
 public final class StoreClusterCoordination implements ClusterCoordination {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.KafkaServer");
     private static final int START_TIMEOUT_S = 60;
-    private static final long REREGISTER_PAUSE_MS = 1_000;
+    private static final long REREGISTER_BACKOFF_MS = 1_000;
     private static final int MAX_NOTIFICATIONS = 60;
     private static final long NOTIFICATION_BACKOFF_S = 5;
 
@@ -160,7 +160,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
                 LOG.warn(
                         "Could not announce the changed listeners, retrying: {}",
                         Futures.cause(thrown).getMessage());
-                timer.schedule(this::updateRegistration, REREGISTER_PAUSE_MS, TimeUnit.MILLISECONDS);
+                timer.schedule(this::updateRegistration, REREGISTER_BACKOFF_MS, TimeUnit.MILLISECONDS);
             }
         });
     }
@@ -393,7 +393,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
                     current.id(),
                     Futures.cause(thrown).getMessage());
             if (!closed) {
-                timer.schedule(() -> reregister(sessionId), REREGISTER_PAUSE_MS, TimeUnit.MILLISECONDS);
+                timer.schedule(() -> reregister(sessionId), REREGISTER_BACKOFF_MS, TimeUnit.MILLISECONDS);
             }
         });
     }

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  */
 final class LogEndQueries {
     private static final short VERSION = 4;
-    private static final long PAUSE_MS = 200;
+    private static final long BACKOFF_MS = 200;
 
     /**
      * The time-out of one round of requests. A broker that hangs delays the partitions of the others for this long.
@@ -74,7 +74,7 @@ final class LogEndQueries {
         if (asking) {
             ask(replicas, reports -> {
                 term.submit(new ControllerEvent.LogsReported(reports, overdue(reports)));
-                term.executeLater(this::askCandidates, PAUSE_MS);
+                term.executeLater(this::askCandidates, BACKOFF_MS);
             });
         }
     }
@@ -123,7 +123,7 @@ final class LogEndQueries {
             } else if (late.isDone()) {
                 result.complete(withSilentReplicas(replicas.keySet(), reports));
             } else {
-                term.executeLater(() -> askOnline(replicas.keySet(), late, result), PAUSE_MS);
+                term.executeLater(() -> askOnline(replicas.keySet(), late, result), BACKOFF_MS);
             }
         });
     }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class ZooKeeperConnector {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.zookeeper.ZooKeeperClient");
     private static final int PROBE_TIMEOUT_MS = 2_000;
-    private static final int PROBE_PAUSE_MS = 250;
+    private static final int PROBE_BACKOFF_MS = 250;
 
     static final String COMMAND_ADVICE = "Check host and port, and whether ZooKeeper runs.";
 
@@ -144,7 +144,7 @@ public final class ZooKeeperConnector {
             long now = System.nanoTime();
             lastHopeNanos = finding.patienceMs() == Finding.NO_LIMIT ? now : lastHopeNanos;
             boolean hopeless = now - lastHopeNanos > TimeUnit.MILLISECONDS.toNanos(finding.patienceMs());
-            if (hopeless || remainingMs() <= PROBE_PAUSE_MS) {
+            if (hopeless || remainingMs() <= PROBE_BACKOFF_MS) {
                 throw unreachable(finding.text(USUAL_ADVICE));
             }
             if (!waitingTold) {
@@ -154,14 +154,14 @@ public final class ZooKeeperConnector {
                         finding.reason(),
                         TimeUnit.MILLISECONDS.toSeconds(remainingMs()));
             }
-            pause();
+            backOff();
         }
     }
 
-    private void pause() {
+    private void backOff() {
         try {
             // The latch is never counted down. It provides a timed wait that an interrupt ends.
-            new CountDownLatch(1).await(PROBE_PAUSE_MS, TimeUnit.MILLISECONDS);
+            new CountDownLatch(1).await(PROBE_BACKOFF_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw unreachable("interrupted.");

@@ -57,7 +57,7 @@ final class ZooKeeperSession implements AutoCloseable {
 
     private static final int CLOSE_WAIT_MS = 1_000;
     private static final int RETRY_MS = 1_000;
-    private static final int PROBE_PAUSE_MS = 2_000;
+    private static final int PROBE_BACKOFF_MS = 2_000;
 
     private static final String NO_CONNECTION = "No connection to ZooKeeper.";
 
@@ -429,7 +429,7 @@ final class ZooKeeperSession implements AutoCloseable {
     /** Probes the servers from time to time until there is a connection. The caller holds the lock. */
     private void probeLater(Optional<String> last) {
         probing = true;
-        CompletableFuture.delayedExecutor(PROBE_PAUSE_MS, TimeUnit.MILLISECONDS, task -> {
+        CompletableFuture.delayedExecutor(PROBE_BACKOFF_MS, TimeUnit.MILLISECONDS, task -> {
                     Thread thread = new Thread(task, "zookeeper-outage");
                     thread.setDaemon(true);
                     thread.start();

@@ -83,7 +83,7 @@ class CoordinationFaultsTest {
                 admin.deleteTopics(List.of(topic));
             }
             checkEpochs(lives, "seed " + seed + ", step " + step);
-            Await.pause(random.nextInt(6));
+            Await.backOff(random.nextInt(6));
         }
         stores.forEach(InMemoryMetadataStore::reconnect);
 

@@ -28,7 +28,7 @@ class ChangeFollowerTest {
             CompletableFuture.failedFuture(new IllegalStateException("unreadable"));
 
     private final Queue<Runnable> retries = new ArrayDeque<>();
-    private final List<Long> pausesMs = new ArrayList<>();
+    private final List<Long> backoffsMs = new ArrayList<>();
     private final List<String> applied = new ArrayList<>();
     private final Metrics metrics = new Metrics();
     private long nowMs = 5;
@@ -53,7 +53,7 @@ class ChangeFollowerTest {
         @Override
         public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
             retries.add(task);
-            pausesMs.add(unit.toMillis(delay));
+            backoffsMs.add(unit.toMillis(delay));
             return null;
         }
     };
@@ -143,7 +143,7 @@ class ChangeFollowerTest {
 
         // Then
         assertEquals(List.of("while away", "later"), applied);
-        assertEquals(List.of(1_000L, 2_000L, 4_000L, 8_000L, 16_000L, 30_000L, 30_000L), pausesMs);
+        assertEquals(List.of(1_000L, 2_000L, 4_000L, 8_000L, 16_000L, 30_000L, 30_000L), backoffsMs);
         assertEquals(60L, ageMs());
 
         // When

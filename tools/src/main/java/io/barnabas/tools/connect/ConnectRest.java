@@ -25,7 +25,7 @@ final class ConnectRest {
     private static final RestClient CLIENT =
             new RestClient(null, true, new RestClient.Limits(90_000, 90_000, 32 << 20));
     private static final int ATTEMPTS = 50;
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final URI address;
 
@@ -60,7 +60,7 @@ final class ConnectRest {
     Answer send(String method, String path, Object body) throws IOException {
         Answer answer = sendOnce(method, path, body);
         for (int i = 1; i < ATTEMPTS && answer.status() == HttpURLConnection.HTTP_CONFLICT; i++) {
-            LockSupport.parkNanos(PAUSE_NANOS);
+            LockSupport.parkNanos(BACKOFF_NANOS);
             answer = sendOnce(method, path, body);
         }
         return answer;

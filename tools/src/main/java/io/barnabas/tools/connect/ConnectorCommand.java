@@ -32,7 +32,7 @@ import picocli.CommandLine.ParentCommand;
         })
 public final class ConnectorCommand extends BaseCommand {
     private static final long START_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(60);
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final String FAILED = "FAILED";
     private static final String RUNNING = "RUNNING";
     private static final String CAUSE = "Caused by: ";
@@ -138,7 +138,7 @@ public final class ConnectorCommand extends BaseCommand {
             if (state.equals(FAILED) || state.equals(RUNNING) && hasTasks || System.nanoTime() > deadline) {
                 return answer.body();
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
+            LockSupport.parkNanos(BACKOFF_NANOS);
         }
     }
 

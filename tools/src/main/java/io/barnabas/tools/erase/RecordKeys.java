@@ -22,7 +22,7 @@ import java.util.function.Function;
 
 /**
  * Reads the keys to erase. It refuses input that may have been changed on its way: the brokers would erase another key, and confirm
- * for it. No message contains a key.
+ * the erasure. No message contains a key.
  */
 final class RecordKeys {
     private static final int MAX_FILE_BYTES = 32 << 20;

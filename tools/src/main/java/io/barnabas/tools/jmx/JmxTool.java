@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
         })
 public final class JmxTool extends Tool {
     private static final long PATIENCE_MS = 10_000;
-    private static final long RETRY_PAUSE_MS = 100;
+    private static final long RETRY_BACKOFF_MS = 100;
 
     @Heading("Connection")
     @Option(
@@ -164,7 +164,7 @@ public final class JmxTool extends Tool {
                 if (oneTime || intervalMs < 0) {
                     return SUCCESS;
                 }
-                pause(intervalMs);
+                sleep(intervalMs);
                 values = query.read();
             }
         }
@@ -200,7 +200,7 @@ public final class JmxTool extends Tool {
                             "Could not connect to JMX url " + url + " after " + PATIENCE_MS + " ms: " + e.getMessage(),
                             "start the broker with JMX_PORT set, and use this port in --jmx-url.");
                 }
-                pause(RETRY_PAUSE_MS);
+                sleep(RETRY_BACKOFF_MS);
             }
         }
     }
@@ -226,12 +226,12 @@ public final class JmxTool extends Tool {
                         + String.join(
                                 ", ", missing.stream().map(ObjectName::toString).toList()));
             }
-            pause(RETRY_PAUSE_MS);
+            sleep(RETRY_BACKOFF_MS);
             missing = query.missing();
         }
     }
 
-    private static void pause(long ms) {
+    private static void sleep(long ms) {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(ms));
     }
 

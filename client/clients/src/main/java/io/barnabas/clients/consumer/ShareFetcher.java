@@ -42,7 +42,7 @@ final class ShareFetcher<K, V> {
 
     private int turn;
     private int emptyFetches;
-    private long pausedUntilMs = Long.MIN_VALUE;
+    private long backoffUntilMs = Long.MIN_VALUE;
     private RuntimeException failure;
 
     ShareFetcher(
@@ -80,7 +80,7 @@ final class ShareFetcher<K, V> {
         Map<Node, Map<TopicPartition, Uuid>> byLeader = assignedByLeader();
         sessions.keySet().retainAll(byLeader.keySet());
         List<Node> ready = byLeader.keySet().stream().filter(client::ready).toList();
-        if (ready.isEmpty() || client.nowMs() < pausedUntilMs) {
+        if (ready.isEmpty() || client.nowMs() < backoffUntilMs) {
             round();
             return ConsumerRecords.empty();
         }
@@ -143,7 +143,7 @@ final class ShareFetcher<K, V> {
     /** A fatal error is thrown by the next fetch, because other partitions may have acquired records. */
     private void onError(String source, ApiException error) {
         metadata.requestUpdate();
-        pausedUntilMs = client.nowMs() + config.retryBackoff().initialMs();
+        backoffUntilMs = client.nowMs() + config.retryBackoff().initialMs();
         if (error.error() == Errors.UNKNOWN_SERVER_ERROR) {
             // Brokers also answer this while the group's state of a partition is not initialized.
             log.warn(LOGGER, "The fetch from " + source + " failed and is retried: " + error.getMessage());

@@ -132,7 +132,7 @@ public final class Loop implements Executor {
         }
     }
 
-    public CompletableFuture<Void> pause(long ms) {
+    public CompletableFuture<Void> delay(long ms) {
         CompletableFuture<Void> over = new CompletableFuture<>();
         schedule(() -> over.complete(null), Math.max(0, ms));
         return over;

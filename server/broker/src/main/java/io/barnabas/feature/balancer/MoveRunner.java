@@ -250,7 +250,7 @@ final class MoveRunner implements Survey.Own {
                     name -> !requireNonNull(states.get(name)).assignment().isBeingReassigned());
             return stored.change(state -> state.withMoves(moves()))
                     .thenCompose(nothing -> throttles.reconcile(MoveRunner.this::writeRate, reassigned))
-                    .thenCompose(changed -> loop.pause(changed && !starts.isEmpty() ? THROTTLE_LEAD_MS : 0))
+                    .thenCompose(changed -> loop.delay(changed && !starts.isEmpty() ? THROTTLE_LEAD_MS : 0))
                     .thenCompose(nothing -> moveBetweenDirs())
                     .thenCompose(nothing -> reassign())
                     .thenCompose(nothing -> calls.electPreferred(elections))

@@ -38,7 +38,7 @@ final class WriteRates {
         if (measurement == null || measurement.isDone()) {
             boolean recent = !rates.isEmpty() && loop.nowMs() - sampledMs < memoryMs;
             measurement = (recent ? CompletableFuture.<Void>completedFuture(null) : begin())
-                    .thenCompose(nothing -> loop.pause(sampledMs + MIN_SPAN_MS - loop.nowMs()))
+                    .thenCompose(nothing -> loop.delay(sampledMs + MIN_SPAN_MS - loop.nowMs()))
                     .thenCompose(nothing -> sample());
         }
         return measurement;

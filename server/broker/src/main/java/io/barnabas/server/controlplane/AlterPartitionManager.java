@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AlterPartitionManager implements InSyncReplicas {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.DefaultAlterPartitionManager");
-    private static final long RETRY_PAUSE_MS = 50;
+    private static final long RETRY_BACKOFF_MS = 50;
     /** The time-out of a request. After this time the request is created again from the current proposals. */
     private static final long TIMEOUT_MS = 60_000;
 
@@ -167,7 +167,7 @@ public final class AlterPartitionManager implements InSyncReplicas {
                     inFlight = false;
                     maybeSend();
                 },
-                RETRY_PAUSE_MS,
+                RETRY_BACKOFF_MS,
                 TimeUnit.MILLISECONDS);
     }
 }

@@ -78,7 +78,7 @@ public final class ControlledShutdown {
                     return;
                 }
                 if (remaining > 0) {
-                    pause(settings.retryBackoffMs());
+                    backOff(settings.retryBackoffMs());
                     if (finder.isAlone()) {
                         LOG.info("{} No other broker can take over the leaderships of this broker", id);
                         return;
@@ -140,7 +140,7 @@ public final class ControlledShutdown {
     }
 
     /** Waits for the backoff. It ends early if all other brokers have stopped, as in the shutdown of a whole cluster. */
-    private void pause(long ms) throws InterruptedException {
+    private void backOff(long ms) throws InterruptedException {
         long endNs = time.nanoseconds() + TimeUnit.MILLISECONDS.toNanos(ms);
         CountDownLatch never = new CountDownLatch(1);
         for (long left = ms; left > 0 && !finder.isAlone(); left = leftMs(endNs)) {

@@ -30,7 +30,7 @@ final class ControllerBrokerQueue {
     static final int MAX_QUEUED = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger("kafka.controller.RequestSendThread");
-    private static final long RETRY_PAUSE_MS = 100;
+    private static final long RETRY_BACKOFF_MS = 100;
 
     private final int controllerId;
     private final EndPoint endPoint;
@@ -161,7 +161,7 @@ final class ControllerBrokerQueue {
                             busy = false;
                             next();
                         },
-                        RETRY_PAUSE_MS,
+                        RETRY_BACKOFF_MS,
                         TimeUnit.MILLISECONDS);
     }
 

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LinkToController implements ControllerLink, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.NodeToControllerRequestThread");
-    private static final long RETRY_PAUSE_MS = 50;
+    private static final long RETRY_BACKOFF_MS = 50;
     private static final int MAX_CALLS = 1_000;
 
     private final int brokerId;
@@ -218,7 +218,7 @@ public final class LinkToController implements ControllerLink, AutoCloseable {
 
     private void again(Call call) {
         if (calls.contains(call)) {
-            executor.schedule(() -> attempt(call), RETRY_PAUSE_MS, TimeUnit.MILLISECONDS);
+            executor.schedule(() -> attempt(call), RETRY_BACKOFF_MS, TimeUnit.MILLISECONDS);
         }
     }
 

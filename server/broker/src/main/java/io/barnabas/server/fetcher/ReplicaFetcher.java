@@ -36,18 +36,18 @@ import java.util.function.LongSupplier;
  *
  * <pre>
  *   IDLE -- something is wanted --&gt; ASKING (Fetch, or a question before it) -- answer --&gt; APPLYING -- all applied --&gt; IDLE
- *                                     +-- no answer --&gt; PAUSED -- some time, or told of a role --&gt; IDLE
+ *                                     +-- no answer --&gt; BACKING_OFF -- some time, or told of a role --&gt; IDLE
  * </pre>
  */
 final class ReplicaFetcher {
     /** The first backoff, which doubles with each failure. It is short, because a leader that has just moved is often ready in a moment. */
-    static final int FIRST_PAUSE_MS = 20;
+    static final int FIRST_BACKOFF_MS = 20;
 
     private enum Activity {
         IDLE,
         ASKING,
         APPLYING,
-        PAUSED,
+        BACKING_OFF,
         CLOSED
     }
 
@@ -74,7 +74,7 @@ final class ReplicaFetcher {
     private Activity activity = Activity.IDLE;
     private Runnable releaseAnswer;
     private int failures;
-    private int pauses;
+    private int backoffs;
 
     /**
      * @param diskThreads where the appends of its partitions wait for the disk; null if they do not wait
@@ -143,8 +143,8 @@ final class ReplicaFetcher {
     /** Ends the fetcher's backoff, because the leader may be back. */
     void wake() {
         command(() -> {
-            if (activity == Activity.PAUSED) {
-                pauses++;
+            if (activity == Activity.BACKING_OFF) {
+                backoffs++;
                 activity = Activity.IDLE;
             }
         });
@@ -188,9 +188,9 @@ final class ReplicaFetcher {
             questions.remove(before);
         }
         log.added(partition);
-        if (activity == Activity.PAUSED) {
+        if (activity == Activity.BACKING_OFF) {
             // A new role arrived. The controller may know that the leader is back, so the pause ends.
-            pauses++;
+            backoffs++;
             activity = Activity.IDLE;
         }
         settle(partition);
@@ -265,7 +265,7 @@ final class ReplicaFetcher {
         @Override
         public void onFailure(LinkException failure) {
             session.onFailure();
-            pauseAfter(failure);
+            backOffAfter(failure);
         }
     }
 
@@ -282,7 +282,7 @@ final class ReplicaFetcher {
         @Override
         public void onFailure(LinkException failure) {
             session.onFailure();
-            pauseAfter(failure);
+            backOffAfter(failure);
         }
 
         @Override
@@ -398,7 +398,7 @@ final class ReplicaFetcher {
             onAllApplied();
         }
         if (pause && activity == Activity.IDLE) {
-            pause();
+            backOff();
         } else {
             proceed();
         }
@@ -510,20 +510,20 @@ final class ReplicaFetcher {
         }
     }
 
-    private void pauseAfter(LinkException failure) {
+    private void backOffAfter(LinkException failure) {
         if (activity == Activity.CLOSED) {
             return;
         }
         failures++;
         log.unreachable(failure, failures == 1, session.size());
-        pause();
+        backOff();
     }
 
-    private void pause() {
-        activity = Activity.PAUSED;
-        int pause = ++pauses;
+    private void backOff() {
+        activity = Activity.BACKING_OFF;
+        int pause = ++backoffs;
         afterBackoff(failures, () -> {
-            if (activity == Activity.PAUSED && pause == pauses) {
+            if (activity == Activity.BACKING_OFF && pause == backoffs) {
                 activity = Activity.IDLE;
                 proceed();
             }
@@ -532,7 +532,7 @@ final class ReplicaFetcher {
 
     private void afterBackoff(int failuresInARow, Runnable task) {
         long maxMs = config.replication().fetchBackoffMs();
-        Backoff backoff = new Backoff(Math.min(FIRST_PAUSE_MS, maxMs), maxMs);
+        Backoff backoff = new Backoff(Math.min(FIRST_BACKOFF_MS, maxMs), maxMs);
         Loop.trySchedule(link.loop(), task, backoff.afterFailures(failuresInARow));
     }
 }

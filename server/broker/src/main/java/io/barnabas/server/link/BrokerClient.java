@@ -31,7 +31,7 @@ public final class BrokerClient implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerClient.class);
     /** The backoff for a broker that has timed out or is unreachable. Requests to it fail at once for this long. */
-    private static final long PAUSE_MS = 10_000;
+    private static final long BACKOFF_MS = 10_000;
 
     private final BrokerLinks links;
     private final IntFunction<EndPoint> endPoints;
@@ -127,7 +127,7 @@ public final class BrokerClient implements AutoCloseable {
         LinkException.Cause cause = Futures.cause(thrown) instanceof LinkException failure ? failure.why() : null;
         if (cause == LinkException.Cause.TIMED_OUT || cause == LinkException.Cause.UNREACHABLE) {
             // Requests on a closed link fail at once. Otherwise each caller would wait for a broker that hangs.
-            Loop.trySchedule(peer.link.loop(), () -> remove(peer), PAUSE_MS);
+            Loop.trySchedule(peer.link.loop(), () -> remove(peer), BACKOFF_MS);
         } else if (cause != LinkException.Cause.CLOSED) {
             remove(peer);
         }

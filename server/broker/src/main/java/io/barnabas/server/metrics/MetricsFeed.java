@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class MetricsFeed {
     private static final Logger LOG = LoggerFactory.getLogger(MetricsFeed.class);
     /** The delay after a refresh, as a multiple of its duration. So refreshes take a tenth of the executor's time at most. */
-    private static final int PAUSE_FACTOR = 9;
+    private static final int BACKOFF_FACTOR = 9;
 
     private final Metrics metrics;
     private final Consumer<Consumer<Partition>> partitions;
@@ -41,7 +41,7 @@ final class MetricsFeed {
     private final Map<MetricName, Metric> shown = new HashMap<>();
     private final Map<TopicPartition, Partition> shownPartitions = new HashMap<>();
     private final Set<NamedGauge> shownOfSources = new HashSet<>();
-    private long pauseEndNs;
+    private long backoffEndNs;
 
     /**
      * @param partitions visits each partition of this broker
@@ -59,7 +59,7 @@ final class MetricsFeed {
         this.listener = listener;
         this.executor = executor;
         this.clockNs = clockNs;
-        this.pauseEndNs = clockNs.getAsLong();
+        this.backoffEndNs = clockNs.getAsLong();
     }
 
     /** Queues a refresh, unless one is queued already. Any thread may call it, and it does not block. */
@@ -71,16 +71,16 @@ final class MetricsFeed {
 
     private void queueRefresh(long delayNs) {
         try {
-            executor.accept(this::refreshAfterPause, delayNs);
+            executor.accept(this::refreshAfterBackoff, delayNs);
         } catch (RejectedExecutionException e) {
             LOG.debug("The metrics are not refreshed, because the broker is shutting down", e);
         }
     }
 
-    private void refreshAfterPause() {
+    private void refreshAfterBackoff() {
         long startNs = clockNs.getAsLong();
-        if (pauseEndNs - startNs > 0) {
-            queueRefresh(pauseEndNs - startNs);
+        if (backoffEndNs - startNs > 0) {
+            queueRefresh(backoffEndNs - startNs);
             return;
         }
         // Read first, so that a change during the refresh queues another one.
@@ -90,7 +90,7 @@ final class MetricsFeed {
             refresh();
             long endNs = clockNs.getAsLong();
             // A refresh that adds most of the metrics says nothing about the duration of later ones.
-            pauseEndNs = size() > 2 * known ? endNs : endNs + PAUSE_FACTOR * (endNs - startNs);
+            backoffEndNs = size() > 2 * known ? endNs : endNs + BACKOFF_FACTOR * (endNs - startNs);
         } finally {
             if (requests.addAndGet(-served) > 0) {
                 queueRefresh(0);

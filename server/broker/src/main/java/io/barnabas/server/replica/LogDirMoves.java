@@ -22,14 +22,14 @@ import org.slf4j.LoggerFactory;
  * piece. An event of the partition's owner writes it. A single event writes the last piece and swaps the two logs.
  */
 final class LogDirMoves {
-    private static final long NO_ROOM_PAUSE_MS = 1_000;
+    private static final long NO_SPACE_BACKOFF_MS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.ReplicaAlterLogDirsManager");
     private static final int PIECE_BYTES = 1024 * 1024;
     /** Pieces that may be copied in one event to catch up with a log that is being written to. */
     private static final int LAST_PIECES = 8;
 
     private static final int LAST_PIECE_BYTES = 64 * 1024;
-    private static final long PAUSE_MS = 100;
+    private static final long BACKOFF_MS = 100;
 
     private final PartitionLogs logs;
     private final ReplicationQuotaManager quota;
@@ -118,7 +118,7 @@ final class LogDirMoves {
             return;
         }
         if (quota.isQuotaExceeded()) {
-            scheduler.schedule(() -> copy(tp, hosted, move), PAUSE_MS, TimeUnit.MILLISECONDS);
+            scheduler.schedule(() -> copy(tp, hosted, move), BACKOFF_MS, TimeUnit.MILLISECONDS);
             return;
         }
         try {
@@ -154,11 +154,11 @@ final class LogDirMoves {
                 moves.remove(tp, move);
                 LOG.info("Moved {} to {}", tp, move.directory());
             } else {
-                scheduler.schedule(() -> copy(tp, hosted, move), atEnd ? PAUSE_MS : 0, TimeUnit.MILLISECONDS);
+                scheduler.schedule(() -> copy(tp, hosted, move), atEnd ? BACKOFF_MS : 0, TimeUnit.MILLISECONDS);
             }
         } catch (DiskFullException e) {
             LOG.debug("The move of {} waits for room", tp, e);
-            scheduler.schedule(() -> copy(tp, hosted, move), NO_ROOM_PAUSE_MS, TimeUnit.MILLISECONDS);
+            scheduler.schedule(() -> copy(tp, hosted, move), NO_SPACE_BACKOFF_MS, TimeUnit.MILLISECONDS);
         } catch (RuntimeException | Error e) {
             fail(tp, move, Failures.triage(e));
         }

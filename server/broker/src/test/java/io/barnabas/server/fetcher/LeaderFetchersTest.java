@@ -291,7 +291,7 @@ class LeaderFetchersTest {
         // Then
         assertEquals(List.of("orders-1@1"), broker.link().asked());
         assertEquals(List.of("orders-0"), broker.link().forgotten());
-        broker.loop.advance(ReplicaFetcher.FIRST_PAUSE_MS);
+        broker.loop.advance(ReplicaFetcher.FIRST_BACKOFF_MS);
         broker.link().answer(response());
         assertEquals(List.of("orders-0@0"), broker.link().asked());
     }
@@ -300,7 +300,7 @@ class LeaderFetchersTest {
     void shouldWaitLongerTheOftenerAPartitionFailsButNotForEver() {
         // Given
         broker.follow(0, 2, 0);
-        long waitMs = ReplicaFetcher.FIRST_PAUSE_MS;
+        long waitMs = ReplicaFetcher.FIRST_BACKOFF_MS;
 
         // When / Then
         for (int i = 0; i < 12; i++) {
@@ -366,7 +366,7 @@ class LeaderFetchersTest {
         broker.link().answer(response(data(0, 1, records(0, 0, "a"))));
 
         // When
-        long waitMs = ReplicaFetcher.FIRST_PAUSE_MS;
+        long waitMs = ReplicaFetcher.FIRST_BACKOFF_MS;
         for (int i = 0; i < 10; i++) {
             broker.link().fail(i == 0 ? Cause.DISCONNECTED : Cause.REFUSED);
             broker.loop.advance(waitMs - 1);

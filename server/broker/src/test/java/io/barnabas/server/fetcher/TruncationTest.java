@@ -153,10 +153,10 @@ class TruncationTest {
         // When / Then
         broker.link().answer(epochEnd(Errors.UNKNOWN_LEADER_EPOCH, -1, -1));
         assertNull(broker.link().request);
-        broker.loop.advance(ReplicaFetcher.FIRST_PAUSE_MS);
+        broker.loop.advance(ReplicaFetcher.FIRST_BACKOFF_MS);
         assertEquals(2, askedEpoch());
         broker.link().fail(Cause.DISCONNECTED);
-        broker.loop.advance(ReplicaFetcher.FIRST_PAUSE_MS);
+        broker.loop.advance(ReplicaFetcher.FIRST_BACKOFF_MS);
         assertEquals(2, askedEpoch());
         broker.link().answer(epochEnd(Errors.FENCED_LEADER_EPOCH, -1, -1));
         broker.loop.advance(60_000);
@@ -218,7 +218,7 @@ class TruncationTest {
         withTwoEpochs();
         broker.link().answer(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
 
-        for (long pauseMs = ReplicaFetcher.FIRST_PAUSE_MS; pauseMs < FetcherFixture.BACKOFF_MS; pauseMs *= 2) {
+        for (long pauseMs = ReplicaFetcher.FIRST_BACKOFF_MS; pauseMs < FetcherFixture.BACKOFF_MS; pauseMs *= 2) {
             // When
             broker.link().answer(offset(100));
             broker.link().answer(offset(0));

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class GroupLag implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupLag.class);
-    private static final long PAUSE_MS = 10_000;
+    private static final long INTERVAL_MS = 10_000;
     /** A leader that does not answer must not make the scrape fail. Prometheus waits 10 s by default. */
     private static final long FIRST_READ_TIMEOUT_MS = 3_000;
     /** More than the longest usual pause between two scrapes. */
@@ -70,7 +70,7 @@ public final class GroupLag implements AutoCloseable {
         try {
             do {
                 refresh();
-            } while (!closed.await(PAUSE_MS, TimeUnit.MILLISECONDS) && hasReader());
+            } while (!closed.await(INTERVAL_MS, TimeUnit.MILLISECONDS) && hasReader());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -101,7 +101,10 @@ public final class GroupLag implements AutoCloseable {
                     .toList());
         } catch (RuntimeException | Error e) {
             publish(List.of());
-            LOG.warn("The lag of consumer groups cannot be read. Trying again in {} ms", PAUSE_MS, Failures.triage(e));
+            LOG.warn(
+                    "The lag of consumer groups cannot be read. Trying again in {} ms",
+                    INTERVAL_MS,
+                    Failures.triage(e));
         }
     }
 

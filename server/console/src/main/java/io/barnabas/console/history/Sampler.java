@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
 /** Adds a sample of the cluster to the {@link History} every minute, on a thread of its own. */
 public final class Sampler implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sampler.class);
-    private static final long PAUSE_MS = 60_000;
+    private static final long INTERVAL_MS = 60_000;
     /** Rates need two readings. Users who have just started the broker do not wait a minute for them. */
-    private static final long FIRST_PAUSE_MS = 5_000;
+    private static final long FIRST_DELAY_MS = 5_000;
 
     private static final double SLOWEST_PERCENT = 0.99;
 
@@ -71,7 +71,7 @@ public final class Sampler implements AutoCloseable {
             boolean hasValues;
             do {
                 hasValues = sample();
-            } while (!closed.await(hasValues ? PAUSE_MS : FIRST_PAUSE_MS, TimeUnit.MILLISECONDS));
+            } while (!closed.await(hasValues ? INTERVAL_MS : FIRST_DELAY_MS, TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -14,7 +14,7 @@ public final class SchemaDecoder {
 
     private static final String CONVERTER = "io.barnabas.schema.serde.RecordJson";
     /** A page has many messages. They must not wait one after the other for a registry that does not answer. */
-    private static final long PAUSE_MS = 10_000;
+    private static final long BACKOFF_MS = 10_000;
 
     private final Function<byte[], String> converter;
     private final Time time;
@@ -67,7 +67,7 @@ public final class SchemaDecoder {
                     .array();
             return new Decoded(id, converter.apply(bytes), null);
         } catch (UncheckedIOException e) {
-            silentUntilMs = time.milliseconds() + PAUSE_MS;
+            silentUntilMs = time.milliseconds() + BACKOFF_MS;
             return new Decoded(id, null, e.getMessage());
         } catch (RuntimeException e) {
             return new Decoded(id, null, e.getMessage());

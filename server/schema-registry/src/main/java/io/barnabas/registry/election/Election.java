@@ -33,7 +33,7 @@ public final class Election implements AutoCloseable {
      */
     private static final int REBALANCE_TIMEOUT_MS = 10_000;
 
-    private static final long RETRY_PAUSE_MS = 200;
+    private static final long RETRY_BACKOFF_MS = 200;
     private static final long LEAVE_TIMEOUT_MS = 1_000;
 
     private final NetworkClient client;
@@ -111,7 +111,7 @@ public final class Election implements AutoCloseable {
                 if (end != null) {
                     LOG.warn("The election of a leader failed: {}. Trying again.{}", e.getMessage(), end);
                 }
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_PAUSE_MS));
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_BACKOFF_MS));
             }
         }
         leave();
@@ -125,7 +125,7 @@ public final class Election implements AutoCloseable {
             membership.leave("the registry shuts down");
             long deadlineMs = client.nowMs() + LEAVE_TIMEOUT_MS;
             while (!membership.hasLeft() && client.nowMs() < deadlineMs) {
-                client.poll(RETRY_PAUSE_MS);
+                client.poll(RETRY_BACKOFF_MS);
             }
             client.close();
         } catch (RuntimeException e) {

@@ -23,7 +23,7 @@ public final class SchemaTopic {
     private static final Logger LOG = LoggerFactory.getLogger(SchemaTopic.class);
     private static final String CLEANUP_POLICY = "cleanup.policy";
     private static final String COMPACT = "compact";
-    private static final long RETRY_PAUSE_MS = 100;
+    private static final long RETRY_BACKOFF_MS = 100;
 
     private final Admin admin;
     private final String name;
@@ -56,7 +56,7 @@ public final class SchemaTopic {
             if (!cluster.nodes().isEmpty() && isPrepared(cluster.nodes().size())) {
                 return cluster.clusterId();
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_PAUSE_MS));
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_BACKOFF_MS));
         } while (System.nanoTime() - deadlineNanos < 0);
         throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
                 "The brokers have no metadata for the topic " + name + ". Check that the cluster has a controller.");

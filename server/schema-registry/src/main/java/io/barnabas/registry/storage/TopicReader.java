@@ -32,7 +32,7 @@ final class TopicReader implements Runnable {
     private static final int MAX_WAIT_MS = 10_000;
     private static final int RESPONSE_TIMEOUT_MS = 30_000;
     private static final int MAX_BYTES = 4 * 1024 * 1024;
-    private static final long RETRY_PAUSE_MS = 100;
+    private static final long RETRY_BACKOFF_MS = 100;
 
     private final TopicPartition partition;
     private final LeaderClient client;
@@ -66,7 +66,7 @@ final class TopicReader implements Runnable {
                 if (e.error() != Errors.NETWORK_EXCEPTION && !closed) {
                     logFailure(e.error());
                 }
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_PAUSE_MS));
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_BACKOFF_MS));
             }
         }
         client.close();

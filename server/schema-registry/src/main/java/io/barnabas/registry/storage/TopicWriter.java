@@ -29,7 +29,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class TopicWriter implements AutoCloseable {
     private static final short ALL_REPLICAS = -1;
-    private static final long RETRY_PAUSE_MS = 50;
+    private static final long RETRY_BACKOFF_MS = 50;
     /**
      * The errors with which the leader refuses the sequence number of a batch, without appending it.
      */
@@ -61,7 +61,7 @@ final class TopicWriter implements AutoCloseable {
             } catch (TimeoutException e) {
                 throw e;
             } catch (ApiException e) {
-                pauseOrThrow(e, deadlineMs);
+                backOffOrThrow(e, deadlineMs);
             }
         }
     }
@@ -70,11 +70,11 @@ final class TopicWriter implements AutoCloseable {
         return Math.max(1, deadlineMs - client.nowMs());
     }
 
-    private void pauseOrThrow(ApiException failure, long deadlineMs) {
+    private void backOffOrThrow(ApiException failure, long deadlineMs) {
         if (!failure.error().retriable() || client.nowMs() >= deadlineMs) {
             throw failure;
         }
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_PAUSE_MS));
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_BACKOFF_MS));
     }
 
     /**
@@ -103,7 +103,7 @@ final class TopicWriter implements AutoCloseable {
                 return false;
             }
             client.forgetLeader();
-            pauseOrThrow(error.exception(), deadlineMs);
+            backOffOrThrow(error.exception(), deadlineMs);
         }
     }
 

@@ -42,7 +42,7 @@ public final class Keyring {
      */
     private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long BACKOFF_NS = TimeUnit.SECONDS.toNanos(10);
 
     /**
      * The most wrapped keys that are kept to recognise the master key. It is more than one, so that a damaged file does
@@ -327,7 +327,7 @@ public final class Keyring {
             return call.apply(master);
         } catch (KeyUnavailableException e) {
             if (time.nanoseconds() - startNs > SLOW_NS) {
-                failures.put(kind, new Failure(e, time.nanoseconds() + PAUSE_NS));
+                failures.put(kind, new Failure(e, time.nanoseconds() + BACKOFF_NS));
             }
             throw e;
         }

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 public final class PlatformFiles {
     private static final boolean WINDOWS = File.separatorChar == '\\';
     private static final int ATTEMPTS = 50;
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** A change that has no effect if it fails. */
     @FunctionalInterface
@@ -132,7 +132,7 @@ public final class PlatformFiles {
                 if (!repeat || !isBlocked(e) || attempt == ATTEMPTS) {
                     throw e;
                 }
-                LockSupport.parkNanos(PAUSE_NS);
+                LockSupport.parkNanos(BACKOFF_NS);
             }
         }
     }

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class LogDir implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
     private static final String LOCK_FILE = ".lock";
-    private static final int MAX_GAP_PAUSE_TICKS = 256;
+    private static final int MAX_GAP_BACKOFF_TICKS = 256;
 
     /** Thrown when another broker uses the directory. */
     public static final class InUseException extends IOException {
@@ -201,7 +201,7 @@ public final class LogDir implements AutoCloseable {
      */
     public boolean isGapReportDue(BooleanSupplier hasGaps) {
         long ticks = gapTicks.updateAndGet(before -> before < 0 ? before : before + 1);
-        if (ticks <= 0 || (Long.bitCount(ticks) > 1 && ticks % MAX_GAP_PAUSE_TICKS != 0)) {
+        if (ticks <= 0 || (Long.bitCount(ticks) > 1 && ticks % MAX_GAP_BACKOFF_TICKS != 0)) {
             return false;
         }
         if (hasGaps.getAsBoolean()) {

@@ -19,7 +19,7 @@ public final class DiskSpace {
     private static final long MIB = 1024 * 1024;
 
     /** The backoff after an error that the volume's own figures do not explain, such as an exceeded quota. */
-    private static final long BLIND_PAUSE_MS = 10_000;
+    private static final long BLIND_BACKOFF_MS = 10_000;
 
     private final String directory;
     private final Volume volume;
@@ -146,7 +146,7 @@ public final class DiskSpace {
         long reserve = Math.min(wantedReserve, total / 10);
         long margin = Math.max(reserve / 4, Math.min(MIB, total / 100));
         if (usable >= reserve + margin) {
-            blindUntilMs = time.milliseconds() + BLIND_PAUSE_MS;
+            blindUntilMs = time.milliseconds() + BLIND_BACKOFF_MS;
         }
         exhausted = true;
         granted.set(0);

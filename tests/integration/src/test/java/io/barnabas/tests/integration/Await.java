@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 
 /** Waits on conditions. */
 public final class Await {
-    private static final long PAUSE_NANOS = Duration.ofMillis(20).toNanos();
+    private static final long BACKOFF_NANOS = Duration.ofMillis(20).toNanos();
 
     private Await() {}
 
@@ -28,7 +28,7 @@ public final class Await {
             } catch (Exception e) {
                 last = e;
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
+            LockSupport.parkNanos(BACKOFF_NANOS);
         }
         throw new AssertionError("waited " + limit.toSeconds() + " s for: " + what + "\n" + state.get(), last);
     }

@@ -65,7 +65,7 @@ final class SimProcessor extends TransactionalClient implements Membership.Membe
     }
 
     @Override
-    int pauseMs() {
+    int backoffMs() {
         return paceMs;
     }
 

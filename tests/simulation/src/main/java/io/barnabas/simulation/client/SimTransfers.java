@@ -35,7 +35,7 @@ final class SimTransfers extends TransactionalClient {
     }
 
     @Override
-    int pauseMs() {
+    int backoffMs() {
         return paceMs;
     }
 

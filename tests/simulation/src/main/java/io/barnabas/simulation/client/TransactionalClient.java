@@ -62,12 +62,12 @@ abstract class TransactionalClient extends SimClient implements TransactionSessi
     abstract SimTransaction next();
 
     /** Pause between two transactions, milliseconds. */
-    abstract int pauseMs();
+    abstract int backoffMs();
 
     @Override
     public void onReady() {
         working = false;
-        later(pauseMs(), this::maybeRun);
+        later(backoffMs(), this::maybeRun);
     }
 
     private void maybeRun() {
@@ -76,7 +76,7 @@ abstract class TransactionalClient extends SimClient implements TransactionSessi
         }
         SimTransaction next = next();
         if (next == null) {
-            later(pauseMs(), this::maybeRun);
+            later(backoffMs(), this::maybeRun);
         } else {
             working = true;
             session.run(next);

@@ -29,7 +29,7 @@ public final class KerberosLogin implements SaslLogin {
     private final JaasEntry entry;
     private final String service;
     private final RenewalWindow window;
-    private final long minPauseMs;
+    private final long minBackoffMs;
     private final TicketCache cache;
     private final Time time;
     private Subject subject;
@@ -38,11 +38,11 @@ public final class KerberosLogin implements SaslLogin {
     private long lastLoginMs;
 
     private KerberosLogin(
-            JaasEntry entry, String service, RenewalWindow window, long minPauseMs, TicketCache cache, Time time) {
+            JaasEntry entry, String service, RenewalWindow window, long minBackoffMs, TicketCache cache, Time time) {
         this.entry = entry;
         this.service = service;
         this.window = window;
-        this.minPauseMs = minPauseMs;
+        this.minBackoffMs = minBackoffMs;
         this.cache = cache;
         this.time = time;
     }
@@ -101,7 +101,7 @@ public final class KerberosLogin implements SaslLogin {
 
     private synchronized Subject validSubject() throws SaslException {
         long nowMs = time.milliseconds();
-        if (subject != null && (nowMs < renewalMs || nowMs - lastLoginMs < minPauseMs)) {
+        if (subject != null && (nowMs < renewalMs || nowMs - lastLoginMs < minBackoffMs)) {
             return subject;
         }
         if (subject != null && cache != null) {

@@ -21,10 +21,10 @@ final class TokenEndpoint implements TokenSource {
      *
      * @param connectMs for the connection
      * @param readMs for each part of the response
-     * @param firstPauseMs before the first retry, doubled with each further one
+     * @param firstBackoffMs before the first retry, doubled with each further one
      * @param retriesMs no retry starts later than this after the first request
      */
-    record Limits(int connectMs, int readMs, long firstPauseMs, long retriesMs) {}
+    record Limits(int connectMs, int readMs, long firstBackoffMs, long retriesMs) {}
 
     private static final int MAX_ANSWER_BYTES = 1 << 20;
     private static final int MAX_DOUBLINGS = 10;
@@ -64,12 +64,13 @@ final class TokenEndpoint implements TokenSource {
             } catch (RefusedException e) {
                 throw e;
             } catch (IOException e) {
-                long pauseNs = TimeUnit.MILLISECONDS.toNanos(limits.firstPauseMs() << Math.min(retries, MAX_DOUBLINGS));
+                long pauseNs =
+                        TimeUnit.MILLISECONDS.toNanos(limits.firstBackoffMs() << Math.min(retries, MAX_DOUBLINGS));
                 long endNs = System.nanoTime() + pauseNs;
                 if (endNs - startNs > TimeUnit.MILLISECONDS.toNanos(limits.retriesMs())) {
                     throw e;
                 }
-                pauseUntil(endNs);
+                backOffUntil(endNs);
             }
         }
     }
@@ -83,7 +84,7 @@ final class TokenEndpoint implements TokenSource {
         }
     }
 
-    private static void pauseUntil(long endNs) throws InterruptedIOException {
+    private static void backOffUntil(long endNs) throws InterruptedIOException {
         for (long leftNs = endNs - System.nanoTime(); leftNs > 0; leftNs = endNs - System.nanoTime()) {
             if (Thread.currentThread().isInterrupted()) {
                 throw new InterruptedIOException("the client was closed");

@@ -41,7 +41,7 @@ public final class TransactionMarkerSender {
     private static final Logger LOG =
             LoggerFactory.getLogger("kafka.coordinator.transaction.TransactionMarkerChannelManager");
 
-    private static final long RETRY_PAUSE_MS = 100;
+    private static final long RETRY_BACKOFF_MS = 100;
 
     /**
      * The settings of the sender.
@@ -177,7 +177,7 @@ public final class TransactionMarkerSender {
                     wakeScheduled = false;
                     wake();
                 },
-                RETRY_PAUSE_MS);
+                RETRY_BACKOFF_MS);
     }
 
     private void wake() {

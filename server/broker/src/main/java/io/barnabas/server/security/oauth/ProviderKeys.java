@@ -27,7 +27,7 @@ final class ProviderKeys implements VerificationKeyResolver {
     /** The longest wait for a fetch. It is counted from the start of the fetch, for all logins together. */
     static final long MAX_WAIT_MS = 5_000;
     /** The shortest time between two fetches. */
-    static final long PAUSE_MS = 1_000;
+    static final long MIN_FETCH_INTERVAL_MS = 1_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ProviderKeys.class);
 
@@ -72,7 +72,7 @@ final class ProviderKeys implements VerificationKeyResolver {
     }
 
     private synchronized Fetch maybeFetch() {
-        if (last == null || (!last.thread().isAlive() && elapsedMs(endedNs) >= PAUSE_MS)) {
+        if (last == null || (!last.thread().isAlive() && elapsedMs(endedNs) >= MIN_FETCH_INTERVAL_MS)) {
             last = new Fetch(new Thread(this::fetch, "jwks-fetch"), time.nanoseconds());
             last.thread().setDaemon(true);
             last.thread().start();

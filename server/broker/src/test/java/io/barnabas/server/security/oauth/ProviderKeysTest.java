@@ -81,7 +81,7 @@ class ProviderKeysTest {
         publish("second");
         assertFalse(isKnown("second"));
         // When
-        time.pass(ProviderKeys.PAUSE_MS, TimeUnit.MILLISECONDS);
+        time.pass(ProviderKeys.MIN_FETCH_INTERVAL_MS, TimeUnit.MILLISECONDS);
         // Then
         assertTrue(isKnown("second"));
     }
@@ -110,7 +110,7 @@ class ProviderKeysTest {
         shouldKeepItsKeysIfAFetchFails();
         requests.acquire();
         // When
-        time.pass(ProviderKeys.PAUSE_MS, TimeUnit.MILLISECONDS);
+        time.pass(ProviderKeys.MIN_FETCH_INTERVAL_MS, TimeUnit.MILLISECONDS);
         isKnown("first");
         // Then
         assertTrue(requests.tryAcquire(10, TimeUnit.SECONDS));
@@ -120,7 +120,7 @@ class ProviderKeysTest {
     void shouldStopWaitingForAProviderThatHangs() throws InterruptedException {
         // Given
         answer = new CompletableFuture<>();
-        time.pass(ProviderKeys.PAUSE_MS, TimeUnit.MILLISECONDS);
+        time.pass(ProviderKeys.MIN_FETCH_INTERVAL_MS, TimeUnit.MILLISECONDS);
         new Thread(() -> isKnown("unknown")).start();
         requests.acquire();
         // When
