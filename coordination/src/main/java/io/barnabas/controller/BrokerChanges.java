@@ -208,7 +208,7 @@ final class BrokerChanges {
         List<ControllerRecord> created = states.initialize(concerned);
         List<Notice> notices = new ArrayList<>();
         notices.add(new Notice.LeadershipChanged(Decision.partitions(created), true));
-        askForLastResort(concerned, notices);
+        queryForLastResort(concerned, notices);
         return new Decision(created, notices, List.of()).and(Decision.ofLeadership(states.reassess(concerned)));
     }
 
@@ -228,12 +228,12 @@ final class BrokerChanges {
                 new Notice.LiveBrokersChanged(),
                 new Notice.LeadershipChanged(Decision.partitions(changed), false),
                 new Notice.MetadataChanged(concerned)));
-        askForLastResort(concerned, notices);
+        queryForLastResort(concerned, notices);
         boolean closing = !context.completingReassignments().isEmpty();
         return new Decision(records, notices, closing ? List.of(new ReassignmentsCompleted()) : List.of());
     }
 
-    private void askForLastResort(Collection<TopicPartition> concerned, List<Notice> notices) {
+    private void queryForLastResort(Collection<TopicPartition> concerned, List<Notice> notices) {
         // The others come back as PartitionsLeaderless, if this decision takes their leader.
         List<TopicPartition> partitions = concerned.stream()
                 .filter(partition -> context.registration(partition)
@@ -258,7 +258,7 @@ final class BrokerChanges {
         return new Decision(
                 List.of(new ControllerRecord.NotificationsHandled(
                         ControllerRecord.NotificationsHandled.Kind.LOG_DIR_EVENT, notifications)),
-                List.of(new Notice.ReplicasAsked(brokers)),
+                List.of(new Notice.ReplicasQueried(brokers)),
                 List.of());
     }
 
@@ -296,7 +296,7 @@ final class BrokerChanges {
                 new Notice.LeadershipChanged(Decision.partitions(changed), false),
                 new Notice.MetadataChanged(concerned),
                 new Notice.StopReplicas(stopped, false)));
-        askForLastResort(concerned, notices);
+        queryForLastResort(concerned, notices);
         return new Decision(records, notices, List.of());
     }
 

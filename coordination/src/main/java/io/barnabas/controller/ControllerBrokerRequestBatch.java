@@ -29,7 +29,7 @@ public final class ControllerBrokerRequestBatch {
     private final Set<Integer> fullState = new TreeSet<>();
     private final Map<Integer, Map<TopicPartition, Boolean>> stops = new TreeMap<>();
     private final Set<String> uncleanCandidates = new TreeSet<>();
-    private boolean tellLiveBrokers;
+    private boolean notifyLiveBrokers;
 
     ControllerBrokerRequestBatch(ControllerContext context, ControllerRequests requests) {
         this.context = context;
@@ -67,7 +67,7 @@ public final class ControllerBrokerRequestBatch {
     }
 
     void addLiveBrokers() {
-        tellLiveBrokers = true;
+        notifyLiveBrokers = true;
     }
 
     void addStops(Set<PartitionAndReplica> replicas, boolean delete) {
@@ -143,7 +143,7 @@ public final class ControllerBrokerRequestBatch {
                 .forEach(broker ->
                         effects.addAll(requests.stopReplica(broker, requireNonNull(stops.remove(broker.id())))));
         EncodedUpdateMetadata all = fullState.isEmpty() ? null : requests.fullMetadata();
-        EncodedUpdateMetadata some = metadata.isEmpty() && !tellLiveBrokers ? null : requests.metadata(metadata);
+        EncodedUpdateMetadata some = metadata.isEmpty() && !notifyLiveBrokers ? null : requests.metadata(metadata);
         for (BrokerRegistration broker : context.liveOrShuttingDownBrokers().values()) {
             if (all != null && fullState.contains(broker.id())) {
                 effects.add(requests.updateMetadata(broker, all));

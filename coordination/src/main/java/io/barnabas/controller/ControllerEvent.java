@@ -110,12 +110,12 @@ public sealed interface ControllerEvent {
     /**
      * The response to a request that was sent to one registration of a broker. It is dropped if the broker has registered again since, because it would be taken for the response to a newer request.
      */
-    record AnswerOf(int brokerId, long brokerEpoch, ControllerEvent answer) implements ControllerEvent {
+    record ResponseOf(int brokerId, long brokerEpoch, ControllerEvent response) implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
             BrokerRegistration broker =
                     controller.context().liveOrShuttingDownBrokers().get(brokerId);
-            return broker != null && broker.epoch() == brokerEpoch ? answer.decide(controller) : Decision.NONE;
+            return broker != null && broker.epoch() == brokerEpoch ? response.decide(controller) : Decision.NONE;
         }
     }
 

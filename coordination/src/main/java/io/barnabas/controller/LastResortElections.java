@@ -73,25 +73,25 @@ final class LastResortElections {
     private List<Integer> comparable(TopicPartition partition, LeaderAndIsr now) {
         EligibleReplicas known = trust.eligible(partition);
         List<Integer> candidates = known == null ? List.of() : known.candidates(context.replicas(partition), now.isr());
-        return areWorthAsking(partition, candidates) ? candidates : List.of();
+        return areWorthQuerying(partition, candidates) ? candidates : List.of();
     }
 
     /**
      * Whether the log ends of these replicas should be requested. After a restore of ZooKeeper even a single one is, because the new epoch must be above that log's.
      */
-    private boolean areWorthAsking(TopicPartition partition, List<Integer> replicas) {
+    private boolean areWorthQuerying(TopicPartition partition, List<Integer> replicas) {
         return (replicas.size() > 1 || trust.isRestored(partition))
                 && replicas.stream().allMatch(trust::isOurs);
     }
 
     /** The replicas whose logs the third or the fourth step needs. Empty if that step cannot be taken or needs none. */
-    List<Integer> toAsk(TopicPartition partition, boolean unclean) {
+    List<Integer> toQuery(TopicPartition partition, boolean unclean) {
         if (context.state(partition) != PartitionState.OFFLINE || context.isQueuedForDeletion(partition.topic())) {
             return List.of();
         }
         List<Integer> online = context.online(context.replicas(partition), partition);
         if (unclean) {
-            return areWorthAsking(partition, online) ? online : List.of();
+            return areWorthQuerying(partition, online) ? online : List.of();
         }
         LeaderAndIsr now = context.registration(partition).orElseThrow().leaderAndIsr();
         List<Integer> candidates = comparable(partition, now);
@@ -114,7 +114,7 @@ final class LastResortElections {
      */
     Optional<LeaderAndIsr> amongCandidates(
             TopicPartition partition, LeaderAndIsr now, List<ReportedLog> reports, boolean overdue) {
-        List<LogEnd> ends = current(toAsk(partition, false), now, reports).stream()
+        List<LogEnd> ends = current(toQuery(partition, false), now, reports).stream()
                 .filter(end -> !end.equals(LogEnd.unknown(end.brokerId())))
                 .toList();
         Optional<Integer> best = LogEnd.mostComplete(ends).map(LogEnd::brokerId);
@@ -136,7 +136,7 @@ final class LastResortElections {
      * Chooses the leader of an unclean election (the fourth step). It needs a report for each replica whose log is compared, even one that only notes a missing response.
      */
     Optional<Integer> unclean(TopicPartition partition, LeaderAndIsr now, List<ReportedLog> reports) {
-        List<Integer> asked = toAsk(partition, true);
+        List<Integer> asked = toQuery(partition, true);
         List<LogEnd> ends = current(asked, now, reports);
         return asked.isEmpty()
                 ? context.online(context.replicas(partition), partition).stream()

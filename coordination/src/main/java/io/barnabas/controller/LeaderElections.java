@@ -29,14 +29,14 @@ final class LeaderElections {
     }
 
     Decision onElection(ReplicaLeaderElection election) {
-        Collection<TopicPartition> asked = asked(election);
+        Collection<TopicPartition> asked = requested(election);
         return Decision.ofLeadership(
                 election.unclean()
                         ? states.electUnclean(withoutLeader(asked), election.reports())
                         : states.electPreferred(asked));
     }
 
-    private Collection<TopicPartition> asked(ReplicaLeaderElection election) {
+    private Collection<TopicPartition> requested(ReplicaLeaderElection election) {
         return election.partitions() == null ? context.partitions() : new TreeSet<>(election.partitions());
     }
 
@@ -50,7 +50,7 @@ final class LeaderElections {
     Map<TopicPartition, ApiException> verdicts(ReplicaLeaderElection election) {
         Map<TopicPartition, ApiException> verdicts = new TreeMap<>();
         Set<TopicPartition> changing = Decision.partitions(onElection(election).records());
-        for (TopicPartition partition : asked(election)) {
+        for (TopicPartition partition : requested(election)) {
             verdicts.put(partition, changing.contains(partition) ? null : refusal(partition, election.unclean()));
         }
         return verdicts;

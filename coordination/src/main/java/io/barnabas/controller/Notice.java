@@ -45,7 +45,7 @@ public sealed interface Notice {
     }
 
     /** These brokers get the leadership of all their replicas. Their responses show which replicas are online. */
-    record ReplicasAsked(Set<Integer> brokers) implements Notice {
+    record ReplicasQueried(Set<Integer> brokers) implements Notice {
         @Override
         public void addTo(ControllerBrokerRequestBatch batch) {
             batch.addAllReplicasOf(brokers);

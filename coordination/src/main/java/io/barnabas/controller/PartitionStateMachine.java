@@ -150,11 +150,11 @@ final class PartitionStateMachine {
         return records;
     }
 
-    /** By partition, the replicas whose logs an election needs. See {@link LastResortElections#toAsk}. */
+    /** By partition, the replicas whose logs an election needs. See {@link LastResortElections#toQuery}. */
     Map<TopicPartition, List<Integer>> logsToCompare(Collection<TopicPartition> partitions, boolean unclean) {
         Map<TopicPartition, List<Integer>> replicas = new TreeMap<>();
         for (TopicPartition partition : partitions) {
-            List<Integer> toAsk = lastResort.toAsk(partition, unclean);
+            List<Integer> toAsk = lastResort.toQuery(partition, unclean);
             if (!toAsk.isEmpty()) {
                 replicas.put(partition, toAsk);
             }

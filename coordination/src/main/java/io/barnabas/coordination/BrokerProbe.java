@@ -12,7 +12,7 @@ public interface BrokerProbe {
          * A connection was accepted. This does not prove that the process runs: the kernel also accepts connections for
          * a paused process.
          */
-        ANSWERS,
+        RESPONDS,
         /** The host refuses the connection: no process listens at the address. */
         REFUSED,
         /**

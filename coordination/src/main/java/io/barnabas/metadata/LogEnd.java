@@ -47,7 +47,7 @@ public record LogEnd(int brokerId, int lastEpoch, long endOffset) {
     /**
      * Returns the log ends in a broker's response to a {@link #query}, without the partitions that have an error.
      */
-    public static Map<TopicPartition, LogEnd> answers(int brokerId, OffsetForLeaderEpochResponseData response) {
+    public static Map<TopicPartition, LogEnd> fromResponse(int brokerId, OffsetForLeaderEpochResponseData response) {
         Map<TopicPartition, LogEnd> ends = new TreeMap<>();
         response.topics().forEach(topic -> topic.partitions().forEach(answer -> {
             if (answer.errorCode() == Errors.NONE.code()) {

@@ -444,10 +444,10 @@ class KafkaControllerTest {
         transcript.on(new BrokerChange(List.of(broker(1, 101), broker(2, 500))));
 
         // When
-        transcript.on(new ControllerEvent.AnswerOf(
+        transcript.on(new ControllerEvent.ResponseOf(
                 2, 102, new StopReplicaResponseReceived(2, Map.of(T0, Errors.STALE_BROKER_EPOCH))));
         String done = transcript.on(
-                new ControllerEvent.AnswerOf(2, 500, new StopReplicaResponseReceived(2, Map.of(T0, Errors.NONE))));
+                new ControllerEvent.ResponseOf(2, 500, new StopReplicaResponseReceived(2, Map.of(T0, Errors.NONE))));
 
         // Then
         assertEquals("remove topic t\n", done);

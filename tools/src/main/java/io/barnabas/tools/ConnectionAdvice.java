@@ -27,7 +27,7 @@ public final class ConnectionAdvice {
         String server = failure.server();
         return switch (failure.cause()) {
             case REFUSED -> "Nothing listens on " + server + ": the connection was refused.";
-            case NO_ANSWER ->
+            case NO_RESPONSE ->
                 "No answer from " + server
                         + ": the host may be down, a firewall may drop the packets, or whatever listens there "
                         + "does not speak Kafka's protocol.";

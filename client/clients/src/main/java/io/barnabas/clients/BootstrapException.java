@@ -14,7 +14,7 @@ public final class BootstrapException extends ApiException {
         /** The machine answered that nothing listens on the port. */
         REFUSED,
         /** Nothing came back at all. */
-        NO_ANSWER,
+        NO_RESPONSE,
         /** A connection was made, but the other side closed it before it sent anything. */
         CLOSED,
         /** What came back is not Kafka's protocol. */

@@ -223,7 +223,7 @@ final class Connection {
     }
 
     /** The oldest request in flight is answered. */
-    void onAnswered() {
+    void onResponded() {
         served |= !inFlight.removeFirst().isInternal();
     }
 

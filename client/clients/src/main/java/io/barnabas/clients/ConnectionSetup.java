@@ -72,12 +72,12 @@ final class ConnectionSetup implements Logins.Connector, AutoCloseable {
     void onResponse(Connection connection, RequestHeader header, ByteBuffer frame) throws IOException {
         if (header.api() != ApiKeys.API_VERSIONS) {
             ApiMessage response = ResponseReader.read(frame, header, ApiMessages.newResponse(header.api()));
-            connection.onAnswered();
+            connection.onResponded();
             logins.onResponse(connection, response);
             return;
         }
         Negotiation.Outcome outcome = Negotiation.read(frame, header);
-        connection.onAnswered();
+        connection.onResponded();
         if (outcome.retryVersion() >= 0) {
             negotiate(connection, outcome.retryVersion());
             return;

@@ -36,7 +36,7 @@ final class Connections {
         private long nextAttemptMs = Long.MIN_VALUE;
         private int addressIndex;
         private boolean everConnected;
-        private BootstrapException.Cause cause = BootstrapException.Cause.NO_ANSWER;
+        private BootstrapException.Cause cause = BootstrapException.Cause.NO_RESPONSE;
         private ApiException refusal;
     }
 
@@ -128,7 +128,7 @@ final class Connections {
         return switch (cause) {
             case UNKNOWN_HOST -> "that host name cannot be resolved from here";
             case REFUSED -> "nothing listens there";
-            case NO_ANSWER -> "nothing answers there";
+            case NO_RESPONSE -> "nothing answers there";
             case CLOSED -> "the server closed the connection";
             case NOT_KAFKA -> "the server does not use Kafka's protocol";
         };
@@ -203,7 +203,7 @@ final class Connections {
             return history.cause;
         }
         if (connection.isOverdue()) {
-            return BootstrapException.Cause.NO_ANSWER;
+            return BootstrapException.Cause.NO_RESPONSE;
         }
         return connecting ? BootstrapException.Cause.REFUSED : BootstrapException.Cause.CLOSED;
     }
@@ -261,7 +261,7 @@ final class Connections {
             return Long.MAX_VALUE;
         }
         for (Node server : bootstrap) {
-            if (history(server.id()).cause == BootstrapException.Cause.NO_ANSWER) {
+            if (history(server.id()).cause == BootstrapException.Cause.NO_RESPONSE) {
                 return firstAttemptMs + Math.max(SILENCE_MS, settings.bootstrapTimeoutMs());
             }
         }

@@ -79,12 +79,12 @@ public final class DirectConnection implements Closeable {
         ApiMessage request = authenticator.handshake();
         while (request != null) {
             ApiKeys api = ApiKeys.forId(request.apiKey());
-            request = authenticator.next(ask(api, request, ApiMessages.newResponse(api)));
+            request = authenticator.next(sendRequest(api, request, ApiMessages.newResponse(api)));
         }
     }
 
     /**
-     * Asks for the node's API versions. This must be the first request, because {@link #ask} needs the answer.
+     * Asks for the node's API versions. This must be the first request, because {@link #sendRequest} needs the answer.
      *
      * @return the Fetch versions that the node and this client share; a controller has none
      * @throws EOFException when the node closes the connection
@@ -111,7 +111,7 @@ public final class DirectConnection implements Closeable {
      * @throws EOFException when the node closes the connection
      * @throws io.barnabas.common.protocol.ApiException UNSUPPORTED_VERSION when there is no common version
      */
-    public <T extends ApiMessage> T ask(ApiKeys api, ApiMessage request, T into) throws IOException {
+    public <T extends ApiMessage> T sendRequest(ApiKeys api, ApiMessage request, T into) throws IOException {
         VersionRange common = versions.common(api, VersionRange.of(api));
         if (common.isEmpty()) {
             throw Errors.UNSUPPORTED_VERSION.exception("The node does not serve " + api);

@@ -295,7 +295,7 @@ public final class NetworkClient implements AutoCloseable {
         ClientRequest request = inFlight.request();
         ApiMessage body =
                 ResponseReader.read(frame, inFlight.header(), request.response().get());
-        connection.onAnswered();
+        connection.onResponded();
         RequestHeader header = inFlight.header();
         complete(
                 request, new ClientResponse(request.nodeId(), body, header.apiVersion(), header.correlationId(), null));

@@ -94,7 +94,7 @@ class ConnectionsTest {
         refuse(oneSilent, second, 250);
         assertNull(oneSilent.bootstrapFailure(BOOTSTRAP_TIMEOUT_MS));
         assertEquals(
-                List.of(Cause.NO_ANSWER, Cause.REFUSED),
+                List.of(Cause.NO_RESPONSE, Cause.REFUSED),
                 oneSilent.bootstrapFailure(30_000).failures().stream()
                         .map(BootstrapException.Failure::cause)
                         .toList());

@@ -210,7 +210,7 @@ final class BrokerRegistry {
             return takeOver(ours, node, theirs.epoch(), "has lost its session", attempt);
         }
         boolean ofPredecessor = remembered.isPresent() && remembered.getAsLong() == theirs.epoch();
-        return anyAnswers(ours, theirs).thenCompose(answering -> {
+        return anyResponds(ours, theirs).thenCompose(answering -> {
             if (answering.isPresent()) {
                 return CompletableFuture.failedFuture(taken(ours, theirs, answering.get()));
             }
@@ -240,7 +240,7 @@ final class BrokerRegistry {
                 .thenCompose(before -> attempt(ours, before, attempt + 1));
     }
 
-    private CompletableFuture<Optional<String>> anyAnswers(BrokerRegistration ours, BrokerRegistration theirs) {
+    private CompletableFuture<Optional<String>> anyResponds(BrokerRegistration ours, BrokerRegistration theirs) {
         // Skip this broker's own addresses. This process would answer there, which proves nothing.
         List<String> own = ours.endPoints().stream().map(EndPoint::address).toList();
         List<EndPoint> others = theirs.endPoints().stream()
@@ -250,7 +250,7 @@ final class BrokerRegistry {
                 others.stream().map(environment.probe()::probe).toList();
         return Futures.all(findings).thenApply(nothing -> {
             for (int i = 0; i < findings.size(); i++) {
-                if (findings.get(i).join() == Finding.ANSWERS) {
+                if (findings.get(i).join() == Finding.RESPONDS) {
                     return Optional.of(others.get(i).address());
                 }
             }

@@ -24,16 +24,16 @@ import java.util.TreeSet;
 final class BrokerRequests {
     private final BrokerChannel channel;
     private final TermContext term;
-    private final OutstandingRequests unanswered;
+    private final OutstandingRequests outstanding;
 
-    BrokerRequests(BrokerChannel channel, TermContext term, OutstandingRequests unanswered) {
-        this.unanswered = unanswered;
+    BrokerRequests(BrokerChannel channel, TermContext term, OutstandingRequests outstanding) {
+        this.outstanding = outstanding;
         this.channel = channel;
         this.term = term;
     }
 
     void send(ControllerEffect.SendRequest send) {
-        unanswered.onSent(send);
+        outstanding.onSent(send);
         BrokerRegistration broker =
                 term.kafka().context().liveOrShuttingDownBrokers().get(send.brokerId());
         long epoch = broker == null ? BrokerRegistration.NO_EPOCH : broker.epoch();
@@ -46,11 +46,11 @@ final class BrokerRequests {
 
     void removeBroker(int brokerId) {
         channel.removeBroker(brokerId);
-        unanswered.onBrokerRemoved(brokerId);
+        outstanding.onBrokerRemoved(brokerId);
     }
 
     private void onResponse(ControllerEffect.SendRequest sent, long epoch, ApiMessage response) {
-        unanswered.onAnswered(sent);
+        outstanding.onResponse(sent);
         if (sent.request() instanceof StopReplicaRequestData request
                 && response instanceof StopReplicaResponseData answer) {
             onStopReplicaResponse(sent.brokerId(), epoch, request, answer);
@@ -76,7 +76,7 @@ final class BrokerRequests {
                         new TopicPartition(error.topicName(), error.partitionIndex()),
                         (partition, before) -> whole == Errors.NONE ? Errors.forCode(error.errorCode()) : whole));
         if (!outcome.isEmpty()) {
-            term.submit(new ControllerEvent.AnswerOf(
+            term.submit(new ControllerEvent.ResponseOf(
                     brokerId, epoch, new ControllerEvent.StopReplicaResponseReceived(brokerId, outcome)));
         }
     }
@@ -94,7 +94,7 @@ final class BrokerRequests {
         });
         Set<TopicPartition> known = term.kafka().context().replicasOnOfflineDirs(brokerId);
         if (!offline.isEmpty() || online.stream().anyMatch(known::contains)) {
-            term.submit(new ControllerEvent.AnswerOf(
+            term.submit(new ControllerEvent.ResponseOf(
                     brokerId, epoch, new ControllerEvent.LeaderAndIsrResponseReceived(brokerId, online, offline)));
         }
     }

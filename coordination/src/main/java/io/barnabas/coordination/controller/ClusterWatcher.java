@@ -88,13 +88,13 @@ final class ClusterWatcher {
                 .map(broker -> broker.endPoint(listenerName)
                         .filter(endPoint -> broker.id() != brokerId)
                         .map(probe::probe)
-                        .orElse(CompletableFuture.completedFuture(BrokerProbe.Finding.ANSWERS)))
+                        .orElse(CompletableFuture.completedFuture(BrokerProbe.Finding.RESPONDS)))
                 .toList();
         return Futures.values(findings).thenApply(found -> {
             List<BrokerRegistration> live = new ArrayList<>();
             for (int i = 0; i < brokers.size(); i++) {
                 BrokerRegistration broker = brokers.get(i);
-                if (found.get(i) == BrokerProbe.Finding.ANSWERS) {
+                if (found.get(i) == BrokerProbe.Finding.RESPONDS) {
                     live.add(broker);
                 } else {
                     LOG.warn(
@@ -238,7 +238,7 @@ final class ClusterWatcher {
         }
         broker.endPoint(listenerName).ifPresent(endPoint -> probe.probe(endPoint)
                 .whenComplete((finding, thrown) -> term.execute(() -> {
-                    if (thrown != null || finding != BrokerProbe.Finding.ANSWERS) {
+                    if (thrown != null || finding != BrokerProbe.Finding.RESPONDS) {
                         term.executeLater(() -> probe(broker), PROBE_INTERVAL_MS);
                     } else if (unreachable.remove(broker.id(), broker)) {
                         LOG.info("[Controller id={}] Broker {} responds again", brokerId, broker.id());

@@ -53,8 +53,8 @@ enum ControllerActivity {
     }
 
     static ControllerActivity of(ControllerEvent event) {
-        return event instanceof ControllerEvent.AnswerOf wrapped
-                ? of(wrapped.answer())
+        return event instanceof ControllerEvent.ResponseOf wrapped
+                ? of(wrapped.response())
                 : BY_EVENT.getOrDefault(event.getClass(), IDLE);
     }
 

@@ -70,7 +70,7 @@ final class ControllerTerm {
     /** The delay of the count after a change. It looks at all partitions, so changes share one. */
     private static final long COUNT_DELAY_MS = 500;
 
-    private static final Function<KafkaController, Supplier<Void>> NO_ANSWER = kafka -> () -> null;
+    private static final Function<KafkaController, Supplier<Void>> NO_RESPONSE = kafka -> () -> null;
 
     private final Dependencies dependencies;
     private final ControllerConfig config;
@@ -107,12 +107,12 @@ final class ControllerTerm {
     private record Task(
             ControllerEvent event,
             Function<KafkaController, Supplier<?>> onDecide,
-            CompletableFuture<Object> answer,
+            CompletableFuture<Object> response,
             long queuedNs,
             boolean isFollowUp,
             int failures) {
         Task afterFailure(long newQueuedNs) {
-            return new Task(event, onDecide, answer, newQueuedNs, true, failures + 1);
+            return new Task(event, onDecide, response, newQueuedNs, true, failures + 1);
         }
     }
 
@@ -293,7 +293,7 @@ final class ControllerTerm {
     private Task followUp(ControllerEvent event) {
         return new Task(
                 event,
-                NO_ANSWER::apply,
+                NO_RESPONSE::apply,
                 new CompletableFuture<>(),
                 dependencies.metrics().onQueued(),
                 true,
@@ -301,7 +301,7 @@ final class ControllerTerm {
     }
 
     private void submit(ControllerEvent event) {
-        submit(event, NO_ANSWER);
+        submit(event, NO_RESPONSE);
     }
 
     private void dropTasks() {
@@ -311,7 +311,8 @@ final class ControllerTerm {
         List<Task> dropped = new ArrayList<>(tasks);
         tasks.clear();
         dependencies.metrics().onDropped(dropped.size());
-        dropped.forEach(t -> t.answer().completeExceptionally(new CoordinationException("the controller starts over")));
+        dropped.forEach(
+                t -> t.response().completeExceptionally(new CoordinationException("the controller starts over")));
     }
 
     private void next() {
@@ -364,7 +365,7 @@ final class ControllerTerm {
             RuntimeException e = Failures.triage(thrown);
             String event = task.event().getClass().getSimpleName();
             LOG.error("[Controller id={}] Error processing the event {}", config.brokerId(), event, e);
-            task.answer().completeExceptionally(e);
+            task.response().completeExceptionally(e);
             reloadLater("the event " + event + " failed");
         }
     }
@@ -386,7 +387,7 @@ final class ControllerTerm {
                 Decision tracked = kafka.tracker().track(decision, settings.join(), stops.join());
                 write(task, tracked, answer, tracked.toPersist());
             } else {
-                task.answer().completeExceptionally(thrown);
+                task.response().completeExceptionally(thrown);
                 reloadLater("a read failed: " + Futures.cause(thrown).getMessage());
             }
         });
@@ -414,7 +415,7 @@ final class ControllerTerm {
         int current = generation;
         request.whenComplete((result, thrown) -> events.put(() -> {
             if (current != generation) {
-                task.answer().completeExceptionally(new CoordinationException("the controller starts over"));
+                task.response().completeExceptionally(new CoordinationException("the controller starts over"));
                 return;
             }
             busy = false;
@@ -426,14 +427,14 @@ final class ControllerTerm {
     private void onFailedWrite(Task failed, Decision decision, Supplier<?> answer, Throwable thrown) {
         String reason = "a write failed: " + Futures.cause(thrown).getMessage();
         if (FencedStore.isFenced(thrown)) {
-            failed.answer().completeExceptionally(thrown);
+            failed.response().completeExceptionally(thrown);
             resign.accept(FENCED);
             return;
         }
         LOG.info("[Controller id={}] Reading the affected znodes, because {}", config.brokerId(), reason);
         await(failed, FailedWrite.read(dependencies.store(), decision.toPersist(), events::put), (found, unread) -> {
             if (unread != null || failed.failures() + 1 >= MAX_ATTEMPTS || found.remedy() == Remedy.READ_EVERYTHING) {
-                failed.answer().completeExceptionally(thrown);
+                failed.response().completeExceptionally(thrown);
                 reloadLater(reason);
             } else if (found.remedy() == Remedy.WRITE_THE_REST) {
                 write(failed.afterFailure(failed.queuedNs()), decision, answer, found.unwritten());
@@ -463,7 +464,7 @@ final class ControllerTerm {
         if (!decision.records().isEmpty()) {
             countLater();
         }
-        task.answer().complete(answer.get());
+        task.response().complete(answer.get());
     }
 
     private void countLater() {

@@ -20,7 +20,7 @@ final class FullStatePacer {
     /**
      * The limit of the heap for metadata in requests without a response. No wave begins at or above it.
      */
-    static final long MAX_UNANSWERED_BYTES = 64 << 20;
+    static final long MAX_OUTSTANDING_BYTES = 64 << 20;
     /**
      * The longest time for which a broker that does not respond delays a wave.
      */
@@ -34,7 +34,7 @@ final class FullStatePacer {
     private static final int MIN_WAVE_SIZE = 2;
 
     private final TermContext term;
-    private final OutstandingRequests unanswered;
+    private final OutstandingRequests outstanding;
     private final IntConsumer onStalled;
     private int waves;
     private int timedWave = -1;
@@ -46,15 +46,15 @@ final class FullStatePacer {
      *
      * @param onStalled gets the id of a broker whose requests must be dropped to free memory
      */
-    FullStatePacer(TermContext term, OutstandingRequests unanswered, IntConsumer onStalled) {
+    FullStatePacer(TermContext term, OutstandingRequests outstanding, IntConsumer onStalled) {
         this.term = term;
-        this.unanswered = unanswered;
+        this.outstanding = outstanding;
         this.onStalled = onStalled;
     }
 
     /** The brokers that get the full state now. Call between two events, and after each answer. */
     Set<Integer> nextWave(ControllerContext context) {
-        if (unanswered.bytes() >= MAX_UNANSWERED_BYTES) {
+        if (outstanding.bytes() >= MAX_OUTSTANDING_BYTES) {
             watchStalls();
             return Set.of();
         }
@@ -80,7 +80,7 @@ final class FullStatePacer {
 
     /** Whether all requests are answered, or the wait for that has ended. Otherwise the term is woken when it ends. */
     boolean isQuiet() {
-        if (unanswered.isEmpty() || waitedEnough) {
+        if (outstanding.isEmpty() || waitedEnough) {
             return true;
         }
         int wave = waves;
@@ -102,12 +102,12 @@ final class FullStatePacer {
         }
         watchingStalls = true;
         Set<SendRequest> before = Collections.newSetFromMap(new IdentityHashMap<>());
-        before.addAll(unanswered.oldest());
+        before.addAll(outstanding.oldest());
         term.executeLater(
                 () -> {
                     watchingStalls = false;
-                    if (unanswered.bytes() >= MAX_UNANSWERED_BYTES) {
-                        unanswered.oldest().stream()
+                    if (outstanding.bytes() >= MAX_OUTSTANDING_BYTES) {
+                        outstanding.oldest().stream()
                                 .filter(before::contains)
                                 .forEach(request -> onStalled.accept(request.brokerId()));
                     }

@@ -50,7 +50,7 @@ final class LogEndQueries {
     private final Map<TopicPartition, CompletableFuture<Void>> deadlines = new HashMap<>();
 
     private final List<CompletableFuture<?>> uncleanQueries = new ArrayList<>();
-    private boolean asking;
+    private boolean querying;
 
     LogEndQueries(BrokerChannel channel, TermContext term, long candidateWaitMs) {
         this.channel = channel;
@@ -61,20 +61,20 @@ final class LogEndQueries {
     /** Reports the logs of the candidates to the controller, until these partitions do not wait for that any more. */
     void compareCandidates(Set<TopicPartition> partitions) {
         waiting.addAll(partitions);
-        if (!asking) {
-            askCandidates();
+        if (!querying) {
+            queryCandidates();
         }
     }
 
-    private void askCandidates() {
+    private void queryCandidates() {
         Map<TopicPartition, List<Integer>> replicas = term.kafka().logsToCompare(waiting, false);
         waiting.retainAll(replicas.keySet());
         deadlines.keySet().retainAll(waiting);
-        asking = !waiting.isEmpty();
-        if (asking) {
-            ask(replicas, reports -> {
+        querying = !waiting.isEmpty();
+        if (querying) {
+            query(replicas, reports -> {
                 term.submit(new ControllerEvent.LogsReported(reports, overdue(reports)));
-                term.executeLater(this::askCandidates, BACKOFF_MS);
+                term.executeLater(this::queryCandidates, BACKOFF_MS);
             });
         }
     }
@@ -107,23 +107,23 @@ final class LogEndQueries {
         uncleanQueries.removeIf(CompletableFuture::isDone);
         uncleanQueries.add(result);
         term.executeLater(() -> late.complete(null), UNCLEAN_PATIENCE_MS);
-        askOnline(partitions, late, result);
+        queryOnline(partitions, late, result);
         return result;
     }
 
-    private void askOnline(
+    private void queryOnline(
             Collection<TopicPartition> partitions,
             CompletableFuture<Void> late,
             CompletableFuture<Map<TopicPartition, List<ReportedLog>>> result) {
         Map<TopicPartition, List<Integer>> replicas = term.kafka().logsToCompare(partitions, true);
-        ask(replicas, reports -> {
+        query(replicas, reports -> {
             int expected = replicas.values().stream().mapToInt(List::size).sum();
             if (reports.values().stream().mapToInt(List::size).sum() >= expected) {
                 result.complete(reports);
             } else if (late.isDone()) {
                 result.complete(withSilentReplicas(replicas.keySet(), reports));
             } else {
-                term.executeLater(() -> askOnline(replicas.keySet(), late, result), BACKOFF_MS);
+                term.executeLater(() -> queryOnline(replicas.keySet(), late, result), BACKOFF_MS);
             }
         });
     }
@@ -160,7 +160,7 @@ final class LogEndQueries {
     }
 
     /** Sends one request to each broker, and continues once: when all have answered, or after {@link #ROUND_MS}. */
-    private void ask(
+    private void query(
             Map<TopicPartition, List<Integer>> replicas, Consumer<Map<TopicPartition, List<ReportedLog>>> then) {
         if (replicas.isEmpty()) {
             then.accept(Map.of());
@@ -202,7 +202,7 @@ final class LogEndQueries {
             Map<TopicPartition, Integer> leaderEpochs,
             OffsetForLeaderEpochResponseData response,
             Map<TopicPartition, List<ReportedLog>> reports) {
-        LogEnd.answers(broker, response).forEach((partition, end) -> {
+        LogEnd.fromResponse(broker, response).forEach((partition, end) -> {
             Integer leaderEpoch = leaderEpochs.get(partition);
             if (leaderEpoch != null) {
                 reports.computeIfAbsent(partition, key -> new ArrayList<>())

@@ -30,7 +30,7 @@ final class OutstandingRequests {
     /**
      * Releases a request that has its response, and the earlier ones to that broker, which responds in order.
      */
-    void onAnswered(SendRequest request) {
+    void onResponse(SendRequest request) {
         Deque<SendRequest> queue = byBroker.get(request.brokerId());
         if (queue == null || !queue.stream().anyMatch(sent -> sent == request)) {
             // The broker was removed meanwhile.

@@ -77,7 +77,7 @@ final class ReassignmentMessages {
     static ListPartitionReassignmentsResponseData list(
             ListPartitionReassignmentsRequestData request, ControllerContext context) {
         Map<String, OngoingTopicReassignment> topics = new LinkedHashMap<>();
-        for (TopicPartition partition : asked(request, context)) {
+        for (TopicPartition partition : requested(request, context)) {
             ongoing(partition, context).ifPresent(one -> topics.computeIfAbsent(
                             partition.topic(), name -> new OngoingTopicReassignment().setName(name))
                     .partitions()
@@ -107,7 +107,7 @@ final class ReassignmentMessages {
                         .setRemovingReplicas(assignment.removingReplicas()));
     }
 
-    private static Collection<TopicPartition> asked(
+    private static Collection<TopicPartition> requested(
             ListPartitionReassignmentsRequestData request, ControllerContext context) {
         if (request.topics() == null) {
             TreeSet<TopicPartition> all = new TreeSet<>(context.partitionsBeingReassigned());

@@ -49,7 +49,7 @@ public final class FailureDetector {
     /** How often a reported broker is checked until it is removed. */
     private static final long REPEAT_MS = 500;
     /** The number of accepted connections that ends a suspicion. A dying process closes its listener last, so one is too few. */
-    private static final int ANSWERS = 2;
+    private static final int RESPONSES = 2;
     /** The number of checks of a reported broker after which other brokers may remove it too. */
     private static final int PATIENCE = 4;
 
@@ -73,14 +73,14 @@ public final class FailureDetector {
     private static final class Peer {
         private final BrokerRegistration broker;
         private final EndPoint endPoint;
-        private boolean answered;
+        private boolean responded;
         private boolean looking;
         private int refusals;
-        private int answers;
+        private int responses;
         private boolean reported;
         private boolean judging;
         private boolean judgeAgain;
-        private @Nullable Verdict told;
+        private @Nullable Verdict notified;
 
         Peer(BrokerRegistration broker, EndPoint endPoint) {
             this.broker = broker;
@@ -193,8 +193,8 @@ public final class FailureDetector {
 
     private void awaitFirstContact(Peer peer, int attempt) {
         probe(peer, finding -> {
-            if (finding == Finding.ANSWERS) {
-                peer.answered = true;
+            if (finding == Finding.RESPONDS) {
+                peer.responded = true;
                 hold(peer);
                 checkReports();
             } else {
@@ -247,10 +247,10 @@ public final class FailureDetector {
 
     private void onHint(int brokerId) {
         Peer peer = peers.get(brokerId);
-        if (peer != null && peer.answered && !peer.looking) {
+        if (peer != null && peer.responded && !peer.looking) {
             peer.looking = true;
             peer.refusals = 0;
-            peer.answers = 0;
+            peer.responses = 0;
             look(peer);
         }
     }
@@ -260,22 +260,22 @@ public final class FailureDetector {
             if (finding == Finding.REFUSED) {
                 onRefused(peer);
             } else if (!peer.reported) {
-                onAnswer(peer);
+                onResponse(peer);
             } else {
                 LOG.info(
                         "Broker {} at {} {}. Withdrawing the report that it refuses connections",
                         peer.broker.id(),
                         peer.endPoint.address(),
-                        finding == Finding.ANSWERS ? "accepts connections again" : "is not reachable any more");
+                        finding == Finding.RESPONDS ? "accepts connections again" : "is not reachable any more");
                 withdraw(peer);
             }
         });
     }
 
-    private void onAnswer(Peer peer) {
+    private void onResponse(Peer peer) {
         peer.refusals = 0;
-        peer.answers++;
-        if (peer.answers < ANSWERS) {
+        peer.responses++;
+        if (peer.responses < RESPONSES) {
             loop.schedule(() -> lookAgain(peer), config.probeIntervalMs());
         } else {
             peer.looking = false;
@@ -283,7 +283,7 @@ public final class FailureDetector {
     }
 
     private void onRefused(Peer peer) {
-        peer.answers = 0;
+        peer.responses = 0;
         peer.refusals++;
         if (peer.refusals < config.probes()) {
             loop.schedule(() -> lookAgain(peer), config.probeIntervalMs());
@@ -364,7 +364,7 @@ public final class FailureDetector {
     /** Called when the broker was not removed. Decides again if the state has changed meanwhile. */
     private void judged(Peer peer, Verdict verdict) {
         peer.judging = false;
-        tell(peer, verdict);
+        notifyListener(peer, verdict);
         if (peer.judgeAgain) {
             judge(peer);
         }
@@ -401,11 +401,11 @@ public final class FailureDetector {
         });
     }
 
-    private void tell(Peer peer, Verdict verdict) {
-        if (peer.told == verdict) {
+    private void notifyListener(Peer peer, Verdict verdict) {
+        if (peer.notified == verdict) {
             return;
         }
-        peer.told = verdict;
+        peer.notified = verdict;
         switch (verdict) {
             case CANNOT_OBJECT ->
                 LOG.info(

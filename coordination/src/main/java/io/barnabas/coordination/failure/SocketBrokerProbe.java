@@ -52,7 +52,7 @@ public final class SocketBrokerProbe implements BrokerProbe {
             // A free port of this very machine may be given to the connection's own end, which then talks to itself.
             return socket.getLocalSocketAddress().equals(socket.getRemoteSocketAddress())
                     ? Finding.REFUSED
-                    : Finding.ANSWERS;
+                    : Finding.RESPONDS;
         } catch (ConnectException e) {
             // The other cause is the kernel's own timeout, which is longer than ours.
             LOG.debug("{} refuses connections", endPoint.address(), e);

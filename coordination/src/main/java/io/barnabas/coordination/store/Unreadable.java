@@ -17,7 +17,7 @@ public final class Unreadable {
     /**
      * The nodes that were logged already, because every change of a neighbour leads to another read of the same nodes.
      */
-    private static final Set<String> TOLD = ConcurrentHashMap.newKeySet();
+    private static final Set<String> LOGGED = ConcurrentHashMap.newKeySet();
 
     private Unreadable() {}
 
@@ -26,7 +26,7 @@ public final class Unreadable {
         try {
             return Optional.of(decode.get());
         } catch (IllegalArgumentException e) {
-            if (TOLD.size() < MAX_REMEMBERED && TOLD.add(e.getMessage())) {
+            if (LOGGED.size() < MAX_REMEMBERED && LOGGED.add(e.getMessage())) {
                 LOG.error("Ignoring a znode with invalid data: {}", e.getMessage());
             }
             return Optional.empty();

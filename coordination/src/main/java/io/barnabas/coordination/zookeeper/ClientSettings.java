@@ -11,7 +11,7 @@ import org.apache.zookeeper.common.ZKConfig;
  * @param login whether the client logs in with SASL
  */
 record ClientSettings(ZKClientConfig client, boolean tls, boolean login) {
-    private static final String MAX_ANSWER_BYTES = "4194304";
+    private static final String MAX_RESPONSE_BYTES = "4194304";
 
     /**
      * Derives the client's settings from the broker's and from the system properties.
@@ -24,7 +24,7 @@ record ClientSettings(ZKClientConfig client, boolean tls, boolean login) {
         ZKClientConfig client = tls || login ? new ZKClientConfig() : new PlainClientConfig();
         // Like Apache Kafka, allow four times ZooKeeper's default, because lists of many children make large responses.
         if (System.getProperty(ZKConfig.JUTE_MAXBUFFER) == null) {
-            client.setProperty(ZKConfig.JUTE_MAXBUFFER, MAX_ANSWER_BYTES);
+            client.setProperty(ZKConfig.JUTE_MAXBUFFER, MAX_RESPONSE_BYTES);
         }
         client.setProperty(ZKClientConfig.SECURE_CLIENT, Boolean.toString(tls));
         if (tls) {

@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of the ZooKeeper servers as seen from this host.
  *
- * @param answers whether a session is worth trying
+ * @param responds whether a session is worth trying
  * @param patienceMs for how long a server that is just starting can look like this, in milliseconds
  * @param reason one clause about each server that does not serve
  * @param advice a sentence for the operator, or null if the usual advice applies
  * @param role see {@link ZooKeeperRoles.Server#role}
  * @param zxid the server's last transaction, or the largest number if it is unknown
  */
-record Finding(boolean answers, int patienceMs, String reason, @Nullable String advice, String role, long zxid) {
-    private static final int ANSWER_BYTES = 64;
+record Finding(boolean responds, int patienceMs, String reason, @Nullable String advice, String role, long zxid) {
+    private static final int RESPONSE_BYTES = 64;
     private static final int REST_BYTES = 1024;
     private static final Pattern MODE = Pattern.compile("\nMode: ([a-z-]+)");
     private static final Pattern ZXID = Pattern.compile("\nZxid: 0x([0-9a-f]{1,16})\n");
@@ -29,12 +29,12 @@ record Finding(boolean answers, int patienceMs, String reason, @Nullable String 
     /** The patience for a server whose answer is not ZooKeeper's. */
     static final int DOUBTFUL_MS = 3_000;
 
-    Finding(boolean answers, int patienceMs, String reason, @Nullable String advice) {
-        this(answers, patienceMs, reason, advice, "unreachable");
+    Finding(boolean responds, int patienceMs, String reason, @Nullable String advice) {
+        this(responds, patienceMs, reason, advice, "unreachable");
     }
 
-    private Finding(boolean answers, int patienceMs, String reason, @Nullable String advice, String role) {
-        this(answers, patienceMs, reason, advice, role, Long.MAX_VALUE);
+    private Finding(boolean responds, int patienceMs, String reason, @Nullable String advice, String role) {
+        this(responds, patienceMs, reason, advice, role, Long.MAX_VALUE);
     }
 
     static Finding silent(String reason) {
@@ -53,12 +53,12 @@ record Finding(boolean answers, int patienceMs, String reason, @Nullable String 
     /**
      * Sends {@code srvr} to a connected server, to find out whether it serves.
      */
-    static Finding ask(Socket socket, String name) throws IOException {
+    static Finding probe(Socket socket, String name) throws IOException {
         String answer;
         try {
             socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
             socket.getOutputStream().flush();
-            byte[] bytes = socket.getInputStream().readNBytes(ANSWER_BYTES);
+            byte[] bytes = socket.getInputStream().readNBytes(RESPONSE_BYTES);
             answer = new String(bytes, StandardCharsets.UTF_8);
         } catch (SocketTimeoutException e) {
             return new Finding(

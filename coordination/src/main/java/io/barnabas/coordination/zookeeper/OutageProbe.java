@@ -30,7 +30,7 @@ final class OutageProbe {
         }
         // The newest server counts, because a member of a healthy ensemble may lag.
         Optional<Long> zxid =
-                findings.stream().filter(Finding::answers).map(Finding::zxid).max(Long::compare);
+                findings.stream().filter(Finding::responds).map(Finding::zxid).max(Long::compare);
         if (zxid.isPresent()) {
             return KnownData.refusal(zxid.get(), seenZxid);
         }

@@ -57,7 +57,7 @@ final class TlsProbe {
     /**
      * Completes the handshake, and checks whether the server serves.
      */
-    Finding ask(Socket socket, String server) throws IOException {
+    Finding probe(Socket socket, String server) throws IOException {
         SocketAddress address = socket.getRemoteSocketAddress();
         int timeoutMs = socket.getSoTimeout();
         try {
@@ -69,7 +69,7 @@ final class TlsProbe {
             return finding == null ? explainClosed(address, timeoutMs, server) : finding;
         }
         try {
-            return Finding.ask(socket, server);
+            return Finding.probe(socket, server);
         } catch (IOException e) {
             // With TLS 1.3 the client's handshake ends before the server has looked at its certificate.
             return refusal(e.getMessage(), server);
@@ -118,7 +118,7 @@ final class TlsProbe {
         try (Socket plain = new Socket()) {
             plain.connect(address, timeoutMs);
             plain.setSoTimeout(timeoutMs);
-            if (Finding.ask(plain, server).answers()) {
+            if (Finding.probe(plain, server).responds()) {
                 return hopeless(
                         server + " does not speak TLS",
                         "Use the secureClientPort of ZooKeeper in zookeeper.connect, or set"

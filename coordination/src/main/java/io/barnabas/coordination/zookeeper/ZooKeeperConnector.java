@@ -34,7 +34,7 @@ public final class ZooKeeperConnector {
     private final ConnectString connect;
     private final long deadlineNanos;
     private final Metrics metrics;
-    private boolean waitingTold;
+    private boolean waitingLogged;
 
     private ZooKeeperConnector(ZooKeeperConfig config, Metrics metrics) {
         this.metrics = metrics;
@@ -106,7 +106,7 @@ public final class ZooKeeperConnector {
         ZooKeeperConnector connector = new ZooKeeperConnector(config, new Metrics());
         ClientSettings settings = ClientSettings.of(config);
         Finding finding = new ZooKeeperProbe(connector.connect, settings).look(config.connectionTimeoutMs());
-        if (!finding.answers()) {
+        if (!finding.responds()) {
             throw new CoordinationException(
                     "No connection to ZooKeeper at " + config.connect() + ": " + finding.text(COMMAND_ADVICE));
         }
@@ -138,7 +138,7 @@ public final class ZooKeeperConnector {
         while (true) {
             long remainingMs = remainingMs();
             Finding finding = probe.look((int) Math.max(1, Math.min(PROBE_TIMEOUT_MS, remainingMs)));
-            if (finding.answers()) {
+            if (finding.responds()) {
                 return;
             }
             long now = System.nanoTime();
@@ -147,8 +147,8 @@ public final class ZooKeeperConnector {
             if (hopeless || remainingMs() <= PROBE_BACKOFF_MS) {
                 throw unreachable(finding.text(USUAL_ADVICE));
             }
-            if (!waitingTold) {
-                waitingTold = true;
+            if (!waitingLogged) {
+                waitingLogged = true;
                 LOG.info(
                         "[ZooKeeperClient Kafka server] Waiting for ZooKeeper: {}. Giving up in {} s.",
                         finding.reason(),

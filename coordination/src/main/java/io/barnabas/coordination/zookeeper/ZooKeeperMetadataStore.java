@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ZooKeeperMetadataStore implements MetadataStore {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.zookeeper.ZooKeeperClient");
-    private static final int ANSWER_TIMEOUT_MS = 30_000;
+    private static final int RESPONSE_TIMEOUT_MS = 30_000;
     /** The room for each znode in the reply to a multi-read. A partition's state takes about 200 bytes. */
     private static final int BYTES_PER_READ = 2_048;
     /**
@@ -341,7 +341,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
      */
     <T> T await(CompletableFuture<T> answer) {
         try {
-            return answer.get(ANSWER_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            return answer.get(RESPONSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof MetadataStoreException failure
                     ? failure
@@ -350,7 +350,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
             throw new MetadataStoreException(
                     MetadataStoreException.Code.CONNECTION_LOSS,
                     chroot,
-                    "ZooKeeper has not answered within " + ANSWER_TIMEOUT_MS + " ms");
+                    "ZooKeeper has not answered within " + RESPONSE_TIMEOUT_MS + " ms");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CoordinationException("Interrupted while waiting for ZooKeeper", e);

@@ -33,7 +33,7 @@ final class ZooKeeperProbe {
         String advice = null;
         for (InetSocketAddress address : connect.addresses()) {
             Finding finding = look(address, timeoutMs);
-            if (finding.answers()) {
+            if (finding.responds()) {
                 return finding;
             }
             patienceMs = Math.max(patienceMs, finding.patienceMs());
@@ -52,7 +52,7 @@ final class ZooKeeperProbe {
         try (Socket socket = tls == null ? new Socket() : tls.newSocket()) {
             socket.connect(address, timeoutMs);
             socket.setSoTimeout(timeoutMs);
-            return tls == null ? Finding.ask(socket, name) : tls.ask(socket, name);
+            return tls == null ? Finding.probe(socket, name) : tls.probe(socket, name);
         } catch (UnknownHostException e) {
             return Finding.silent("the host name " + unresolved.getHostString() + " is unknown");
         } catch (SocketTimeoutException e) {

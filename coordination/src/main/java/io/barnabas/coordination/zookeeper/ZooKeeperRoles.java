@@ -15,17 +15,17 @@ public final class ZooKeeperRoles {
     private final ZooKeeperConfig config;
     private final ConnectString connect;
     private final int timeoutMs;
-    private final Map<InetSocketAddress, CompletableFuture<Server>> questions = new ConcurrentHashMap<>();
+    private final Map<InetSocketAddress, CompletableFuture<Server>> probes = new ConcurrentHashMap<>();
 
     /**
      * The state of a server.
      *
      * @param role ZooKeeper's word: {@code leader}, {@code follower}, {@code observer}, {@code standalone} or {@code read-only}.
      *     Otherwise {@code no quorum}, {@code unreachable}, or {@code unknown} if it answers without naming one
-     * @param answers false for {@code no quorum} and {@code unreachable}
+     * @param responds false for {@code no quorum} and {@code unreachable}
      * @param reason why there is no role; may be empty
      */
-    public record Server(String address, String role, boolean answers, String reason) {}
+    public record Server(String address, String role, boolean responds, String reason) {}
 
     /**
      * Creates a reader, which does not connect yet.
@@ -52,17 +52,17 @@ public final class ZooKeeperRoles {
      * Probes a server. Callers share a running probe, so a server takes one thread at most, even if the lookup of its name hangs.
      */
     private CompletableFuture<Server> server(InetSocketAddress address) {
-        return questions.computeIfAbsent(address, this::ask);
+        return probes.computeIfAbsent(address, this::probe);
     }
 
-    private CompletableFuture<Server> ask(InetSocketAddress address) {
+    private CompletableFuture<Server> probe(InetSocketAddress address) {
         String name = address.getHostString() + ":" + address.getPort();
         CompletableFuture<Finding> answer = new CompletableFuture<>();
         Thread thread = new Thread(() -> look(address, answer), "zookeeper-role");
         thread.setDaemon(true);
         thread.start();
         return answer.completeOnTimeout(Finding.silent(name + " does not answer"), timeoutMs, TimeUnit.MILLISECONDS)
-                .thenApply(finding -> new Server(name, finding.role(), finding.answers(), finding.reason()));
+                .thenApply(finding -> new Server(name, finding.role(), finding.responds(), finding.reason()));
     }
 
     private void look(InetSocketAddress address, CompletableFuture<Finding> answer) {
@@ -72,7 +72,7 @@ public final class ZooKeeperRoles {
         } catch (CoordinationException e) {
             answer.complete(Finding.silent(String.valueOf(e.getMessage())));
         } finally {
-            questions.remove(address);
+            probes.remove(address);
         }
     }
 }

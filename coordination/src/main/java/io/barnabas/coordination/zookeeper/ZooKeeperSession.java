@@ -85,9 +85,10 @@ final class ZooKeeperSession implements AutoCloseable {
         void start(CuratorFramework curator, BiConsumer<Integer, Supplier<T>> onReply) throws Exception;
     }
 
-    private record Request<T>(String path, Delivery delivery, Call<T> call, CompletableFuture<T> answer) {
+    private record Request<T>(String path, Delivery delivery, Call<T> call, CompletableFuture<T> response) {
         void fail(MetadataStoreException.Code code, String reason) {
-            answer.completeExceptionally(new MetadataStoreException(code, path, code + " for " + path + ": " + reason));
+            response.completeExceptionally(
+                    new MetadataStoreException(code, path, code + " for " + path + ": " + reason));
         }
     }
 
@@ -125,7 +126,7 @@ final class ZooKeeperSession implements AutoCloseable {
     /** Counts the ends of connections, including those that were never used. */
     private int disconnects;
     /** Whether the listeners know that the last session has ended. */
-    private boolean lossTold;
+    private boolean lossLogged;
 
     private volatile LongFunction<Optional<String>> probe = zxid -> Optional.empty();
     private boolean probing;
@@ -233,7 +234,7 @@ final class ZooKeeperSession implements AutoCloseable {
     <T> CompletableFuture<T> send(String path, Delivery delivery, Call<T> call) {
         Request<T> request = new Request<>(path, delivery, call, new CompletableFuture<>());
         sendOrWait(request, -1);
-        return request.answer();
+        return request.response();
     }
 
     /**
@@ -291,9 +292,9 @@ final class ZooKeeperSession implements AutoCloseable {
             return;
         }
         try {
-            request.answer().complete(result.get());
+            request.response().complete(result.get());
         } catch (RuntimeException | Error e) {
-            request.answer().completeExceptionally(Failures.triage(e));
+            request.response().completeExceptionally(Failures.triage(e));
         }
     }
 
@@ -461,7 +462,7 @@ final class ZooKeeperSession implements AutoCloseable {
             previousId = id();
             clients.remember();
             refusedSinceNs = null;
-            lossTold = false;
+            lossLogged = false;
             problem = NO_CONNECTION;
             connections++;
             connected = !closed;
@@ -508,10 +509,10 @@ final class ZooKeeperSession implements AutoCloseable {
 
     private void onLost(String reason) {
         synchronized (this) {
-            if (lossTold) {
+            if (lossLogged) {
                 return;
             }
-            lossTold = true;
+            lossLogged = true;
             connected = false;
             orphanedWatches.clear();
         }

@@ -148,7 +148,7 @@ public final class ZooKeeperShell extends ZooKeeperMain {
         try {
             ClientSettings settings = ClientSettings.of(config);
             var finding = new ZooKeeperProbe(ConnectString.parse(server), settings).look(PROBE_TIMEOUT_MS);
-            if (!finding.answers()) {
+            if (!finding.responds()) {
                 exit(
                         "No connection to ZooKeeper at " + server + ": "
                                 + finding.text(ZooKeeperConnector.COMMAND_ADVICE),

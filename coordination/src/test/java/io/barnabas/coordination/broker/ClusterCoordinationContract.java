@@ -116,7 +116,7 @@ abstract class ClusterCoordinationContract {
     private CompletableFuture<BrokerProbe.Finding> probe(EndPoint endPoint) {
         if (answering.contains(endPoint.address())) {
             answered.add(endPoint.address());
-            return CompletableFuture.completedFuture(BrokerProbe.Finding.ANSWERS);
+            return CompletableFuture.completedFuture(BrokerProbe.Finding.RESPONDS);
         }
         BrokerProbe.Finding otherwise =
                 refusing.contains(endPoint.address()) ? BrokerProbe.Finding.REFUSED : BrokerProbe.Finding.UNREACHABLE;

@@ -326,7 +326,7 @@ abstract class ControllerContract extends ControllerFixture {
     @Test
     void shouldRegisterAndElectThoughAMarkHasAForeignChild() {
         // Given
-        finding = BrokerProbe.Finding.ANSWERS;
+        finding = BrokerProbe.Finding.RESPONDS;
         MetadataStore store = connect();
         joinUnclean(0).close();
         Supplier<List<String>> marks = () -> Await.value(store.children(UncleanStartZNode.PARENT));
@@ -556,7 +556,7 @@ abstract class ControllerContract extends ControllerFixture {
         Await.until("1 is not in sync", () -> text(store, "/brokers/topics/t/partitions/0/state")
                 .contains("\"isr\":[0]"));
         brokers.metadata.remove(1);
-        finding = BrokerProbe.Finding.ANSWERS;
+        finding = BrokerProbe.Finding.RESPONDS;
 
         // Then
         Await.until("1 is back", () -> brokers.reachable.containsKey(1));

@@ -216,7 +216,7 @@ class LargeClusterTest {
         cluster.silent.add(2);
 
         // When
-        while (cluster.encodedBytes < 4 * FullStatePacer.MAX_UNANSWERED_BYTES) {
+        while (cluster.encodedBytes < 4 * FullStatePacer.MAX_OUTSTANDING_BYTES) {
             cluster.restart(3);
         }
 

@@ -133,8 +133,8 @@ class FailureDetectorTest {
     @Test
     void shouldNotBeMisledByAListenerThatDiesLast() {
         cluster.kill(2);
-        cluster.from(1, 2, Finding.ANSWERS);
-        cluster.from(3, 2, Finding.ANSWERS);
+        cluster.from(1, 2, Finding.RESPONDS);
+        cluster.from(3, 2, Finding.RESPONDS);
         cluster.hint(2);
         cluster.pass(10);
         cluster.from(1, 2, Finding.REFUSED);

@@ -32,7 +32,7 @@ class SocketBrokerProbeTest {
         try (ServerSocket listener = listener()) {
             port = listener.getLocalPort();
             // The test never calls accept. The kernel accepts the connection, as it does for a paused process.
-            assertEquals(Finding.ANSWERS, Await.value(probe.probe(at(port))));
+            assertEquals(Finding.RESPONDS, Await.value(probe.probe(at(port))));
         }
         assertEquals(Finding.REFUSED, Await.value(probe.probe(at(port))));
     }

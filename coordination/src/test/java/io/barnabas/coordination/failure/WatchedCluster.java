@@ -194,7 +194,7 @@ final class WatchedCluster {
     }
 
     private CompletableFuture<Finding> probe(int from, EndPoint endPoint) {
-        Finding byLife = listening.contains(endPoint.port()) ? Finding.ANSWERS : Finding.REFUSED;
+        Finding byLife = listening.contains(endPoint.port()) ? Finding.RESPONDS : Finding.REFUSED;
         Finding finding = endPoint.host().equals("inside") ? byLife : Finding.UNREACHABLE;
         return CompletableFuture.completedFuture(links.getOrDefault(List.of(from, endPoint.port()), finding));
     }

@@ -76,7 +76,7 @@ class LaunchersTest {
                         ConnectString.parse("127.0.0.1:" + port),
                         new ClientSettings(new PlainClientConfig(), false, false))
                 .look(500)
-                .answers();
+                .responds();
     }
 
     @Test

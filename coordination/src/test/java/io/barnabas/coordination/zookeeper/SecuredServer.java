@@ -66,7 +66,7 @@ final class SecuredServer implements AutoCloseable {
         ClientSettings plain = new ClientSettings(new PlainClientConfig(), false, false);
         ZooKeeperProbe probe = new ZooKeeperProbe(ConnectString.parse(address()), plain);
         Await.until("the server answers", () -> probe.look((int) TimeUnit.SECONDS.toMillis(1))
-                .answers());
+                .responds());
         return this;
     }
 

@@ -40,7 +40,7 @@ class ZooKeeperRolesTest {
 
             // Then
             assertEquals(role, Await.value(read).get(0).role());
-            assertEquals(answers, Await.value(read).get(0).answers());
+            assertEquals(answers, Await.value(read).get(0).responds());
         }
     }
 

@@ -479,7 +479,7 @@ public final class Broker {
     }
 
     /** Stops sending requests to the controller and to transaction coordinators. */
-    public void stopAsking() {
+    public void stopSending() {
         linkToController.close();
         transactionVerifier.close();
     }

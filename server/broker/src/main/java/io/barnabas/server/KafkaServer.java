@@ -412,7 +412,7 @@ public final class KafkaServer {
                         new Step(
                                 "features",
                                 () -> ifMade(broker, made -> made.features().stop())),
-                        new Step("controller connection", () -> ifMade(broker, Broker::stopAsking)),
+                        new Step("controller connection", () -> ifMade(broker, Broker::stopSending)),
                         new Step("links to brokers", () -> ifMade(links, NettyBrokerLinks::close)),
                         new Step("plugins", () -> ifMade(plugins, PluginHost::close)),
                         new Step(

@@ -66,7 +66,7 @@ final class Connections {
     }
 
     /** Marks the connection as idle once its whole response is made. A client gains nothing by not reading it. */
-    void onAnswered(Channel channel) {
+    void onResponded(Channel channel) {
         waiting.remove(channel);
     }
 

@@ -113,7 +113,7 @@ final class ResponseWriter {
         if (complete) {
             HttpUtil.setContentLength(message, length);
         }
-        connections.onAnswered(context.channel());
+        connections.onResponded(context.channel());
         context.writeAndFlush(message).addListener(sent -> onResponded.accept(keepAlive && sent.isSuccess()));
     }
 
@@ -127,7 +127,7 @@ final class ResponseWriter {
             // Netty does not close the input if the client has left before the response began.
             rest.close();
             connections.endLongResponse();
-            connections.onAnswered(context.channel());
+            connections.onResponded(context.channel());
             onResponded.accept(keepAlive && sent.isSuccess());
         });
     }

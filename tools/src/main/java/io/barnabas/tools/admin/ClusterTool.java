@@ -63,7 +63,7 @@ public final class ClusterTool extends AdminTool {
         String bootstrapController;
 
         /** Sends the request, and returns the line to print. */
-        abstract String ask(Admin admin) throws ExecutionException, InterruptedException;
+        abstract String execute(Admin admin) throws ExecutionException, InterruptedException;
 
         @Override
         public Integer call() throws IOException, ExecutionException, InterruptedException {
@@ -73,7 +73,7 @@ public final class ClusterTool extends AdminTool {
             }
             tool.given().require("bootstrap-server");
             try (Admin admin = connect(bootstrapServer, config, null)) {
-                tool.out.println(ask(admin));
+                tool.out.println(execute(admin));
                 return SUCCESS;
             }
         }
@@ -88,7 +88,7 @@ public final class ClusterTool extends AdminTool {
             })
     static final class ClusterId extends Subcommand {
         @Override
-        String ask(Admin admin) throws ExecutionException, InterruptedException {
+        String execute(Admin admin) throws ExecutionException, InterruptedException {
             String clusterId = admin.describeCluster().get().clusterId();
             return clusterId == null ? "No cluster ID found." : "Cluster ID: " + clusterId;
         }
@@ -112,7 +112,7 @@ public final class ClusterTool extends AdminTool {
         int broker;
 
         @Override
-        String ask(Admin admin) throws ExecutionException, InterruptedException {
+        String execute(Admin admin) throws ExecutionException, InterruptedException {
             try {
                 admin.unregisterBroker(broker).get();
                 return "Broker " + broker + " is no longer registered.";

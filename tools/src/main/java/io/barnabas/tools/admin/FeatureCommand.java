@@ -84,7 +84,7 @@ public final class FeatureCommand extends AdminTool {
         FeatureCommand tool;
 
         /** Sends the request, prints the result and returns the exit code. */
-        abstract int ask(Admin admin) throws ExecutionException, InterruptedException;
+        abstract int execute(Admin admin) throws ExecutionException, InterruptedException;
 
         @Override
         public Integer call() throws IOException, ExecutionException, InterruptedException {
@@ -94,7 +94,7 @@ public final class FeatureCommand extends AdminTool {
             }
             tool.given().require("bootstrap-server");
             try (Admin admin = connect(tool.bootstrapServer, tool.commandConfig, null)) {
-                return ask(admin);
+                return execute(admin);
             } catch (IllegalArgumentException e) {
                 // The client checks names and levels before it sends them.
                 throw new UsageException(e.getMessage());
@@ -108,7 +108,7 @@ public final class FeatureCommand extends AdminTool {
             footer = {"# Count the features", "kafka-features.sh --bootstrap-server localhost:9092 describe | wc -l"})
     static final class Describe extends Subcommand {
         @Override
-        int ask(Admin admin) throws ExecutionException, InterruptedException {
+        int execute(Admin admin) throws ExecutionException, InterruptedException {
             tool.describe(admin.describeFeatures(CallOptions.DEFAULT).get());
             return SUCCESS;
         }
@@ -140,7 +140,7 @@ public final class FeatureCommand extends AdminTool {
         String metadata;
 
         @Override
-        int ask(Admin admin) throws ExecutionException, InterruptedException {
+        int execute(Admin admin) throws ExecutionException, InterruptedException {
             return tool.update(admin, "upgrade", updates(metadata, features, FeatureUpdate.Type.UPGRADE), dryRun);
         }
     }
@@ -169,7 +169,7 @@ public final class FeatureCommand extends AdminTool {
         boolean unsafe;
 
         @Override
-        int ask(Admin admin) throws ExecutionException, InterruptedException {
+        int execute(Admin admin) throws ExecutionException, InterruptedException {
             return tool.update(admin, "downgrade", updates(metadata, features, downgrade(unsafe)), dryRun);
         }
     }
@@ -189,7 +189,7 @@ public final class FeatureCommand extends AdminTool {
         boolean unsafe;
 
         @Override
-        int ask(Admin admin) throws ExecutionException, InterruptedException {
+        int execute(Admin admin) throws ExecutionException, InterruptedException {
             Map<String, FeatureUpdate> updates = new TreeMap<>();
             features.forEach(feature -> add(updates, feature, new FeatureUpdate((short) 0, downgrade(unsafe))));
             return tool.update(admin, "disable", updates, dryRun);

@@ -62,7 +62,7 @@ final class ReplicaReader implements AutoCloseable {
                         "ReplicaVerification");
                 connection.negotiate();
             }
-            return results(connection.ask(ApiKeys.FETCH, request(offsets), new FetchResponseData()));
+            return results(connection.sendRequest(ApiKeys.FETCH, request(offsets), new FetchResponseData()));
         } catch (IOException e) {
             close();
             throw e;

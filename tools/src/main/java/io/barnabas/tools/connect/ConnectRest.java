@@ -30,7 +30,7 @@ final class ConnectRest {
     private final URI address;
 
     /** An answer's status and its JSON; a missing node if it has none. */
-    record Answer(int status, JsonNode body) {
+    record Response(int status, JsonNode body) {
         boolean isSuccess() {
             return status / 100 == 2;
         }
@@ -57,8 +57,8 @@ final class ConnectRest {
      *
      * @param body an object that becomes JSON, or null
      */
-    Answer send(String method, String path, Object body) throws IOException {
-        Answer answer = sendOnce(method, path, body);
+    Response send(String method, String path, Object body) throws IOException {
+        Response answer = sendOnce(method, path, body);
         for (int i = 1; i < ATTEMPTS && answer.status() == HttpURLConnection.HTTP_CONFLICT; i++) {
             LockSupport.parkNanos(BACKOFF_NANOS);
             answer = sendOnce(method, path, body);
@@ -68,19 +68,19 @@ final class ConnectRest {
 
     /** The JSON of a successful answer. */
     JsonNode get(String path) throws IOException {
-        Answer answer = send("GET", path, null);
+        Response answer = send("GET", path, null);
         if (!answer.isSuccess()) {
             throw new TerseException(answer.message());
         }
         return answer.body();
     }
 
-    private Answer sendOnce(String method, String path, Object body) throws IOException {
+    private Response sendOnce(String method, String path, Object body) throws IOException {
         URL url = address.resolve(path).toURL();
-        RestClient.Answer answer = body == null
+        RestClient.Response answer = body == null
                 ? CLIENT.send(method, url, null, Map.of(), null)
                 : CLIENT.send(
                         method, url, null, Map.of("Content-Type", "application/json"), JSON.writeValueAsBytes(body));
-        return new Answer(answer.status(), JSON.readTree(answer.body()));
+        return new Response(answer.status(), JSON.readTree(answer.body()));
     }
 }

@@ -5,7 +5,7 @@ import io.barnabas.cli.BaseCommand;
 import io.barnabas.cli.Syntax;
 import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.tools.TerseException;
-import io.barnabas.tools.connect.ConnectRest.Answer;
+import io.barnabas.tools.connect.ConnectRest.Response;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.HttpURLConnection;
@@ -117,7 +117,7 @@ public final class ConnectorCommand extends BaseCommand {
         settings.put("name", connector);
         out.println("Loading " + connector);
         String path = ConnectRest.connectorPath(connector);
-        Answer answer = rest.send("PUT", path + "/config", settings);
+        Response answer = rest.send("PUT", path + "/config", settings);
         if (!answer.isSuccess()) {
             throw new TerseException(connector + " was not loaded: " + answer.message());
         }
@@ -132,7 +132,7 @@ public final class ConnectorCommand extends BaseCommand {
     private JsonNode awaitStart(String path) throws IOException {
         long deadline = System.nanoTime() + START_LIMIT_NANOS;
         while (true) {
-            Answer answer = rest.send("GET", path, null);
+            Response answer = rest.send("GET", path, null);
             String state = state(answer.body());
             boolean hasTasks = !answer.body().path("tasks").isEmpty();
             if (state.equals(FAILED) || state.equals(RUNNING) && hasTasks || System.nanoTime() > deadline) {
@@ -143,7 +143,7 @@ public final class ConnectorCommand extends BaseCommand {
     }
 
     private int unload(String connector) throws IOException {
-        Answer answer = rest.send("DELETE", ConnectRest.connectorPath(connector), null);
+        Response answer = rest.send("DELETE", ConnectRest.connectorPath(connector), null);
         if (!answer.isSuccess()) {
             throw new TerseException(answer.message());
         }

@@ -93,7 +93,7 @@ final class MisspeltTopic {
         MetadataRequestData request =
                 new MetadataRequestData().setTopics(topics).setAllowAutoTopicCreation(false);
         return connection
-                .ask(ApiKeys.METADATA, request, new MetadataResponseData())
+                .sendRequest(ApiKeys.METADATA, request, new MetadataResponseData())
                 .topics();
     }
 }

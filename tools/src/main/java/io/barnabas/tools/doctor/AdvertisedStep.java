@@ -87,9 +87,9 @@ final class AdvertisedStep implements Step {
         try (DirectConnection connection = examination.connect(server, server.resolve())) {
             MetadataRequestData noTopics = new MetadataRequestData().setAllowAutoTopicCreation(false);
             String found = connection
-                    .ask(ApiKeys.METADATA, noTopics, new MetadataResponseData())
+                    .sendRequest(ApiKeys.METADATA, noTopics, new MetadataResponseData())
                     .clusterId();
-            versions.accept(connection.ask(
+            versions.accept(connection.sendRequest(
                     ApiKeys.API_VERSIONS,
                     Negotiation.request(ApiKeys.API_VERSIONS.latestVersion()),
                     new ApiVersionsResponseData()));

@@ -43,7 +43,7 @@ final class BrokersStep implements Step {
         List<String> lines = new ArrayList<>();
         for (MetadataResponseBroker broker : examination.metadata().brokers()) {
             try (DirectConnection connection = examination.connect(broker)) {
-                DescribeProblemsResponseData answer = connection.ask(
+                DescribeProblemsResponseData answer = connection.sendRequest(
                         ApiKeys.DESCRIBE_PROBLEMS,
                         new DescribeProblemsRequestData(),
                         new DescribeProblemsResponseData());

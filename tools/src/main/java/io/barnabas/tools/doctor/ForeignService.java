@@ -9,7 +9,7 @@ import java.util.Arrays;
 
 /** Identifies the service on a port that does not answer in Kafka's protocol without encryption. */
 final class ForeignService {
-    private static final int MAX_ANSWER_BYTES = 2048;
+    private static final int MAX_RESPONSE_BYTES = 2048;
     private static final int TLS_HANDSHAKE = 22;
     private static final int TLS_ALERT = 21;
 
@@ -77,7 +77,7 @@ final class ForeignService {
 
     /** The name of the service and a hint; null when it is unknown. */
     String recognise() {
-        if (firstOf(FourLetterWord.ask(address, "srvr", timeoutMs)).startsWith("Zookeeper version")) {
+        if (firstOf(FourLetterWord.sendRequest(address, "srvr", timeoutMs)).startsWith("Zookeeper version")) {
             return "This is ZooKeeper's port. Clients connect to a broker: port 9092 unless 'listeners' in"
                     + " server.properties says otherwise.";
         }
@@ -101,7 +101,7 @@ final class ForeignService {
             socket.setSoTimeout(timeoutMs);
             socket.getOutputStream().write(question);
             InputStream in = socket.getInputStream();
-            byte[] answer = new byte[MAX_ANSWER_BYTES];
+            byte[] answer = new byte[MAX_RESPONSE_BYTES];
             int read = in.read(answer);
             return read <= 0 ? new byte[0] : Arrays.copyOf(answer, read);
         } catch (IOException e) {

@@ -113,9 +113,9 @@ record LeaderlessAdvice(String topic, String zooKeeper, String commandConfig) {
             return Map.of();
         }
         try (DirectConnection connection = examination.connect(broker)) {
-            return LogEnd.answers(
+            return LogEnd.fromResponse(
                     broker.nodeId(),
-                    connection.ask(
+                    connection.sendRequest(
                             ApiKeys.OFFSET_FOR_LEADER_EPOCH,
                             LogEnd.query(leaderEpochs),
                             new OffsetForLeaderEpochResponseData()));

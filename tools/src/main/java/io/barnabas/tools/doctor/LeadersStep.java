@@ -40,9 +40,9 @@ final class LeadersStep implements Step {
 
     @Override
     public Finding examine(Examination examination) {
-        Finding finding = ask(examination);
+        Finding finding = probe(examination);
         // A leader may have changed since the metadata was read.
-        return finding.failed() && refresh(examination) ? ask(examination) : finding;
+        return finding.failed() && refresh(examination) ? probe(examination) : finding;
     }
 
     /** Returns whether the metadata has changed. */
@@ -51,14 +51,15 @@ final class LeadersStep implements Step {
         MetadataResponseData before = examination.metadata();
         try (DirectConnection connection =
                 examination.connect(server, examination.addresses().get(server))) {
-            examination.knows(connection.ask(ApiKeys.METADATA, MetadataStep.allTopics(), new MetadataResponseData()));
+            examination.knows(
+                    connection.sendRequest(ApiKeys.METADATA, MetadataStep.allTopics(), new MetadataResponseData()));
             return !before.equals(examination.metadata());
         } catch (IOException | SchemaException | ApiException e) {
             return false;
         }
     }
 
-    private Finding ask(Examination examination) {
+    private Finding probe(Examination examination) {
         Map<Integer, MetadataResponseBroker> live = new HashMap<>();
         examination.metadata().brokers().forEach(broker -> live.put(broker.nodeId(), broker));
         LeaderProbe probe = new LeaderProbe();
@@ -79,7 +80,7 @@ final class LeadersStep implements Step {
         }
         int silent = 0;
         for (int leader : probe.requests().keySet()) {
-            if (silent < AdvertisedStep.ENOUGH_FAILURES && !ask(examination, live.get(leader), probe)) {
+            if (silent < AdvertisedStep.ENOUGH_FAILURES && !probe(examination, live.get(leader), probe)) {
                 silent++;
             }
         }
@@ -87,14 +88,15 @@ final class LeadersStep implements Step {
     }
 
     /** Returns whether the leader has answered. */
-    private static boolean ask(Examination examination, MetadataResponseBroker leader, LeaderProbe probe) {
+    private static boolean probe(Examination examination, MetadataResponseBroker leader, LeaderProbe probe) {
         List<ListOffsetsRequestData> requests = probe.requests().get(leader.nodeId());
         int answered = 0;
         try (DirectConnection connection = examination.connect(leader)) {
             for (; answered < requests.size(); answered++) {
                 probe.onResponse(
                         leader.nodeId(),
-                        connection.ask(ApiKeys.LIST_OFFSETS, requests.get(answered), new ListOffsetsResponseData()));
+                        connection.sendRequest(
+                                ApiKeys.LIST_OFFSETS, requests.get(answered), new ListOffsetsResponseData()));
             }
             return true;
         } catch (IOException | SchemaException | ApiException e) {

@@ -70,7 +70,7 @@ final class LoginStep implements Step {
                 examination.open(server, examination.addresses().get(server))) {
             connection.negotiate();
             return connection
-                    .ask(
+                    .sendRequest(
                             ApiKeys.SASL_HANDSHAKE,
                             new SaslHandshakeRequestData().setMechanism(UNKNOWN_MECHANISM),
                             new SaslHandshakeResponseData())

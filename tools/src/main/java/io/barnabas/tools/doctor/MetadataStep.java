@@ -35,7 +35,7 @@ final class MetadataStep implements Step {
         Server server = examination.speaking();
         InetAddress address = examination.addresses().get(server);
         try (DirectConnection connection = examination.connect(server, address)) {
-            examination.knows(connection.ask(ApiKeys.METADATA, allTopics(), new MetadataResponseData()));
+            examination.knows(connection.sendRequest(ApiKeys.METADATA, allTopics(), new MetadataResponseData()));
         } catch (IOException | SchemaException | ApiException e) {
             List<String> mechanisms = examination.security().login() == null
                     ? LoginStep.enabledMechanisms(examination, server)

@@ -87,7 +87,7 @@ final class ToleranceStep implements Step {
                 DescribeConfigsRequestData request =
                         request(topics.subList(from, Math.min(topics.size(), from + TOPICS_PER_REQUEST)));
                 connection
-                        .ask(ApiKeys.DESCRIBE_CONFIGS, request, new DescribeConfigsResponseData())
+                        .sendRequest(ApiKeys.DESCRIBE_CONFIGS, request, new DescribeConfigsResponseData())
                         .results()
                         .forEach(result -> result.configs()
                                 .forEach(only -> minIsrs.put(result.resourceName(), Integer.valueOf(only.value()))));

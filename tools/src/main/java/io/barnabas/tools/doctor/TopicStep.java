@@ -34,7 +34,7 @@ final class TopicStep implements Step {
                 .setAllowAutoTopicCreation(false);
         try (DirectConnection connection =
                 examination.connect(server, examination.addresses().get(server))) {
-            MetadataResponseData answer = connection.ask(ApiKeys.METADATA, request, new MetadataResponseData());
+            MetadataResponseData answer = connection.sendRequest(ApiKeys.METADATA, request, new MetadataResponseData());
             return judge(Errors.forCode(answer.topics().get(0).errorCode()), server, examination);
         } catch (IOException | SchemaException | ApiException e) {
             return Finding.fail(

@@ -38,7 +38,7 @@ final class ZooKeeperStep implements Step {
         List<String> seen = new ArrayList<>();
         List<String> advice = new ArrayList<>();
         for (Server server : servers) {
-            ask(server, examination.timeoutMs(), seen, advice);
+            probe(server, examination.timeoutMs(), seen, advice);
         }
         String text = String.join("; ", seen);
         if (advice.isEmpty()) {
@@ -50,7 +50,7 @@ final class ZooKeeperStep implements Step {
                 : Finding.fail(text, advice.toArray(String[]::new));
     }
 
-    private static void ask(Server server, int timeoutMs, List<String> seen, List<String> advice) {
+    private static void probe(Server server, int timeoutMs, List<String> seen, List<String> advice) {
         InetSocketAddress address;
         try (Socket socket = new Socket()) {
             address = server.at(server.resolve());
@@ -65,7 +65,7 @@ final class ZooKeeperStep implements Step {
                     + " zookeeper.properties, 2181 unless changed)?");
             return;
         }
-        judge(server, FourLetterWord.ask(address, "srvr", timeoutMs), seen, advice);
+        judge(server, FourLetterWord.sendRequest(address, "srvr", timeoutMs), seen, advice);
     }
 
     static void judge(Server server, String answer, List<String> seen, List<String> advice) {

@@ -134,7 +134,7 @@ public final class EncryptionCommand extends AdminTool {
                 .distinct()
                 .toList();
         wanted.putAll(ownSettings(admin, survey.anyOfOurs().id(), unreported));
-        boolean byDefault = survey.anyOfOurs().answer().encryptsByDefault();
+        boolean byDefault = survey.anyOfOurs().response().encryptsByDefault();
         report.status(survey, topic -> wanted.getOrDefault(topic, byDefault), !options.topics.isEmpty());
     }
 

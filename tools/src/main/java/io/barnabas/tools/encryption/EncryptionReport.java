@@ -27,7 +27,7 @@ final class EncryptionReport extends Report {
     /** @param encrypted whether the settings ask to encrypt a topic */
     void status(Survey survey, Predicate<String> encrypted, boolean eachReplica) {
         out.println("Topics without a setting of their own are "
-                + (survey.anyOfOurs().answer().encryptsByDefault() ? "encrypted." : "not encrypted."));
+                + (survey.anyOfOurs().response().encryptsByDefault() ? "encrypted." : "not encrypted."));
         table(
                 survey.brokers(),
                 List.of(
@@ -35,14 +35,14 @@ final class EncryptionReport extends Report {
                         new Column<>("STATE", EncryptionReport::state),
                         new Column<>(
                                 "MASTER-KEY",
-                                each -> each.answer() == null
+                                each -> each.response() == null
                                         ? "-"
-                                        : key(each.answer().masterKey())),
+                                        : key(each.response().masterKey())),
                         new Column<>(
                                 "APACHE-CAN-OPEN",
-                                each -> each.answer() == null
+                                each -> each.response() == null
                                         ? "-"
-                                        : each.answer().marked() ? "no" : "yes")));
+                                        : each.response().marked() ? "no" : "yes")));
         if (eachReplica) {
             table(
                     survey.replicas(),

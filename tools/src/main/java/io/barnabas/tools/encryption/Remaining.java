@@ -42,15 +42,15 @@ final class Remaining {
     static Remaining problems(Survey survey, Predicate<String> encrypted) {
         Remaining remaining = new Remaining();
         boolean differ = survey.brokers(Kind.BARNABAS).stream()
-                        .map(broker -> broker.answer().masterKey())
+                        .map(broker -> broker.response().masterKey())
                         .filter(key -> !key.isEmpty())
                         .distinct()
                         .count()
                 > 1;
         for (Broker broker : survey.brokers(Kind.BARNABAS)) {
-            String key = broker.answer().masterKey();
-            if (broker.answer().masterKeyProblem() != null) {
-                remaining.add(broker, null, ": " + broker.answer().masterKeyProblem(), 0);
+            String key = broker.response().masterKey();
+            if (broker.response().masterKeyProblem() != null) {
+                remaining.add(broker, null, ": " + broker.response().masterKeyProblem(), 0);
             } else if (differ && !key.isEmpty()) {
                 String text = " uses " + key
                         + ", and other brokers do not. Give every broker all these keys, with the right one as the"
@@ -62,8 +62,8 @@ final class Remaining {
             if (!remaining.addTrouble(
                             replica, encrypted.test(replica.partition().topic()))
                     && replica.log() != null
-                    && !replica.broker().answer().rotating()) {
-                remaining.addLeftOut(replica, replica.broker().answer().masterKey());
+                    && !replica.broker().response().rotating()) {
+                remaining.addLeftOut(replica, replica.broker().response().masterKey());
             }
         }
         return remaining;
@@ -75,9 +75,9 @@ final class Remaining {
         remaining.addUnreachable(survey);
         for (Broker broker : survey.brokers(Kind.BARNABAS)) {
             Stream.of(
-                            Stream.of(broker.answer().masterKey()),
-                            broker.answer().replicas().stream().map(EncryptedReplica::masterKey),
-                            broker.answer().strayKeys().stream().map(StrayKey::masterKey))
+                            Stream.of(broker.response().masterKey()),
+                            broker.response().replicas().stream().map(EncryptedReplica::masterKey),
+                            broker.response().strayKeys().stream().map(StrayKey::masterKey))
                     .flatMap(keys -> keys)
                     .filter(key -> !key.isEmpty() && !names.contains(key))
                     .forEach(key -> remaining.add(broker, null, " needs " + key + ", which the file lacks.", 0));
@@ -94,7 +94,7 @@ final class Remaining {
     static Remaining ofSettings(Survey survey, Function<String, Boolean> wanted, Boolean byDefault) {
         Remaining remaining = new Remaining();
         for (Broker broker : survey.brokers(Kind.BARNABAS)) {
-            if (byDefault != null && broker.answer().encryptsByDefault() != byDefault) {
+            if (byDefault != null && broker.response().encryptsByDefault() != byDefault) {
                 remaining.add(broker, null, " still has the old default.", DELAY_PATIENCE);
             }
         }
@@ -116,12 +116,12 @@ final class Remaining {
         Remaining remaining = ofSettings(survey, topic -> false, false);
         remaining.addUnreachable(survey);
         for (Broker broker : survey.brokers(Kind.BARNABAS)) {
-            if (broker.answer().marked()) {
+            if (broker.response().marked()) {
                 // The mark cannot go while a replica has a problem.
-                boolean stuck = broker.answer().replicas().stream().anyMatch(log -> log.problem() != null);
+                boolean stuck = broker.response().replicas().stream().anyMatch(log -> log.problem() != null);
                 remaining.add(broker, null, " still has the mark that stops Apache Kafka.", stuck ? 0 : DELAY_PATIENCE);
             }
-            for (StrayKey stray : broker.answer().strayKeys()) {
+            for (StrayKey stray : broker.response().strayKeys()) {
                 String text = " has the encrypted stray log " + stray.path() + ". If it stays, move or delete it.";
                 remaining.add(broker, null, text, 0);
             }
@@ -142,7 +142,7 @@ final class Remaining {
         remaining.addUnreachable(survey);
         for (Broker broker : survey.brokers(Kind.BARNABAS)) {
             String key = newest.get(broker.id());
-            for (StrayKey stray : broker.answer().strayKeys()) {
+            for (StrayKey stray : broker.response().strayKeys()) {
                 if (!stray.masterKey().equals(key)) {
                     String text = " still needs " + stray.masterKey() + " for the stray log " + stray.path() + ".";
                     remaining.add(broker, null, text, STRAY_PATIENCE);
@@ -151,12 +151,13 @@ final class Remaining {
             if (key != null) {
                 remaining.addFailedCheck(broker);
             }
-            if (broker.answer().rotating()) {
-                boolean stuck = broker.answer().masterKeyProblem() != null;
+            if (broker.response().rotating()) {
+                boolean stuck = broker.response().masterKeyProblem() != null;
                 remaining.add(broker, null, " has not wrapped all its keys yet.", stuck ? 0 : DELAY_PATIENCE);
             }
             if (key == null
-                    && (broker.answer().marked() || !broker.answer().masterKey().isEmpty())) {
+                    && (broker.response().marked()
+                            || !broker.response().masterKey().isEmpty())) {
                 remaining.add(
                         broker,
                         null,
@@ -193,7 +194,7 @@ final class Remaining {
         boolean safe = log != null
                 && (log.masterKey().isEmpty() ? !log.offline() : log.masterKey().equals(key));
         if (!safe && !addTrouble(replica, false) && log != null && key != null) {
-            if (replica.broker().answer().rotating()) {
+            if (replica.broker().response().rotating()) {
                 addWork(replica, " still needs " + log.masterKey() + ".", 0);
             } else {
                 addLeftOut(replica, key);
@@ -210,7 +211,7 @@ final class Remaining {
     }
 
     private void addFailedCheck(Broker broker) {
-        String problem = broker.answer().masterKeyProblem();
+        String problem = broker.response().masterKeyProblem();
         if (problem != null && !problem.equals(Keyring.NO_MASTER_KEY)) {
             add(broker, null, ": " + problem, PROBLEM_PATIENCE);
         }

@@ -40,8 +40,8 @@ record Survey(List<Broker> brokers, List<Replica> replicas) {
         ABSENT
     }
 
-    /** @param answer null unless the kind is BARNABAS */
-    record Broker(int id, Kind kind, DescribeEncryptionResponseData answer) {}
+    /** @param response null unless the kind is BARNABAS */
+    record Broker(int id, Kind kind, DescribeEncryptionResponseData response) {}
 
     /** @param log null if the broker has reported none */
     record Replica(TopicPartition partition, Broker broker, EncryptedReplica log) {
@@ -49,7 +49,7 @@ record Survey(List<Broker> brokers, List<Replica> replicas) {
         String problem() {
             if (log == null) {
                 // A broker cannot create an encrypted log without its master key.
-                return broker.answer() == null
+                return broker.response() == null
                         ? null
                         : "The log is missing. Check the broker's log directories and master key.";
             }
@@ -72,8 +72,8 @@ record Survey(List<Broker> brokers, List<Replica> replicas) {
         for (int id : asked.keySet()) {
             Broker broker = broker(id, asked.get(id));
             brokers.put(id, broker);
-            if (broker.answer() != null) {
-                broker.answer()
+            if (broker.response() != null) {
+                broker.response()
                         .replicas()
                         .forEach(log -> replicas.add(
                                 new Replica(new TopicPartition(log.topic(), log.partition()), broker, log)));

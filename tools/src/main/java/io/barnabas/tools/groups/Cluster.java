@@ -49,7 +49,7 @@ final class Cluster {
     }
 
     /** Requests all committed offsets of the groups without waiting. Returns a future per group. */
-    Map<String, CompletableFuture<Map<TopicPartition, OffsetAndMetadata>>> askCommitted(Collection<String> groups) {
+    Map<String, CompletableFuture<Map<TopicPartition, OffsetAndMetadata>>> requestCommitted(Collection<String> groups) {
         Map<String, ListConsumerGroupOffsetsSpec> specs = new HashMap<>();
         for (String group : groups) {
             specs.put(group, ListConsumerGroupOffsetsSpec.ALL);
@@ -63,7 +63,7 @@ final class Cluster {
     }
 
     Map<TopicPartition, OffsetAndMetadata> committed(String group) throws InterruptedException {
-        return committed(askCommitted(List.of(group)).get(group));
+        return committed(requestCommitted(List.of(group)).get(group));
     }
 
     void commit(String group, Map<TopicPartition, Long> plan) throws InterruptedException {
@@ -76,7 +76,7 @@ final class Cluster {
     }
 
     /** Descriptions by group, in the order of a hash map, which is the one Apache's command works in. */
-    Map<String, CompletableFuture<ConsumerGroupDescription>> askDescriptions(Collection<String> groups) {
+    Map<String, CompletableFuture<ConsumerGroupDescription>> requestDescriptions(Collection<String> groups) {
         return new HashMap<>(admin.describeConsumerGroups(groups));
     }
 
@@ -122,7 +122,7 @@ final class Cluster {
     }
 
     /** Describes the topics. Returns a future per topic. */
-    Map<String, CompletableFuture<TopicDescription>> askTopics(Collection<String> topics) {
+    Map<String, CompletableFuture<TopicDescription>> requestTopics(Collection<String> topics) {
         return admin.describeTopics(topics);
     }
 
@@ -140,7 +140,7 @@ final class Cluster {
         for (TopicPartition partition : partitions) {
             names.add(partition.topic());
         }
-        Map<String, CompletableFuture<TopicDescription>> topics = askTopics(names);
+        Map<String, CompletableFuture<TopicDescription>> topics = requestTopics(names);
         for (TopicPartition partition : partitions) {
             int count;
             try {

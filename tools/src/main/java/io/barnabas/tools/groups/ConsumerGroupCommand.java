@@ -143,8 +143,8 @@ public final class ConsumerGroupCommand extends GroupTool {
         }
         MissingGroups.hints(missing, new GroupLister(cluster.admin())).forEach(this::hint);
         if (!busy.isEmpty()) {
-            for (ConsumerGroupDescription group :
-                    GroupDescriber.descriptions(cluster.askDescriptions(busy)).values()) {
+            for (ConsumerGroupDescription group : GroupDescriber.descriptions(cluster.requestDescriptions(busy))
+                    .values()) {
                 hint(ConnectedMembers.hint(group));
             }
         }
@@ -159,7 +159,7 @@ public final class ConsumerGroupCommand extends GroupTool {
                     .forEach(this::hint);
         } else if (failure != null && Errors.forException(failure) == Errors.GROUP_SUBSCRIBED_TO_TOPIC) {
             for (ConsumerGroupDescription described : GroupDescriber.descriptions(
-                            cluster.askDescriptions(List.of(group)))
+                            cluster.requestDescriptions(List.of(group)))
                     .values()) {
                 hint(ConnectedMembers.hint(described));
             }

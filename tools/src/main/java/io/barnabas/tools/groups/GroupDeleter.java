@@ -105,7 +105,7 @@ final class GroupDeleter {
             }
         }
         for (Map.Entry<String, CompletableFuture<TopicDescription>> each :
-                cluster.askTopics(whole).entrySet()) {
+                cluster.requestTopics(whole).entrySet()) {
             try {
                 for (TopicPartitionInfo partition : each.getValue().get().partitions()) {
                     partitions.add(new TopicPartition(each.getKey(), partition.partition()));

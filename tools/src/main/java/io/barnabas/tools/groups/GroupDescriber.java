@@ -38,13 +38,13 @@ final class GroupDescriber {
     void describe(Collection<String> groups, ConsumerGroupCommandOptions options) throws InterruptedException {
         if (options.members) {
             for (ConsumerGroupDescription group :
-                    descriptions(cluster.askDescriptions(groups)).values()) {
+                    descriptions(cluster.requestDescriptions(groups)).values()) {
                 announce(group);
                 printMembers(group, options.verbose);
             }
         } else if (options.state != null) {
             for (ConsumerGroupDescription group :
-                    descriptions(cluster.askDescriptions(groups)).values()) {
+                    descriptions(cluster.requestDescriptions(groups)).values()) {
                 announce(group);
                 if (group.state() != ConsumerGroupState.DEAD) {
                     printState(group, options.verbose);

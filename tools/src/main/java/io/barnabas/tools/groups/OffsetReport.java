@@ -57,9 +57,9 @@ final class OffsetReport {
     }
 
     void print(Collection<String> groups, boolean verbose) throws InterruptedException {
-        Map<String, CompletableFuture<ConsumerGroupDescription>> asked = cluster.askDescriptions(groups);
+        Map<String, CompletableFuture<ConsumerGroupDescription>> asked = cluster.requestDescriptions(groups);
         Map<String, CompletableFuture<Map<TopicPartition, OffsetAndMetadata>>> committed =
-                cluster.askCommitted(asked.keySet());
+                cluster.requestCommitted(asked.keySet());
         Map<String, ConsumerGroupDescription> descriptions = GroupDescriber.descriptions(asked);
         Map<String, List<Row>> rows = new HashMap<>();
         Set<TopicPartition> partitions = new LinkedHashSet<>();

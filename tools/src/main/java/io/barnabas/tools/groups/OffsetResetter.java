@@ -43,7 +43,7 @@ final class OffsetResetter {
     Map<String, Map<TopicPartition, Long>> reset(Collection<String> groups) throws InterruptedException {
         Map<String, Map<TopicPartition, Long>> plans = new HashMap<>();
         for (Map.Entry<String, CompletableFuture<ConsumerGroupDescription>> each :
-                cluster.askDescriptions(groups).entrySet()) {
+                cluster.requestDescriptions(groups).entrySet()) {
             String group = each.getKey();
             ConsumerGroupDescription description = Cluster.get(each.getValue(), Cluster.DESCRIBE_CALL);
             cluster.throwIfShareGroup(description);

@@ -79,7 +79,7 @@ final class ResetPlanner {
         }
         cluster.throwIfMissing(partitions);
         for (CompletableFuture<TopicDescription> asked :
-                cluster.askTopics(whole).values()) {
+                cluster.requestTopics(whole).values()) {
             TopicDescription topic = cluster.topic(asked);
             for (TopicPartitionInfo partition : topic.partitions()) {
                 partitions.add(new TopicPartition(topic.name(), partition.partition()));

@@ -125,7 +125,7 @@ public final class ShareGroupCommand extends GroupTool {
 
     /** A group of another type is reported like an unknown one, and a dry run must refuse it too. */
     private void checkNewGroup(Cluster cluster, String group) throws InterruptedException {
-        var other = ShareGroups.get(cluster.askDescriptions(List.of(group)).get(group), Cluster.DESCRIBE_CALL);
+        var other = ShareGroups.get(cluster.requestDescriptions(List.of(group)).get(group), Cluster.DESCRIBE_CALL);
         if (other.state() != ConsumerGroupState.DEAD) {
             throw GroupCommandException.ofCall(
                     Errors.GROUP_ID_NOT_FOUND.exception("Group " + group + " is not a share group."),
@@ -193,7 +193,7 @@ public final class ShareGroupCommand extends GroupTool {
         shares.find(group, Errors.UNSUPPORTED_VERSION).ifPresent(ShareGroupCommand::requireEmpty);
         String toGroup = options.toGroup;
         ConsumerGroupDescription target =
-                ShareGroups.get(cluster.askDescriptions(List.of(toGroup)).get(toGroup), Cluster.DESCRIBE_CALL);
+                ShareGroups.get(cluster.requestDescriptions(List.of(toGroup)).get(toGroup), Cluster.DESCRIBE_CALL);
         cluster.throwIfShareGroup(target);
         requireEmpty(target);
         Map<TopicPartition, Long> plan = new HashMap<>();

@@ -91,7 +91,7 @@ public final class StreamsResetter extends AdminTool {
     /** Apache's command removes the members even in a dry run. */
     private void removeMembers(Cluster cluster, String group) throws InterruptedException, ExecutionException {
         ConsumerGroupDescription description =
-                Cluster.get(cluster.askDescriptions(List.of(group)).get(group), Cluster.DESCRIBE_CALL);
+                Cluster.get(cluster.requestDescriptions(List.of(group)).get(group), Cluster.DESCRIBE_CALL);
         if (description.members().isEmpty()) {
             return;
         }
@@ -170,7 +170,7 @@ public final class StreamsResetter extends AdminTool {
 
     private static List<TopicPartition> partitions(Cluster cluster, List<String> topics) throws InterruptedException {
         List<TopicPartition> partitions = new ArrayList<>();
-        for (var topic : cluster.askTopics(topics).entrySet()) {
+        for (var topic : cluster.requestTopics(topics).entrySet()) {
             for (TopicPartitionInfo partition : cluster.topic(topic.getValue()).partitions()) {
                 partitions.add(new TopicPartition(topic.getKey(), partition.partition()));
             }

@@ -20,7 +20,7 @@ final class Clients {
         try {
             return new Producer<>(settings, serializer, serializer);
         } catch (ConfigException e) {
-            throw told(e, "producer");
+            throw explained(e, "producer");
         }
     }
 
@@ -32,11 +32,11 @@ final class Clients {
         try {
             return new Consumer<>(settings, deserializer, deserializer);
         } catch (ConfigException e) {
-            throw told(e, "consumer");
+            throw explained(e, "consumer");
         }
     }
 
-    private static RuntimeException told(ConfigException e, String client) {
+    private static RuntimeException explained(ConfigException e, String client) {
         return e.getMessage().startsWith("Invalid value ") || e.getMessage().startsWith("Must set ")
                 ? e
                 : ToolException.kafka("Failed to construct kafka " + client + "\n" + e.getMessage());

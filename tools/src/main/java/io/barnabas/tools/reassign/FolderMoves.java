@@ -105,7 +105,7 @@ final class FolderMoves {
         Map<TopicPartitionReplica, String> pending = new TreeMap<>(ORDER);
         pending.putAll(folders);
         while (true) {
-            ask(pending);
+            request(pending);
             if (pending.isEmpty()) {
                 return;
             }
@@ -119,7 +119,7 @@ final class FolderMoves {
         }
     }
 
-    private void ask(Map<TopicPartitionReplica, String> pending) throws InterruptedException {
+    private void request(Map<TopicPartitionReplica, String> pending) throws InterruptedException {
         Map<TopicPartitionReplica, String> started = new TreeMap<>(ORDER);
         for (Map.Entry<TopicPartitionReplica, CompletableFuture<Void>> each :
                 admin.alterReplicaLogDirs(pending, CallOptions.DEFAULT).entrySet()) {

@@ -78,12 +78,15 @@ public final class ReassignPartitionsCommand extends AdminTool {
             return FAILURE;
         }
         if (failure instanceof Throttles.MissingBrokersException missing) {
-            tell(kafkaText(missing.shown()).substring(kafkaName(missing.shown()).length() + 2), missing.shown());
+            printError(
+                    kafkaText(missing.shown())
+                            .substring(kafkaName(missing.shown()).length() + 2),
+                    missing.shown());
             hint(missing.hint());
             return FAILURE;
         }
         if (failure instanceof FolderMoves.FolderRefusedException refused) {
-            tell(refused.getMessage(), refused.shown());
+            printError(refused.getMessage(), refused.shown());
             out.println("Caused by: java.util.concurrent.ExecutionException: " + kafkaText(refused.getCause()));
             out.flush();
             hint(refused.hint());
@@ -106,13 +109,13 @@ public final class ReassignPartitionsCommand extends AdminTool {
             out.flush();
             hint(failure.getCause());
         } else {
-            tell(failure.getMessage(), failure);
+            printError(failure.getMessage(), failure);
             hint(failure);
         }
         return FAILURE;
     }
 
-    private void tell(String message, Throwable shown) {
+    private void printError(String message, Throwable shown) {
         out.println("Error: " + message);
         out.println(kafkaText(shown));
         out.flush();

@@ -98,14 +98,14 @@ public final class TransactionsCommand extends AdminTool {
         void check() {}
 
         /** Sends the requests and prints the result. */
-        abstract void ask(Admin admin) throws InterruptedException;
+        abstract void execute(Admin admin) throws InterruptedException;
 
         @Override
         public Integer call() throws InterruptedException {
             tool.given().require("bootstrap-server");
             check();
             try (Admin admin = tool.admin()) {
-                ask(admin);
+                execute(admin);
                 return SUCCESS;
             }
         }
@@ -126,7 +126,7 @@ public final class TransactionsCommand extends AdminTool {
         long durationMs = -1;
 
         @Override
-        void ask(Admin admin) throws InterruptedException {
+        void execute(Admin admin) throws InterruptedException {
             new TransactionQueries(admin, tool.out).list(durationMs);
         }
     }
@@ -147,7 +147,7 @@ public final class TransactionsCommand extends AdminTool {
         String id;
 
         @Override
-        void ask(Admin admin) throws InterruptedException {
+        void execute(Admin admin) throws InterruptedException {
             new TransactionQueries(admin, tool.out).describe(id, System.currentTimeMillis());
         }
     }
@@ -177,7 +177,7 @@ public final class TransactionsCommand extends AdminTool {
         Integer broker;
 
         @Override
-        void ask(Admin admin) throws InterruptedException {
+        void execute(Admin admin) throws InterruptedException {
             new TransactionQueries(admin, tool.out).describeProducers(new TopicPartition(topic, partition), broker);
         }
     }
@@ -223,7 +223,7 @@ public final class TransactionsCommand extends AdminTool {
         }
 
         @Override
-        void ask(Admin admin) throws InterruptedException {
+        void execute(Admin admin) throws InterruptedException {
             new HangingTransactions(admin, broker, timeoutMinutes * MS_PER_MINUTE, System.currentTimeMillis())
                     .find(topic, partition, tool.out);
         }
@@ -280,7 +280,7 @@ public final class TransactionsCommand extends AdminTool {
         }
 
         @Override
-        void ask(Admin admin) throws InterruptedException {
+        void execute(Admin admin) throws InterruptedException {
             TransactionQueries queries = new TransactionQueries(admin, tool.out);
             TopicPartition where = new TopicPartition(topic, partition);
             // A producer without an earlier marker has the coordinator epoch -1. The marker then gets epoch 0.

@@ -28,7 +28,7 @@ final class AdminCall {
 
     private final String name;
     private final Target target;
-    private final Question question;
+    private final Question request;
     private final Consumer<ApiMessage> onResponse;
     private final Consumer<ApiException> onFailure;
     private int tries;
@@ -47,12 +47,12 @@ final class AdminCall {
     AdminCall(
             String name,
             Target target,
-            Question question,
+            Question request,
             Consumer<ApiMessage> onResponse,
             Consumer<ApiException> onFailure) {
         this.name = name;
         this.target = target;
-        this.question = question;
+        this.request = request;
         this.onResponse = onResponse;
         this.onFailure = onFailure;
     }
@@ -132,8 +132,8 @@ final class AdminCall {
         return target;
     }
 
-    Question question() {
-        return question;
+    Question request() {
+        return request;
     }
 
     int tries() {

@@ -169,7 +169,7 @@ final class AdminLoop implements Runnable {
     private void send(AdminCall call, Node node) {
         call.countTry();
         long timeoutMs = Math.min(requestTimeoutMs, Math.max(1, call.deadlineMs() - client.nowMs()));
-        AdminCall.Question question = call.question();
+        AdminCall.Question question = call.request();
         client.send(new ClientRequest(
                 node.id(),
                 question.api(),
@@ -218,7 +218,7 @@ final class AdminLoop implements Runnable {
                 call.fail(fatal);
             } else if (call.deadlineMs() <= nowMs) {
                 pending.remove(call);
-                call.fail(call.tries() == 0 ? neverSent(call) : neverAnswered(call, nowMs));
+                call.fail(call.tries() == 0 ? neverSent(call) : noResponse(call, nowMs));
             }
         }
     }
@@ -233,7 +233,7 @@ final class AdminLoop implements Runnable {
                         call.lastFailure());
     }
 
-    private static ApiException neverAnswered(AdminCall call, long nowMs) {
+    private static ApiException noResponse(AdminCall call, long nowMs) {
         return new ApiException(
                 Errors.REQUEST_TIMED_OUT,
                 call + " timed out at " + nowMs + " after " + call.tries() + " attempt(s)",

@@ -161,7 +161,7 @@ final class BrokerCalls {
             submit.accept(new AdminCall(
                             "describeApiVersions",
                             new Target.Broker(broker.id()),
-                            versionsQuestion(),
+                            versionsRequest(),
                             response -> futures.complete(broker, versions((ApiVersionsResponseData) response)),
                             failure -> futures.fail(broker, failure))
                     .within(timeoutMs));
@@ -174,7 +174,7 @@ final class BrokerCalls {
         submit.accept(new AdminCall(
                         "describeFeatures",
                         Target.ANY,
-                        versionsQuestion(),
+                        versionsRequest(),
                         response -> future.complete(
                                 versions((ApiVersionsResponseData) response).features()),
                         future::completeExceptionally)
@@ -182,7 +182,7 @@ final class BrokerCalls {
         return future;
     }
 
-    private static Question versionsQuestion() {
+    private static Question versionsRequest() {
         return new Question(ApiKeys.API_VERSIONS, Negotiation::request, ApiVersionsResponseData::new);
     }
 

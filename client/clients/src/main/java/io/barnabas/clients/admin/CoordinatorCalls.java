@@ -102,7 +102,7 @@ final class CoordinatorCalls {
         this.apiTimeoutMs = apiTimeoutMs;
     }
 
-    void ask(Collection<String> groups, Inquiry inquiry) {
+    void sendRequest(Collection<String> groups, Inquiry inquiry) {
         if (!groups.isEmpty()) {
             Attempt first = new Attempt(inquiry, submission.nowMs() + apiTimeoutMs, 0);
             submission.submit(lookup(List.copyOf(groups), first), first.deadlineMs());
@@ -156,7 +156,7 @@ final class CoordinatorCalls {
                         .add(each.key());
             }
         }
-        byCoordinator.forEach((node, led) -> submission.submit(question(node, led, attempt), attempt.deadlineMs()));
+        byCoordinator.forEach((node, led) -> submission.submit(call(node, led, attempt), attempt.deadlineMs()));
         settle(groups, outcomes, attempt, single -> lookup(single, attempt));
     }
 
@@ -166,7 +166,7 @@ final class CoordinatorCalls {
                 + ")` failed due to authorization failure";
     }
 
-    private AdminCall question(Node coordinator, List<String> groups, Attempt attempt) {
+    private AdminCall call(Node coordinator, List<String> groups, Attempt attempt) {
         Inquiry inquiry = attempt.inquiry();
         return new AdminCall(
                         inquiry.name() + "(api=" + inquiry.api().name() + ")",
@@ -180,11 +180,10 @@ final class CoordinatorCalls {
                                 groups,
                                 passedOn(inquiry.reading().read(response, groups, coordinator), coordinator, attempt),
                                 attempt,
-                                single -> question(coordinator, single, attempt)),
+                                single -> call(coordinator, single, attempt)),
                         failure -> {
                             if (inquiry.passesOn(failure.error())) {
-                                submission.submit(
-                                        question(coordinator, groups, attempt.otherwise()), attempt.deadlineMs());
+                                submission.submit(call(coordinator, groups, attempt.otherwise()), attempt.deadlineMs());
                             } else {
                                 failAll(groups, attempt, failure);
                             }
@@ -206,7 +205,7 @@ final class CoordinatorCalls {
             }
         });
         if (!others.isEmpty()) {
-            submission.submit(question(coordinator, others, attempt.otherwise()), attempt.deadlineMs());
+            submission.submit(call(coordinator, others, attempt.otherwise()), attempt.deadlineMs());
         }
         return left;
     }
@@ -221,7 +220,7 @@ final class CoordinatorCalls {
         for (String group : groups) {
             Errors error = outcomes.get(group);
             if (error == null) {
-                askAlone(group, groups.size(), attempt, again);
+                sendAlone(group, groups.size(), attempt, again);
             } else if (isPassing(error)) {
                 moved.add(group);
             } else if (error != Errors.NONE) {
@@ -240,7 +239,7 @@ final class CoordinatorCalls {
         submission.submit(lookup(groups, next).goingOn(next.tries(), why, nextAttemptMs), attempt.deadlineMs());
     }
 
-    private void askAlone(String group, int askedTogether, Attempt attempt, Again again) {
+    private void sendAlone(String group, int askedTogether, Attempt attempt, Again again) {
         if (askedTogether == 1) {
             attempt.inquiry()
                     .onFailure()

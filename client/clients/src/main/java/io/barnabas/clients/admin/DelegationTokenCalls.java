@@ -47,7 +47,7 @@ final class DelegationTokenCalls {
         }
         Question question = new Question(
                 ApiKeys.CREATE_DELEGATION_TOKEN, version -> request, CreateDelegationTokenResponseData::new, versions);
-        return ask(
+        return sendRequest(
                 "createDelegationToken", question, options.timeoutMs(), (CreateDelegationTokenResponseData answer) -> {
                     throwIfRefused(answer.errorCode());
                     return created(answer, options.renewers());
@@ -72,7 +72,7 @@ final class DelegationTokenCalls {
                 new RenewDelegationTokenRequestData().setHmac(hmac).setRenewPeriodMs(periodMs);
         Question question =
                 new Question(ApiKeys.RENEW_DELEGATION_TOKEN, version -> request, RenewDelegationTokenResponseData::new);
-        return ask("renewDelegationToken", question, timeoutMs, (RenewDelegationTokenResponseData answer) -> {
+        return sendRequest("renewDelegationToken", question, timeoutMs, (RenewDelegationTokenResponseData answer) -> {
             throwIfRefused(answer.errorCode());
             return answer.expiryTimestampMs();
         });
@@ -83,7 +83,7 @@ final class DelegationTokenCalls {
                 new ExpireDelegationTokenRequestData().setHmac(hmac).setExpiryTimePeriodMs(periodMs);
         Question question = new Question(
                 ApiKeys.EXPIRE_DELEGATION_TOKEN, version -> request, ExpireDelegationTokenResponseData::new);
-        return ask("expireDelegationToken", question, timeoutMs, (ExpireDelegationTokenResponseData answer) -> {
+        return sendRequest("expireDelegationToken", question, timeoutMs, (ExpireDelegationTokenResponseData answer) -> {
             throwIfRefused(answer.errorCode());
             return answer.expiryTimestampMs();
         });
@@ -102,12 +102,13 @@ final class DelegationTokenCalls {
                                         .toList());
         Question question = new Question(
                 ApiKeys.DESCRIBE_DELEGATION_TOKEN, version -> request, DescribeDelegationTokenResponseData::new);
-        return ask("describeDelegationToken", question, timeoutMs, (DescribeDelegationTokenResponseData answer) -> {
-            throwIfRefused(answer.errorCode());
-            List<DelegationToken> tokens = new ArrayList<>();
-            answer.tokens().forEach(token -> tokens.add(described(token)));
-            return tokens;
-        });
+        return sendRequest(
+                "describeDelegationToken", question, timeoutMs, (DescribeDelegationTokenResponseData answer) -> {
+                    throwIfRefused(answer.errorCode());
+                    List<DelegationToken> tokens = new ArrayList<>();
+                    answer.tokens().forEach(token -> tokens.add(described(token)));
+                    return tokens;
+                });
     }
 
     private static DelegationToken described(DescribedDelegationToken token) {
@@ -126,7 +127,8 @@ final class DelegationTokenCalls {
     }
 
     @SuppressWarnings("unchecked")
-    private <R, T> CompletableFuture<T> ask(String name, Question question, Integer timeoutMs, Function<R, T> reading) {
+    private <R, T> CompletableFuture<T> sendRequest(
+            String name, Question question, Integer timeoutMs, Function<R, T> reading) {
         CompletableFuture<T> future = new CompletableFuture<>();
         submit.accept(new AdminCall(
                         name,

@@ -67,7 +67,7 @@ final class GroupCalls {
             this.wanted = wanted;
         }
 
-        void onAnswer() {
+        void onResponse() {
             if (--missing <= 0) {
                 result.valid().complete(listings.values());
                 result.errors().complete(errors);
@@ -100,7 +100,7 @@ final class GroupCalls {
                 },
                 failure -> {
                     gathering.errors.add(failure);
-                    gathering.onAnswer();
+                    gathering.onResponse();
                 });
         submission.submit(findAllBrokers, deadlineMs);
         return gathering.result;
@@ -124,7 +124,7 @@ final class GroupCalls {
                 response -> onListing((ListGroupsResponseData) response, gathering),
                 failure -> {
                     gathering.errors.add(failure);
-                    gathering.onAnswer();
+                    gathering.onResponse();
                 });
     }
 
@@ -156,7 +156,7 @@ final class GroupCalls {
                 gathering.listings.put(group.groupId(), listing);
             }
         }
-        gathering.onAnswer();
+        gathering.onResponse();
     }
 
     Map<String, CompletableFuture<ConsumerGroupDescription>> describe(
@@ -166,7 +166,7 @@ final class GroupCalls {
 
     Map<String, CompletableFuture<Void>> delete(Collection<String> groupIds) {
         Futures<String, Void> futures = new Futures<>(groupIds);
-        coordinators.ask(
+        coordinators.sendRequest(
                 new LinkedHashSet<>(groupIds),
                 new Inquiry(
                         "deleteConsumerGroups",
@@ -257,7 +257,7 @@ final class GroupCalls {
         String sent = "member was removed by an admin" + shown;
         String bounded = sent.length() > MAX_REASON_LENGTH ? sent.substring(0, MAX_REASON_LENGTH) : sent;
         VersionRange all = VersionRange.of(ApiKeys.LEAVE_GROUP);
-        coordinators.ask(
+        coordinators.sendRequest(
                 List.of(groupId),
                 new Inquiry(
                         "leaveGroup",

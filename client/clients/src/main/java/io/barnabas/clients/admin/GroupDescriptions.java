@@ -43,7 +43,7 @@ final class GroupDescriptions {
     Map<String, CompletableFuture<ConsumerGroupDescription>> describe(
             Collection<String> groupIds, boolean includeAuthorizedOperations) {
         Futures<String, ConsumerGroupDescription> futures = new Futures<>(groupIds);
-        coordinators.ask(
+        coordinators.sendRequest(
                 new LinkedHashSet<>(groupIds),
                 ConsumerGroupDescriptions.inquiry(
                         futures, includeAuthorizedOperations, classic(futures, includeAuthorizedOperations)));

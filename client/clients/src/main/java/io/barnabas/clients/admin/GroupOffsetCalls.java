@@ -60,7 +60,7 @@ final class GroupOffsetCalls {
     Map<String, CompletableFuture<Map<TopicPartition, OffsetAndMetadata>>> list(
             Map<String, ListConsumerGroupOffsetsSpec> specs, boolean requireStable) {
         Futures<String, Map<TopicPartition, OffsetAndMetadata>> futures = new Futures<>(specs.keySet());
-        coordinators.ask(
+        coordinators.sendRequest(
                 specs.keySet(),
                 new Inquiry(
                         "offsetFetch",
@@ -175,7 +175,7 @@ final class GroupOffsetCalls {
 
     Map<TopicPartition, CompletableFuture<Void>> alter(String groupId, Map<TopicPartition, OffsetAndMetadata> offsets) {
         Futures<TopicPartition, Void> futures = new Futures<>(offsets.keySet());
-        coordinators.ask(
+        coordinators.sendRequest(
                 List.of(groupId),
                 new Inquiry(
                         "offsetCommit",
@@ -241,7 +241,7 @@ final class GroupOffsetCalls {
     DeleteConsumerGroupOffsetsResult delete(String groupId, Collection<TopicPartition> partitions) {
         Futures<TopicPartition, Void> futures = new Futures<>(partitions);
         CompletableFuture<Void> ofGroup = new CompletableFuture<>();
-        coordinators.ask(
+        coordinators.sendRequest(
                 List.of(groupId),
                 new Inquiry(
                         "offsetDelete",

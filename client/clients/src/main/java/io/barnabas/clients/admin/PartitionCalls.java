@@ -60,7 +60,7 @@ final class PartitionCalls {
 
     Map<TopicPartition, CompletableFuture<OffsetInfo>> listOffsets(
             Map<TopicPartition, OffsetSpec> specs, boolean readCommitted, long timeoutMs) {
-        return ask(
+        return send(
                 specs.keySet(),
                 new Inquiry<>(
                         "listOffsets",
@@ -125,7 +125,7 @@ final class PartitionCalls {
     }
 
     Map<TopicPartition, CompletableFuture<Long>> deleteRecords(Map<TopicPartition, Long> before, long timeoutMs) {
-        return ask(
+        return send(
                 before.keySet(),
                 new Inquiry<>(
                         "deleteRecords",
@@ -166,7 +166,7 @@ final class PartitionCalls {
     }
 
     /** Asks the leaders; a future per partition. */
-    <V> Map<TopicPartition, CompletableFuture<V>> ask(
+    <V> Map<TopicPartition, CompletableFuture<V>> send(
             Collection<TopicPartition> partitions, Inquiry<V> inquiry, long timeoutMs) {
         Futures<TopicPartition, V> futures = new Futures<>(partitions);
         if (!partitions.isEmpty()) {
@@ -191,7 +191,7 @@ final class PartitionCalls {
                                 ApiKeys.METADATA,
                                 version -> request.setAllowAutoTopicCreation(version < 4),
                                 MetadataResponseData::new),
-                        response -> askLeaders(
+                        response -> sendToLeaders(
                                 left,
                                 inquiry,
                                 futures,
@@ -202,7 +202,7 @@ final class PartitionCalls {
     }
 
     /** @param left the partitions without a request yet; this method removes those that it handles */
-    private <V> void askLeaders(
+    private <V> void sendToLeaders(
             Set<TopicPartition> left,
             Inquiry<V> inquiry,
             Futures<TopicPartition, V> futures,

@@ -47,8 +47,8 @@ public final class PrivateCalls {
     private volatile Target known = Target.ANY;
 
     /** The fields that all responses have. Those of the balancer also name its broker. */
-    private record Answer(short errorCode, String errorMessage, int balancerId) {
-        Answer(short errorCode, String errorMessage) {
+    private record Response(short errorCode, String errorMessage, int balancerId) {
+        Response(short errorCode, String errorMessage) {
             this(errorCode, errorMessage, -1);
         }
     }
@@ -67,7 +67,7 @@ public final class PrivateCalls {
         return new Search<DescribeBalancerResponseData>(
                         "The balancer",
                         new Question(ApiKeys.DESCRIBE_BALANCER, version -> request, DescribeBalancerResponseData::new),
-                        response -> new Answer(response.errorCode(), response.errorMessage(), response.balancerId()),
+                        response -> new Response(response.errorCode(), response.errorMessage(), response.balancerId()),
                         options)
                 .start();
     }
@@ -77,7 +77,7 @@ public final class PrivateCalls {
         return new Search<AlterBalancerResponseData>(
                         "The balancer",
                         new Question(ApiKeys.ALTER_BALANCER, version -> request, AlterBalancerResponseData::new),
-                        response -> new Answer(response.errorCode(), response.errorMessage(), response.balancerId()),
+                        response -> new Response(response.errorCode(), response.errorMessage(), response.balancerId()),
                         CallOptions.DEFAULT)
                 .start();
     }
@@ -87,7 +87,7 @@ public final class PrivateCalls {
         return new Search<EraseRecordsResponseData>(
                         "Erasure",
                         new Question(ApiKeys.ERASE_RECORDS, version -> request, EraseRecordsResponseData::new),
-                        response -> new Answer(response.errorCode(), response.errorMessage()),
+                        response -> new Response(response.errorCode(), response.errorMessage()),
                         CallOptions.DEFAULT)
                 .start()
                 .thenApply(response -> null);
@@ -97,10 +97,10 @@ public final class PrivateCalls {
     public CompletableFuture<List<String>> acceptRestored(int brokerId, List<String> topics) {
         ApiMessage request =
                 new EraseRecordsRequestData().setAcceptRestored(true).setTopics(topics);
-        return this.<EraseRecordsResponseData>askOnce(
+        return this.<EraseRecordsResponseData>sendOnce(
                         brokerId,
                         new Question(ApiKeys.ERASE_RECORDS, version -> request, EraseRecordsResponseData::new),
-                        response -> new Answer(response.errorCode(), response.errorMessage()),
+                        response -> new Response(response.errorCode(), response.errorMessage()),
                         CallOptions.DEFAULT)
                 .thenApply(EraseRecordsResponseData::accepted);
     }
@@ -111,7 +111,7 @@ public final class PrivateCalls {
         return new Search<DescribeErasuresResponseData>(
                         "Erasure",
                         new Question(ApiKeys.DESCRIBE_ERASURES, version -> request, DescribeErasuresResponseData::new),
-                        response -> new Answer(response.errorCode(), response.errorMessage()),
+                        response -> new Response(response.errorCode(), response.errorMessage()),
                         options)
                 .start();
     }
@@ -119,10 +119,10 @@ public final class PrivateCalls {
     /** Counts the records with certain keys in a part of the broker's replica. */
     public CompletableFuture<PreviewErasureResponseData> previewErasure(
             int brokerId, PreviewErasureRequestData request) {
-        return askOnce(
+        return sendOnce(
                 brokerId,
                 new Question(ApiKeys.PREVIEW_ERASURE, version -> request, PreviewErasureResponseData::new),
-                response -> new Answer(response.errorCode(), response.errorMessage()),
+                response -> new Response(response.errorCode(), response.errorMessage()),
                 CallOptions.DEFAULT);
     }
 
@@ -130,19 +130,19 @@ public final class PrivateCalls {
     public CompletableFuture<DescribeEncryptionResponseData> describeEncryption(
             int brokerId, List<String> topics, CallOptions options) {
         ApiMessage request = new DescribeEncryptionRequestData().setTopics(topics);
-        return askOnce(
+        return sendOnce(
                 brokerId,
                 new Question(ApiKeys.DESCRIBE_ENCRYPTION, version -> request, DescribeEncryptionResponseData::new),
-                response -> new Answer(response.errorCode(), response.errorMessage()),
+                response -> new Response(response.errorCode(), response.errorMessage()),
                 options);
     }
 
     /** Has the broker wrap its keys with its newest master key. It answers before it has finished. */
     public CompletableFuture<RewrapKeysResponseData> rewrapKeys(int brokerId) {
-        return askOnce(
+        return sendOnce(
                 brokerId,
                 new Question(ApiKeys.REWRAP_KEYS, version -> new RewrapKeysRequestData(), RewrapKeysResponseData::new),
-                response -> new Answer(response.errorCode(), response.errorMessage()),
+                response -> new Response(response.errorCode(), response.errorMessage()),
                 CallOptions.DEFAULT);
     }
 
@@ -169,11 +169,11 @@ public final class PrivateCalls {
 
     /** An error in the response or a lost connection fails the call at once, so that the caller can use another broker. */
     @SuppressWarnings("unchecked") // The question makes responses of this type.
-    private <R extends ApiMessage> CompletableFuture<R> askOnce(
-            int brokerId, Question question, Function<R, Answer> reading, CallOptions options) {
+    private <R extends ApiMessage> CompletableFuture<R> sendOnce(
+            int brokerId, Question question, Function<R, Response> reading, CallOptions options) {
         CompletableFuture<R> result = new CompletableFuture<>();
         Consumer<ApiMessage> onResponse = response -> {
-            Answer answer = reading.apply((R) response);
+            Response answer = reading.apply((R) response);
             if (answer.errorCode() == Errors.NONE.code()) {
                 result.complete((R) response);
             } else {
@@ -197,14 +197,14 @@ public final class PrivateCalls {
         private final CompletableFuture<R> result = new CompletableFuture<>();
         private final String feature;
         private final Question question;
-        private final Function<R, Answer> reading;
+        private final Function<R, Response> reading;
         private final long deadlineMs;
         private int tries;
 
         /** The brokers that may have the API. Null until a broker without it was asked. */
         private Deque<Node> untried;
 
-        Search(String feature, Question question, Function<R, Answer> reading, CallOptions options) {
+        Search(String feature, Question question, Function<R, Response> reading, CallOptions options) {
             this.feature = feature;
             this.question = question;
             this.reading = reading;
@@ -228,7 +228,7 @@ public final class PrivateCalls {
 
         @SuppressWarnings("unchecked") // The question makes responses of this type.
         private void onResponse(Target target, ApiMessage response) {
-            Answer answer = reading.apply((R) response);
+            Response answer = reading.apply((R) response);
             Errors error = Errors.forCode(answer.errorCode());
             if (error == Errors.NONE) {
                 known = answer.balancerId() < 0 ? target : new Target.Broker(answer.balancerId());
@@ -253,7 +253,7 @@ public final class PrivateCalls {
             if (failure.error() != Errors.UNSUPPORTED_VERSION) {
                 result.completeExceptionally(failure);
             } else if (untried != null) {
-                askNext();
+                sendToNext();
             } else {
                 descriptions
                         .describeCluster((int) Math.max(0, deadlineMs - submission.nowMs()))
@@ -262,13 +262,13 @@ public final class PrivateCalls {
                                 result.completeExceptionally(thrown);
                             } else {
                                 untried = new ArrayDeque<>(cluster.nodes());
-                                askNext();
+                                sendToNext();
                             }
                         });
             }
         }
 
-        private void askNext() {
+        private void sendToNext() {
             if (untried.isEmpty()) {
                 result.completeExceptionally(Errors.UNSUPPORTED_VERSION.exception(
                         feature + " needs at least one Barnabas broker, and none is running."));

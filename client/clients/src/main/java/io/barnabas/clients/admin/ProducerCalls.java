@@ -37,7 +37,7 @@ final class ProducerCalls {
 
     Map<TopicPartition, CompletableFuture<List<ProducerState>>> describe(
             Collection<TopicPartition> asked, long timeoutMs) {
-        return partitions.ask(
+        return partitions.send(
                 asked,
                 new Inquiry<>(
                         "describeProducers",
@@ -122,7 +122,7 @@ final class ProducerCalls {
     CompletableFuture<Void> abort(AbortTransactionSpec spec, long timeoutMs) {
         TopicPartition partition = spec.topicPartition();
         return partitions
-                .<Void>ask(
+                .<Void>send(
                         List.of(partition),
                         new Inquiry<>(
                                 "abortTransaction",

@@ -44,7 +44,7 @@ final class ShareGroupCalls {
 
     Map<String, CompletableFuture<ConsumerGroupDescription>> describe(Collection<String> groupIds) {
         Futures<String, ConsumerGroupDescription> futures = new Futures<>(groupIds);
-        coordinators.ask(
+        coordinators.sendRequest(
                 new LinkedHashSet<>(groupIds),
                 new Inquiry(
                         "describeShareGroups",
@@ -107,7 +107,7 @@ final class ShareGroupCalls {
                 .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
                         .setGroupId(groupId)
                         .setTopics(null)));
-        ask(
+        sendRequest(
                 groupId,
                 "listShareGroupOffsets",
                 request,
@@ -153,21 +153,28 @@ final class ShareGroupCalls {
         var request = new AlterShareGroupOffsetsRequestData().setGroupId(groupId);
         byTopic.forEach((name, partitions) -> request.topics()
                 .add(new AlterShareGroupOffsetsRequestTopic().setTopicName(name).setPartitions(partitions)));
-        ask(groupId, "alterShareGroupOffsets", request, AlterShareGroupOffsetsResponseData::new, futures, response -> {
-            Errors ofGroup = Errors.forCode(response.errorCode());
-            if (ofGroup == Errors.GROUP_ID_NOT_FOUND) {
-                // An unknown group would have been created, so the error's usual text would mislead.
-                futures.failRest(ofGroup.exception("Group " + groupId + " is not a share group."));
-            }
-            for (var topic : response.responses()) {
-                for (var partition : topic.partitions()) {
-                    TopicPartition key = new TopicPartition(topic.topicName(), partition.partitionIndex());
-                    Errors temporary = settle(futures, key, partition.errorCode(), partition.errorMessage(), null);
-                    ofGroup = ofGroup == Errors.NONE ? temporary : ofGroup;
-                }
-            }
-            return ofGroup;
-        });
+        sendRequest(
+                groupId,
+                "alterShareGroupOffsets",
+                request,
+                AlterShareGroupOffsetsResponseData::new,
+                futures,
+                response -> {
+                    Errors ofGroup = Errors.forCode(response.errorCode());
+                    if (ofGroup == Errors.GROUP_ID_NOT_FOUND) {
+                        // An unknown group would have been created, so the error's usual text would mislead.
+                        futures.failRest(ofGroup.exception("Group " + groupId + " is not a share group."));
+                    }
+                    for (var topic : response.responses()) {
+                        for (var partition : topic.partitions()) {
+                            TopicPartition key = new TopicPartition(topic.topicName(), partition.partitionIndex());
+                            Errors temporary =
+                                    settle(futures, key, partition.errorCode(), partition.errorMessage(), null);
+                            ofGroup = ofGroup == Errors.NONE ? temporary : ofGroup;
+                        }
+                    }
+                    return ofGroup;
+                });
         return futures.asMap();
     }
 
@@ -176,7 +183,7 @@ final class ShareGroupCalls {
         var request = new DeleteShareGroupOffsetsRequestData().setGroupId(groupId);
         futures.asMap().keySet().forEach(name -> request.topics()
                 .add(new DeleteShareGroupOffsetsRequestTopic().setTopicName(name)));
-        ask(
+        sendRequest(
                 groupId,
                 "deleteShareGroupOffsets",
                 request,
@@ -199,7 +206,7 @@ final class ShareGroupCalls {
      *
      * @param reading settles the futures. It returns an error that fails the others or, if temporary, repeats the request
      */
-    private <R extends ApiMessage> void ask(
+    private <R extends ApiMessage> void sendRequest(
             String groupId,
             String name,
             ApiMessage request,
@@ -207,7 +214,7 @@ final class ShareGroupCalls {
             Futures<?, ?> futures,
             Function<R, Errors> reading) {
         ApiKeys api = ApiKeys.forId(request.apiKey());
-        coordinators.ask(
+        coordinators.sendRequest(
                 List.of(groupId),
                 new Inquiry(
                         name,

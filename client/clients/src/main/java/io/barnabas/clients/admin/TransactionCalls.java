@@ -45,7 +45,7 @@ final class TransactionCalls {
 
     Map<String, CompletableFuture<TransactionDescription>> describe(Collection<String> ids) {
         Futures<String, TransactionDescription> futures = new Futures<>(ids);
-        coordinators.ask(
+        coordinators.sendRequest(
                 ids,
                 new Inquiry(
                         "describeTransactions",
@@ -92,7 +92,7 @@ final class TransactionCalls {
     Map<String, CompletableFuture<FencedProducer>> fence(Collection<String> ids) {
         Futures<String, FencedProducer> futures = new Futures<>(ids);
         for (String id : ids) {
-            coordinators.ask(
+            coordinators.sendRequest(
                     List.of(id),
                     new Inquiry(
                             "fenceProducer",

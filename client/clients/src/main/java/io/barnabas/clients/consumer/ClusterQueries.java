@@ -87,7 +87,7 @@ final class ClusterQueries {
         };
         waiter.await("the offsets of " + timestamps.keySet() + " could be determined", timeoutMs, () -> {
             failure[0].maybeThrow();
-            asked.addAll(lookup.ask(left, sink));
+            asked.addAll(lookup.sendRequest(left, sink));
             asked.forEach(left::remove);
             return found.size() == timestamps.size();
         });
@@ -96,7 +96,7 @@ final class ClusterQueries {
 
     /** The partitions of a topic; none when it does not exist. */
     List<PartitionMetadata> partitionsOf(String topic, long timeoutMs) {
-        TopicMetadata found = ask(List.of(topic), timeoutMs).topic(topic);
+        TopicMetadata found = query(List.of(topic), timeoutMs).topic(topic);
         if (found != null && found.error() != Errors.NONE && found.error() != Errors.UNKNOWN_TOPIC_OR_PARTITION) {
             throw found.error().exception();
         }
@@ -106,7 +106,7 @@ final class ClusterQueries {
     /** The partitions of every topic. */
     Map<String, List<PartitionMetadata>> topics(long timeoutMs) {
         Map<String, List<PartitionMetadata>> topics = new TreeMap<>();
-        ask(null, timeoutMs).topics().forEach((name, topic) -> {
+        query(null, timeoutMs).topics().forEach((name, topic) -> {
             if (topic.error() == Errors.NONE) {
                 topics.put(name, topic.partitions());
             }
@@ -115,33 +115,33 @@ final class ClusterQueries {
     }
 
     /** One metadata request, repeated until it is answered in full. */
-    private ClusterMetadata ask(List<String> topics, long timeoutMs) {
-        Question question = new Question(topics);
+    private ClusterMetadata query(List<String> topics, long timeoutMs) {
+        Query question = new Query(topics);
         waiter.await("the topic metadata was answered", timeoutMs, () -> {
             if (question.failure != null) {
                 throw question.failure;
             }
             question.send();
-            return question.answer != null;
+            return question.result != null;
         });
-        return question.answer;
+        return question.result;
     }
 
     /** One request and its response. */
-    private final class Question {
+    private final class Query {
         private final List<String> topics;
-        private boolean asked;
-        private ClusterMetadata answer;
+        private boolean sent;
+        private ClusterMetadata result;
         private ApiException failure;
 
-        Question(List<String> topics) {
+        Query(List<String> topics) {
             this.topics = topics;
         }
 
         void send() {
-            Node node = asked || answer != null ? null : client.leastLoadedNode();
+            Node node = sent || result != null ? null : client.leastLoadedNode();
             if (node != null && client.ready(node)) {
-                asked = true;
+                sent = true;
                 client.send(new ClientRequest(
                         node.id(),
                         ApiKeys.METADATA,
@@ -165,11 +165,11 @@ final class ClusterQueries {
         }
 
         private void onResponse(ClientResponse response) {
-            asked = false;
+            sent = false;
             if (!response.isFailure()) {
                 ClusterMetadata found = ClusterMetadata.of(response.as());
                 if (!isSettling(found)) {
-                    answer = found;
+                    result = found;
                 }
             } else if (response.failure().error() == Errors.UNSUPPORTED_VERSION) {
                 failure = response.failure();

@@ -44,7 +44,7 @@ final class CommittedOffsets {
      * @param offsets of the partitions that have a commit
      * @param failure null, or why the offsets are unknown
      */
-    record Answer(Map<TopicPartition, OffsetAndMetadata> offsets, ApiException failure) {}
+    record Result(Map<TopicPartition, OffsetAndMetadata> offsets, ApiException failure) {}
 
     private final NetworkClient client;
     private final CoordinatorLocator locator;
@@ -59,7 +59,7 @@ final class CommittedOffsets {
     }
 
     /** Sends the request if the coordinator is ready. Returns whether a response will come. */
-    boolean ask(Collection<TopicPartition> partitions, Consumer<Answer> done) {
+    boolean ask(Collection<TopicPartition> partitions, Consumer<Result> done) {
         Node coordinator = locator.ready();
         if (coordinator == null) {
             return false;
@@ -96,11 +96,11 @@ final class CommittedOffsets {
         return request.setRequireStable(requireStable && version >= FIRST_VERSION_OF_STABLE);
     }
 
-    private Answer read(ClientResponse response) {
+    private Result read(ClientResponse response) {
         if (response.isFailure()) {
             locator.markUnknown(
                     "asking for committed offsets failed: " + response.failure().getMessage());
-            return new Answer(Map.of(), response.failure());
+            return new Result(Map.of(), response.failure());
         }
         OffsetFetchResponseData data = response.as();
         if (response.version() >= FIRST_VERSION_OF_SEVERAL_GROUPS) {
@@ -109,7 +109,7 @@ final class CommittedOffsets {
         return ofGroup(data);
     }
 
-    private Answer ofGroup(OffsetFetchResponseGroup group) {
+    private Result ofGroup(OffsetFetchResponseGroup group) {
         Reading reading = new Reading(Errors.forCode(group.errorCode()));
         for (OffsetFetchResponseTopics topic : group.topics()) {
             for (OffsetFetchResponsePartitions each : topic.partitions()) {
@@ -121,10 +121,10 @@ final class CommittedOffsets {
                         each.metadata());
             }
         }
-        return reading.answer();
+        return reading.result();
     }
 
-    private Answer ofGroup(OffsetFetchResponseData data) {
+    private Result ofGroup(OffsetFetchResponseData data) {
         Reading reading = new Reading(Errors.forCode(data.errorCode()));
         for (OffsetFetchResponseTopic topic : data.topics()) {
             for (OffsetFetchResponsePartition each : topic.partitions()) {
@@ -136,7 +136,7 @@ final class CommittedOffsets {
                         each.metadata());
             }
         }
-        return reading.answer();
+        return reading.result();
     }
 
     /** Collects the partitions of an answer. */
@@ -168,8 +168,8 @@ final class CommittedOffsets {
             }
         }
 
-        Answer answer() {
-            return new Answer(offsets, failure);
+        Result result() {
+            return new Result(offsets, failure);
         }
     }
 }

@@ -51,7 +51,7 @@ final class GroupCommits {
         if (partitions.isEmpty()) {
             return committed;
         }
-        CommittedOffsets.Answer[] answer = new CommittedOffsets.Answer[1];
+        CommittedOffsets.Result[] answer = new CommittedOffsets.Result[1];
         boolean[] asked = {false};
         waiter.await(
                 "the last committed offset for partitions " + partitions + " could be determined", timeoutMs, () -> {

@@ -53,7 +53,7 @@ final class OffsetLookup {
      * @param timestamps ms since the epoch, -1 for the end, -2 for the beginning
      * @return the partitions in the request; the sink gets exactly one result for each of them
      */
-    Set<TopicPartition> ask(Map<TopicPartition, Long> timestamps, Sink sink) {
+    Set<TopicPartition> sendRequest(Map<TopicPartition, Long> timestamps, Sink sink) {
         Map<Node, Map<TopicPartition, Long>> byLeader = new HashMap<>();
         timestamps.forEach((partition, timestamp) -> {
             Node leader = metadata.cluster().leader(partition);

@@ -72,7 +72,7 @@ final class OffsetValidation {
         noticeLeaders();
         List<TopicPartition> wanting = positions.wantingValidation(client.nowMs());
         if (!wanting.isEmpty()) {
-            ask(wanting);
+            sendRequest(wanting);
         }
     }
 
@@ -90,7 +90,7 @@ final class OffsetValidation {
         }
     }
 
-    private void ask(List<TopicPartition> wanting) {
+    private void sendRequest(List<TopicPartition> wanting) {
         Map<Node, List<TopicPartition>> byLeader = new HashMap<>();
         for (TopicPartition partition : wanting) {
             Node leader = metadata.cluster().leader(partition);
@@ -116,7 +116,7 @@ final class OffsetValidation {
         Map<TopicPartition, Long> asked = new HashMap<>();
         for (TopicPartition partition : partitions) {
             asked.put(partition, positions.offset(partition));
-            positions.asked(partition);
+            positions.requested(partition);
             topics.computeIfAbsent(
                             partition.topic(),
                             name -> new OffsetForLeaderTopic().setTopic(name).setPartitions(new ArrayList<>()))
@@ -157,7 +157,7 @@ final class OffsetValidation {
         if (!left.isEmpty()) {
             metadata.requestUpdate();
             long allowedMs = client.nowMs() + retryBackoffMs;
-            left.forEach(partition -> positions.askFailed(partition, allowedMs));
+            left.forEach(partition -> positions.requestFailed(partition, allowedMs));
         }
     }
 

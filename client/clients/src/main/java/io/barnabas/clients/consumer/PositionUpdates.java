@@ -55,15 +55,15 @@ final class PositionUpdates {
         long nowMs = client.nowMs();
         Set<TopicPartition> wanting = positions.wantingCommitted(nowMs);
         if (!wanting.isEmpty()) {
-            askCommitted(wanting);
+            requestCommitted(wanting);
         }
         Map<TopicPartition, OffsetResetStrategy> due = positions.dueResets(nowMs);
         if (!due.isEmpty()) {
-            askReset(due);
+            requestReset(due);
         }
     }
 
-    private void askCommitted(Set<TopicPartition> wanting) {
+    private void requestCommitted(Set<TopicPartition> wanting) {
         if (coordinator == null) {
             wanting.forEach(partition -> positions.reset(partition, resetStrategy));
             return;
@@ -71,11 +71,11 @@ final class PositionUpdates {
         coordinator.locator().throwFailure();
         boolean asked = coordinator.committedOffsets().ask(wanting, answer -> onCommitted(wanting, answer));
         if (asked) {
-            wanting.forEach(positions::asked);
+            wanting.forEach(positions::requested);
         }
     }
 
-    private void onCommitted(Set<TopicPartition> wanting, CommittedOffsets.Answer answer) {
+    private void onCommitted(Set<TopicPartition> wanting, CommittedOffsets.Result answer) {
         if (answer.failure() == null) {
             wanting.forEach(
                     partition -> positions.committed(partition, answer.offsets().get(partition), resetStrategy));
@@ -85,10 +85,10 @@ final class PositionUpdates {
             failure = answer.failure();
         }
         long allowedMs = client.nowMs() + retryBackoffMs;
-        wanting.forEach(partition -> positions.askFailed(partition, allowedMs));
+        wanting.forEach(partition -> positions.requestFailed(partition, allowedMs));
     }
 
-    private void askReset(Map<TopicPartition, OffsetResetStrategy> due) {
+    private void requestReset(Map<TopicPartition, OffsetResetStrategy> due) {
         Map<TopicPartition, Long> timestamps = new HashMap<>();
         Set<TopicPartition> unguided = new TreeSet<>();
         due.forEach((partition, strategy) -> {
@@ -100,7 +100,7 @@ final class PositionUpdates {
         if (!unguided.isEmpty()) {
             throw new NoOffsetForPartitionException(unguided);
         }
-        lookup.ask(timestamps, new OffsetLookup.Sink() {
+        lookup.sendRequest(timestamps, new OffsetLookup.Sink() {
                     @Override
                     public void found(TopicPartition partition, OffsetAndTimestamp offset) {
                         positions.found(partition, due.get(partition), offset.offset());
@@ -108,9 +108,9 @@ final class PositionUpdates {
 
                     @Override
                     public void failed(TopicPartition partition, Errors error) {
-                        positions.askFailed(partition, client.nowMs() + retryBackoffMs);
+                        positions.requestFailed(partition, client.nowMs() + retryBackoffMs);
                     }
                 })
-                .forEach(positions::asked);
+                .forEach(positions::requested);
     }
 }

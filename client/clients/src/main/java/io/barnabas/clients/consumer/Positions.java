@@ -24,8 +24,8 @@ final class Positions {
 
         private boolean wantsCommitted;
         private OffsetResetStrategy reset;
-        private long askAllowedMs = Long.MIN_VALUE;
-        private boolean askInFlight;
+        private long requestAllowedMs = Long.MIN_VALUE;
+        private boolean requestInFlight;
         private boolean validate;
         private int validatedEpoch = NO_EPOCH;
         private boolean paused;
@@ -38,8 +38,8 @@ final class Positions {
             offsetEpoch = epoch;
             reset = null;
             wantsCommitted = false;
-            askInFlight = false;
-            askAllowedMs = Long.MIN_VALUE;
+            requestInFlight = false;
+            requestAllowedMs = Long.MIN_VALUE;
             validate = epoch != NO_EPOCH;
         }
 
@@ -116,16 +116,16 @@ final class Positions {
     }
 
     /** A request for the start position is in flight. */
-    void asked(TopicPartition partition) {
-        progress(partition).askInFlight = true;
+    void requested(TopicPartition partition) {
+        progress(partition).requestInFlight = true;
     }
 
     /** The response did not contain the position. */
-    void askFailed(TopicPartition partition, long allowedMs) {
+    void requestFailed(TopicPartition partition, long allowedMs) {
         Progress progress = byPartition.get(partition);
         if (progress != null) {
-            progress.askInFlight = false;
-            progress.askAllowedMs = allowedMs;
+            progress.requestInFlight = false;
+            progress.requestAllowedMs = allowedMs;
         }
     }
 
@@ -134,7 +134,7 @@ final class Positions {
         Map<TopicPartition, OffsetResetStrategy> due = null;
         for (Map.Entry<TopicPartition, Progress> entry : byPartition.entrySet()) {
             Progress progress = entry.getValue();
-            if (progress.reset != null && !progress.askInFlight && progress.askAllowedMs <= nowMs) {
+            if (progress.reset != null && !progress.requestInFlight && progress.requestAllowedMs <= nowMs) {
                 due = due == null ? new LinkedHashMap<>() : due;
                 due.put(entry.getKey(), progress.reset);
             }
@@ -147,7 +147,7 @@ final class Positions {
         Set<TopicPartition> wanting = null;
         for (Map.Entry<TopicPartition, Progress> entry : byPartition.entrySet()) {
             Progress progress = entry.getValue();
-            if (progress.wantsCommitted && !progress.askInFlight && progress.askAllowedMs <= nowMs) {
+            if (progress.wantsCommitted && !progress.requestInFlight && progress.requestAllowedMs <= nowMs) {
                 wanting = wanting == null ? new TreeSet<>() : wanting;
                 wanting.add(entry.getKey());
             }
@@ -160,7 +160,7 @@ final class Positions {
         List<TopicPartition> wanting = null;
         for (Map.Entry<TopicPartition, Progress> entry : byPartition.entrySet()) {
             Progress progress = entry.getValue();
-            if (progress.validate && !progress.askInFlight && progress.askAllowedMs <= nowMs) {
+            if (progress.validate && !progress.requestInFlight && progress.requestAllowedMs <= nowMs) {
                 wanting = wanting == null ? new ArrayList<>() : wanting;
                 wanting.add(entry.getKey());
             }
@@ -185,7 +185,7 @@ final class Positions {
         Progress progress = byPartition.get(partition);
         if (progress != null) {
             progress.validate = false;
-            progress.askInFlight = false;
+            progress.requestInFlight = false;
         }
     }
 

@@ -24,24 +24,24 @@ final class Rebalances {
 
     void revoked(Collection<TopicPartition> partitions) {
         log.info(LOGGER, "Revoke previously assigned partitions " + partitions);
-        tell(ConsumerRebalanceListener::onPartitionsRevoked, partitions);
+        notifyListener(ConsumerRebalanceListener::onPartitionsRevoked, partitions);
     }
 
     void lost(Collection<TopicPartition> partitions) {
         log.info(LOGGER, "Lost previously assigned partitions " + partitions);
-        tell(ConsumerRebalanceListener::onPartitionsLost, partitions);
+        notifyListener(ConsumerRebalanceListener::onPartitionsLost, partitions);
     }
 
     void assigned(Collection<TopicPartition> partitions) {
         log.info(LOGGER, "Adding newly assigned partitions: " + partitions);
-        tell(ConsumerRebalanceListener::onPartitionsAssigned, partitions);
+        notifyListener(ConsumerRebalanceListener::onPartitionsAssigned, partitions);
     }
 
     private interface Notice {
         void to(ConsumerRebalanceListener listener, Collection<TopicPartition> partitions);
     }
 
-    private void tell(Notice notice, Collection<TopicPartition> partitions) {
+    private void notifyListener(Notice notice, Collection<TopicPartition> partitions) {
         ConsumerRebalanceListener listener = subscriptions.listener();
         if (listener == null) {
             return;

@@ -81,7 +81,7 @@ final class ShareSession {
                         .map(each -> new FetchTopic().setTopicId(each.getKey()).setPartitions(each.getValue()))
                         .toList());
         ShareFetchResponseData response =
-                ask(ApiKeys.SHARE_FETCH, FETCH_VERSIONS, request, new ShareFetchResponseData());
+                sendRequest(ApiKeys.SHARE_FETCH, FETCH_VERSIONS, request, new ShareFetchResponseData());
         advance(response.errorCode(), response.errorMessage());
         Map<TopicPartition, PartitionData> results = new LinkedHashMap<>();
         Map<Uuid, String> names = topicNames();
@@ -118,7 +118,7 @@ final class ShareSession {
         try {
             ApiKeys api = ApiKeys.SHARE_ACKNOWLEDGE;
             ShareAcknowledgeResponseData response =
-                    ask(api, VersionRange.of(api), request, new ShareAcknowledgeResponseData());
+                    sendRequest(api, VersionRange.of(api), request, new ShareAcknowledgeResponseData());
             advance(response.errorCode(), response.errorMessage());
             Map<Uuid, String> names = topicNames();
             response.responses().forEach(topic -> topic.partitions()
@@ -138,7 +138,7 @@ final class ShareSession {
         return names;
     }
 
-    private <T extends ApiMessage> T ask(ApiKeys api, VersionRange versions, ApiMessage request, T empty) {
+    private <T extends ApiMessage> T sendRequest(ApiKeys api, VersionRange versions, ApiMessage request, T empty) {
         // The connection may be busy with a re-authentication.
         long deadlineMs = client.nowMs() + config.requestTimeoutMs();
         while (!client.ready(leader) && !client.isUnavailable(leader) && client.nowMs() < deadlineMs) {

@@ -93,7 +93,7 @@ final class PartitionQueue {
     }
 
     /** A response has arrived, or it is certain that none will. */
-    void onAnswer(ProducerBatch batch) {
+    void onResponse(ProducerBatch batch) {
         inFlight--;
         batch.inFlight(false);
     }

@@ -81,7 +81,7 @@ final class ProduceOutcomes {
     void onResponse(List<ProducerBatch> batches, ClientResponse response) {
         for (ProducerBatch batch : batches) {
             synchronized (batch.queue()) {
-                batch.queue().onAnswer(batch);
+                batch.queue().onResponse(batch);
             }
         }
         if (response.isFailure()) {

@@ -220,7 +220,7 @@ final class ProducerBatch {
     }
 
     private interface Verdict {
-        void tell(SendFuture future, int index);
+        void apply(SendFuture future, int index);
     }
 
     private void settle(Consumer<RuntimeException> bug, Verdict verdict) {
@@ -230,7 +230,7 @@ final class ProducerBatch {
         done = true;
         for (int i = 0; i < futures.size(); i++) {
             try {
-                verdict.tell(futures.get(i), i);
+                verdict.apply(futures.get(i), i);
             } catch (RuntimeException e) {
                 bug.accept(e);
             }

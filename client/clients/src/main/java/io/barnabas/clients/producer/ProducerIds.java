@@ -19,7 +19,7 @@ final class ProducerIds implements ProducerIdentityProvider {
     private final Backoff retryBackoff;
     private ProducerIdentity identity;
     private ApiException refusal;
-    private boolean asked;
+    private boolean requested;
     private int failures;
     private long nextAttemptMs = Long.MIN_VALUE;
 
@@ -39,17 +39,17 @@ final class ProducerIds implements ProducerIdentityProvider {
         if (identity != null) {
             return true;
         }
-        if (!asked && refusal == null && client.nowMs() >= nextAttemptMs) {
+        if (!requested && refusal == null && client.nowMs() >= nextAttemptMs) {
             Node node = client.leastLoadedNode();
             if (node != null && client.ready(node)) {
-                ask(node);
+                sendRequest(node);
             }
         }
         return false;
     }
 
-    private void ask(Node node) {
-        asked = true;
+    private void sendRequest(Node node) {
+        requested = true;
         InitProducerIdRequestData request =
                 new InitProducerIdRequestData().setTransactionalId(null).setTransactionTimeoutMs(Integer.MAX_VALUE);
         client.send(new ClientRequest(
@@ -62,13 +62,13 @@ final class ProducerIds implements ProducerIdentityProvider {
     }
 
     private void onResponse(ClientResponse response) {
-        asked = false;
+        requested = false;
         Errors error = response.isFailure()
                 ? response.failure().error()
-                : Errors.forCode(answer(response).errorCode());
+                : Errors.forCode(responseOf(response).errorCode());
         if (error == Errors.NONE) {
             identity = new ProducerIdentity(
-                    answer(response).producerId(), answer(response).producerEpoch());
+                    responseOf(response).producerId(), responseOf(response).producerEpoch());
             failures = 0;
         } else if (error.retriable()) {
             failures++;
@@ -78,7 +78,7 @@ final class ProducerIds implements ProducerIdentityProvider {
         }
     }
 
-    private static InitProducerIdResponseData answer(ClientResponse response) {
+    private static InitProducerIdResponseData responseOf(ClientResponse response) {
         return response.as();
     }
 
@@ -116,6 +116,6 @@ final class ProducerIds implements ProducerIdentityProvider {
 
     @Override
     public void close() {
-        asked = true;
+        requested = true;
     }
 }

@@ -34,7 +34,7 @@ class NumberingTest {
     }
 
     private void written(ProducerBatch batch) {
-        queue.onAnswer(batch);
+        queue.onResponse(batch);
         queue.onWritten(batch);
     }
 
@@ -80,10 +80,10 @@ class NumberingTest {
         ProducerBatch third = batch(1);
         queue.drain(FIRST);
         queue.drain(FIRST);
-        queue.onAnswer(first);
+        queue.onResponse(first);
         queue.sendAgain(first);
         assertFalse(queue.mayDrain(), "the second is still on its way");
-        queue.onAnswer(second);
+        queue.onResponse(second);
         queue.sendAgain(second);
         assertSame(first, queue.first());
         assertTrue(queue.mayDrain());
@@ -103,7 +103,7 @@ class NumberingTest {
         batch(1);
         queue.drain(FIRST);
         queue.drain(FIRST);
-        queue.onAnswer(first);
+        queue.onResponse(first);
         first.leftInDoubt();
         queue.sendAgain(first);
         written(second);
@@ -121,16 +121,16 @@ class NumberingTest {
         queue.drain(FIRST);
         queue.drain(FIRST);
         // The response to the second batch is lost, and the first batch expires.
-        queue.onAnswer(second);
+        queue.onResponse(second);
         second.leftInDoubt();
         queue.sendAgain(second);
         queue.onGivenUp(first);
-        queue.onAnswer(first);
+        queue.onResponse(first);
         assertFalse(queue.mustRestart(), "under a new epoch the second could be written twice");
         assertTrue(queue.mayDrain());
         queue.drain(FIRST);
         assertEquals(3, firstSequence(second));
-        queue.onAnswer(second);
+        queue.onResponse(second);
         queue.onMissingNumber(second);
         queue.sendAgain(second);
         assertTrue(queue.mustRestart());
@@ -148,7 +148,7 @@ class NumberingTest {
         ProducerBatch first = batch(1);
         batch(1);
         queue.drain(FIRST);
-        queue.onAnswer(first);
+        queue.onResponse(first);
         queue.onGivenUp(first);
         assertFalse(queue.mayDrain());
         assertTrue(queue.isRestarting());

@@ -15,12 +15,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** Answers bulk requests as told, and otherwise with success. */
 final class FakeSearchServer implements AutoCloseable {
     private final HttpServer server;
-    private final Queue<Answer> answers = new ArrayDeque<>();
+    private final Queue<Response> answers = new ArrayDeque<>();
     final List<Request> requests = new CopyOnWriteArrayList<>();
 
     record Request(String method, String path, String authorization, String body) {}
 
-    private record Answer(int status, String body) {}
+    private record Response(int status, String body) {}
 
     FakeSearchServer() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -34,7 +34,7 @@ final class FakeSearchServer implements AutoCloseable {
 
     /** Determines the next answer that has not been determined yet. */
     void willAnswer(int status, String body) {
-        answers.add(new Answer(status, body));
+        answers.add(new Response(status, body));
     }
 
     /** Like {@link #willAnswer}, with one result for each action of a bulk request. */
@@ -56,11 +56,12 @@ final class FakeSearchServer implements AutoCloseable {
                 exchange.getRequestURI().getPath(),
                 exchange.getRequestHeaders().getFirst("Authorization"),
                 body));
-        Answer answer = answers.poll();
+        Response answer = answers.poll();
         if (answer == null) {
             int actions = (int)
                     body.lines().filter(line -> line.contains("\"_index\"")).count();
-            answer = new Answer(200, "{\"items\":[" + String.join(",", Collections.nCopies(actions, item(201))) + "]}");
+            answer = new Response(
+                    200, "{\"items\":[" + String.join(",", Collections.nCopies(actions, item(201))) + "]}");
         }
         byte[] text = answer.body().getBytes(StandardCharsets.UTF_8);
         boolean hasBody = !exchange.getRequestMethod().equals("HEAD");

@@ -31,7 +31,7 @@ public record RestClient(SSLSocketFactory sockets, boolean verifiesHostName, Lim
     public record Limits(int connectTimeoutMs, int readTimeoutMs, int maxBytes) {}
 
     /** The response of a server, with any status. */
-    public record Answer(int status, byte[] body) {}
+    public record Response(int status, byte[] body) {}
 
     /**
      * A client with the certificates of {@code ssl.*} settings.
@@ -60,7 +60,7 @@ public record RestClient(SSLSocketFactory sockets, boolean verifiesHostName, Lim
      * @param body null if there is none
      * @throws IOException if the server does not answer
      */
-    public Answer send(String method, URL url, String authorization, Map<String, String> headers, byte[] body)
+    public Response send(String method, URL url, String authorization, Map<String, String> headers, byte[] body)
             throws IOException {
         HttpURLConnection connection = (HttpURLConnection) url.openConnection();
         connection.setRequestMethod(method);
@@ -83,7 +83,7 @@ public record RestClient(SSLSocketFactory sockets, boolean verifiesHostName, Lim
             int status = connection.getResponseCode();
             boolean isError = status >= HttpURLConnection.HTTP_BAD_REQUEST;
             try (InputStream answer = isError ? connection.getErrorStream() : connection.getInputStream()) {
-                return new Answer(status, answer == null ? new byte[0] : answer.readNBytes(limits.maxBytes()));
+                return new Response(status, answer == null ? new byte[0] : answer.readNBytes(limits.maxBytes()));
             }
         } finally {
             // After a complete response, the JDK keeps the connection for the next request.

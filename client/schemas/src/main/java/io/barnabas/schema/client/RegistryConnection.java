@@ -96,7 +96,7 @@ final class RegistryConnection {
 
     private JsonNode request(RegistrySettings.Address address, String path, JsonNode body) throws IOException {
         URL url = URI.create(address.url() + path).toURL();
-        RestClient.Answer response = body == null
+        RestClient.Response response = body == null
                 ? client.send("GET", url, address.authorization(), GET_HEADERS, null)
                 : client.send("POST", url, address.authorization(), POST_HEADERS, JSON.writeValueAsBytes(body));
         JsonNode answer = json(response.body());

@@ -13,11 +13,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A registry with fixed answers. */
 public final class FakeRegistry implements AutoCloseable {
-    private record Answer(int status, String body) {}
+    private record Response(int status, String body) {}
 
     public final List<String> requests = new CopyOnWriteArrayList<>();
     final List<String> authorizations = new CopyOnWriteArrayList<>();
-    private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+    private final Map<String, Response> answers = new ConcurrentHashMap<>();
     private final HttpServer server;
 
     public FakeRegistry() throws IOException {
@@ -31,7 +31,7 @@ public final class FakeRegistry implements AutoCloseable {
     }
 
     public void answer(String request, int status, String body) {
-        answers.put(request, new Answer(status, body));
+        answers.put(request, new Response(status, body));
     }
 
     private void answer(HttpExchange exchange) throws IOException {
@@ -39,7 +39,7 @@ public final class FakeRegistry implements AutoCloseable {
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         requests.add(body.isEmpty() ? request : request + " " + body);
         authorizations.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
-        Answer answer = answers.getOrDefault(request, new Answer(404, "<html>"));
+        Response answer = answers.getOrDefault(request, new Response(404, "<html>"));
         byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(answer.status(), bytes.length);
         exchange.getResponseBody().write(bytes);

@@ -41,23 +41,23 @@ public final class Registry implements Serializable {
 
     /** @see SchemaRegistryClient#byId */
     public SchemaText byId(SchemaId id) {
-        return ask(() -> client().byId(id));
+        return sendRequest(() -> client().byId(id));
     }
 
     /** @see SchemaRegistryClient#byIdToWrite */
     public SchemaText byIdToWrite(SchemaId id) {
-        return ask(() -> client().byIdToWrite(id));
+        return sendRequest(() -> client().byIdToWrite(id));
     }
 
     /** @see SchemaRegistryClient#register */
     public SchemaId register(String subject, SchemaText schema) {
-        return SchemaId.of(ask(() -> client().register(subject, schema)));
+        return SchemaId.of(sendRequest(() -> client().register(subject, schema)));
     }
 
     /** The latest version of a subject, or null if it has none. Only a configured registry is waited for, and has to answer. */
     public SchemaId latest(String subject) {
         try {
-            return SchemaId.of(ask(() -> (isConfigured ? client() : probe()).latest(subject))
+            return SchemaId.of(sendRequest(() -> (isConfigured ? client() : probe()).latest(subject))
                     .id());
         } catch (SchemaRegistryException e) {
             if (e.errorCode() == UNUSABLE_SCHEMA || (isConfigured && !NO_SUBJECT_OR_VERSION.contains(e.errorCode()))) {
@@ -93,7 +93,7 @@ public final class Registry implements Serializable {
     }
 
     /** A refusal can be a single word, which does not say who refuses. */
-    private static <T> T ask(Supplier<T> request) {
+    private static <T> T sendRequest(Supplier<T> request) {
         try {
             return request.get();
         } catch (SchemaRegistryException e) {

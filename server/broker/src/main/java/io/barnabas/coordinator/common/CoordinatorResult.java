@@ -48,7 +48,7 @@ public record CoordinatorResult(
     }
 
     /** Returns a result that writes nothing and responds at once. */
-    public static CoordinatorResult answer(Runnable answer) {
+    public static CoordinatorResult respond(Runnable answer) {
         return new CoordinatorResult(List.of(), null, false, false, answer, IGNORED);
     }
 

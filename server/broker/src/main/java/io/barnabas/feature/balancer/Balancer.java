@@ -31,7 +31,7 @@ public final class Balancer implements AutoCloseable {
     private static final int NO_LEADER = -1;
     private static final long RETRY_MS = 1_000;
     /** The time within which a request gets its response, even if the balancer is stuck. */
-    private static final long ANSWER_MS = 20_000;
+    private static final long RESPONSE_TIMEOUT_MS = 20_000;
 
     private final ClusterCoordination coordination;
     private final BalancerParts parts;
@@ -112,7 +112,7 @@ public final class Balancer implements AutoCloseable {
      * with INVALID_REQUEST if a dry run is impossible, and with REQUEST_TIMED_OUT after a temporary failure.
      */
     public CompletableFuture<DescribeBalancerResponseData> describe(DescribeBalancerRequestData request) {
-        return ask(balancer -> balancer.describe(request));
+        return submit(balancer -> balancer.describe(request));
     }
 
     /**
@@ -122,10 +122,10 @@ public final class Balancer implements AutoCloseable {
      * @return sentences about the operator's rates that replace the throttle
      */
     public CompletableFuture<List<String>> alter(AlterBalancerRequestData request) {
-        return ask(balancer -> balancer.alter(request));
+        return submit(balancer -> balancer.alter(request));
     }
 
-    private <T> CompletableFuture<T> ask(Function<ActiveBalancer, CompletableFuture<T>> question) {
+    private <T> CompletableFuture<T> submit(Function<ActiveBalancer, CompletableFuture<T>> question) {
         ActiveBalancer asked = active;
         if (asked == null) {
             return CompletableFuture.failedFuture(notLeader());
@@ -136,7 +136,7 @@ public final class Balancer implements AutoCloseable {
                                 ? CompletableFuture.failedFuture(notLeader())
                                 : question.apply(balancer),
                         loop);
-        return loop.adopt(answer, ANSWER_MS, "The balancer").handle((result, thrown) -> {
+        return loop.adopt(answer, RESPONSE_TIMEOUT_MS, "The balancer").handle((result, thrown) -> {
             if (thrown == null) {
                 return result;
             }

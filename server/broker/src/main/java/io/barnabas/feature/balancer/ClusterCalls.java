@@ -61,7 +61,7 @@ final class ClusterCalls implements AutoCloseable {
 
     /** Looks up the partitions' offsets for a timestamp with {@link PartitionOffsets}. */
     CompletableFuture<Map<TopicPartition, Long>> offsets(Collection<TopicPartition> partitions, long time) {
-        return offsets.ask(partitions, time).thenApplyAsync(found -> found, loop);
+        return offsets.send(partitions, time).thenApplyAsync(found -> found, loop);
     }
 
     /**

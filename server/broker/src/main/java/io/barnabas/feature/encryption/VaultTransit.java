@@ -120,7 +120,7 @@ final class VaultTransit implements MasterKey {
             throw new IOException(config.tokenFile() + " must have a token and nothing else.");
         }
         String path = config.mount() + "/" + operation;
-        RestClient.Answer answer = send(path, token, Json.bytes(request));
+        RestClient.Response answer = send(path, token, Json.bytes(request));
         Map<String, Object> body = json(answer.body());
         if (answer.status() == HttpURLConnection.HTTP_OK) {
             return body.get("data") instanceof Map<?, ?> data ? data : Map.of();
@@ -139,7 +139,7 @@ final class VaultTransit implements MasterKey {
                 + errors + ". " + advice(answer.status(), path));
     }
 
-    private RestClient.Answer send(String path, String token, byte[] body) throws IOException {
+    private RestClient.Response send(String path, String token, byte[] body) throws IOException {
         // Vault's agent and proxy can require X-Vault-Request.
         Map<String, String> headers = new HashMap<>(
                 Map.of("X-Vault-Token", token, "X-Vault-Request", "true", "Content-Type", "application/json"));

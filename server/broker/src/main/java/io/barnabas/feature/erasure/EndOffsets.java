@@ -43,12 +43,12 @@ final class EndOffsets {
                         epoch(image, known.getKey()) != known.getValue().leaderEpoch());
         List<TopicPartition> unknown =
                 partitions.stream().filter(each -> !logEnds.containsKey(each)).toList();
-        return offsets.askEnds(image, unknown, false)
+        return offsets.requestEnds(image, unknown, false)
                 .thenComposeAsync(
                         ends -> {
                             ends.forEach((partition, end) ->
                                     logEnds.put(partition, new EndOffset(end, epoch(image, partition))));
-                            return offsets.askEnds(image, partitions, true);
+                            return offsets.requestEnds(image, partitions, true);
                         },
                         loop)
                 .thenApplyAsync(

@@ -169,7 +169,7 @@ public final class ErasureRequests {
                         log.directory());
                 accepted.add(partition.toString());
             }
-            log.repair().askForRole();
+            log.repair().requestRole();
         }
         return accepted;
     }

@@ -95,7 +95,7 @@ final class LogAges {
                 && logs.allLogs().stream()
                         .anyMatch(log -> isMarkOutdated(log)
                                 && !before.isAnyMissedBy(log, log.repair().erasureMark()))) {
-            logs.askForRoles();
+            logs.requestRoles();
         }
     }
 

@@ -255,11 +255,11 @@ public final class DelegationTokens {
                     return token;
                 });
         Future<?> timeout =
-                timers.schedule(() -> endUnanswered(altered), settings.storeTimeoutMs(), TimeUnit.MILLISECONDS);
+                timers.schedule(() -> endWithoutResponse(altered), settings.storeTimeoutMs(), TimeUnit.MILLISECONDS);
         return altered.whenComplete((token, failure) -> timeout.cancel(false));
     }
 
-    private void endUnanswered(CompletableFuture<?> change) {
+    private void endWithoutResponse(CompletableFuture<?> change) {
         change.completeExceptionally(new ApiException(
                 Errors.REQUEST_TIMED_OUT, "ZooKeeper did not answer within " + settings.storeTimeoutMs() + " ms"));
     }

@@ -109,10 +109,10 @@ public final class DynamicBrokerConfig {
         if (!changed.isEmpty()) {
             LOG.info("Dynamic configuration of {} changed: {}", entity.name(), changed);
         }
-        listeners.forEach(listener -> tell(listener, after));
+        listeners.forEach(listener -> notifyListener(listener, after));
         for (BrokerReconfigurable each : reconfigurables) {
             if (changed.stream().anyMatch(name -> follows(each, name))) {
-                tell(each, before.effective(), after.effective());
+                notifyListener(each, before.effective(), after.effective());
             }
         }
         warnAboutChangesWithoutEffect(changed);
@@ -139,7 +139,7 @@ public final class DynamicBrokerConfig {
         return configs.effective().originals().get(name);
     }
 
-    private static void tell(Consumer<BrokerConfigs> listener, BrokerConfigs after) {
+    private static void notifyListener(Consumer<BrokerConfigs> listener, BrokerConfigs after) {
         try {
             listener.accept(after);
         } catch (RuntimeException | Error e) {
@@ -147,7 +147,7 @@ public final class DynamicBrokerConfig {
         }
     }
 
-    private static void tell(BrokerReconfigurable part, KafkaConfig before, KafkaConfig after) {
+    private static void notifyListener(BrokerReconfigurable part, KafkaConfig before, KafkaConfig after) {
         try {
             part.reconfigure(before, after);
         } catch (RuntimeException | Error e) {

@@ -6,7 +6,7 @@ import io.barnabas.common.message.AlterPartitionRequestData;
 import io.barnabas.common.message.AlterPartitionResponseData;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.InterBrokerProtocol;
-import io.barnabas.server.controlplane.AlterPartitionMessages.Answer;
+import io.barnabas.server.controlplane.AlterPartitionMessages.PartitionResult;
 import io.barnabas.server.link.ControllerLink;
 import io.barnabas.server.replica.InSyncReplicas;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ public final class AlterPartitionManager implements InSyncReplicas {
         switch (error) {
             case NONE -> {
                 lastWarning = null;
-                onAnswers(items, response);
+                handleResponse(items, response);
             }
             case STALE_BROKER_EPOCH -> {
                 warn("Broker had a stale broker epoch (" + request.brokerEpoch() + "), retrying.");
@@ -128,12 +128,12 @@ public final class AlterPartitionManager implements InSyncReplicas {
         }
     }
 
-    private void onAnswers(List<Item> items, AlterPartitionResponseData response) {
-        Map<TopicPartition, Answer> answers = AlterPartitionMessages.answers(
+    private void handleResponse(List<Item> items, AlterPartitionResponseData response) {
+        Map<TopicPartition, PartitionResult> answers = AlterPartitionMessages.results(
                 response, items.stream().map(Item::proposal).toList());
         List<Item> unanswered = new ArrayList<>();
         for (Item item : items) {
-            Answer answer = answers.get(item.proposal().partition());
+            PartitionResult answer = answers.get(item.proposal().partition());
             if (answer == null) {
                 LOG.debug(
                         "Partition {} was sent but not included in the response",

@@ -26,7 +26,7 @@ final class AlterPartitionMessages {
     private AlterPartitionMessages() {}
 
     /** The controller's response to one proposal. */
-    record Answer(Errors error, LeaderAndIsr state) {}
+    record PartitionResult(Errors error, LeaderAndIsr state) {}
 
     /** The newest version that this request can have. */
     static short version(AlterPartitionRequestData request, InterBrokerProtocol protocol) {
@@ -85,23 +85,24 @@ final class AlterPartitionMessages {
     }
 
     /** Returns the result of each proposal. The response may lack some. */
-    static Map<TopicPartition, Answer> answers(AlterPartitionResponseData response, Collection<Proposal> proposals) {
+    static Map<TopicPartition, PartitionResult> results(
+            AlterPartitionResponseData response, Collection<Proposal> proposals) {
         Map<Uuid, String> names = new HashMap<>();
         proposals.forEach(p -> names.put(p.topicId(), p.partition().topic()));
         names.remove(Uuid.ZERO_UUID);
-        Map<TopicPartition, Answer> answers = new LinkedHashMap<>();
+        Map<TopicPartition, PartitionResult> answers = new LinkedHashMap<>();
         for (AlterPartitionResponseData.TopicData topic : response.topics()) {
             String name = names.getOrDefault(topic.topicId(), topic.topicName());
             for (AlterPartitionResponseData.PartitionData partition : topic.partitions()) {
-                answers.put(new TopicPartition(name, partition.partitionIndex()), answer(partition));
+                answers.put(new TopicPartition(name, partition.partitionIndex()), result(partition));
             }
         }
         return answers;
     }
 
-    private static Answer answer(AlterPartitionResponseData.PartitionData partition) {
+    private static PartitionResult result(AlterPartitionResponseData.PartitionData partition) {
         Errors error = Errors.forCode(partition.errorCode());
-        return new Answer(
+        return new PartitionResult(
                 error,
                 error != Errors.NONE
                         ? null

@@ -94,7 +94,7 @@ public final class ControlledShutdown {
 
     private boolean succeeds(String id) throws InterruptedException {
         long startNs = time.nanoseconds();
-        ControlledShutdownResponseData response = ask(id);
+        ControlledShutdownResponseData response = sendRequest(id);
         if (response == null) {
             return false;
         }
@@ -118,7 +118,7 @@ public final class ControlledShutdown {
     }
 
     /** Sends one ControlledShutdown request and waits for the response. Returns null if none arrives. */
-    private ControlledShutdownResponseData ask(String id) throws InterruptedException {
+    private ControlledShutdownResponseData sendRequest(String id) throws InterruptedException {
         long patienceMs = finder.find().isPresent() ? settings.socketTimeoutMs() : CONTROLLER_PATIENCE_MS;
         CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
         controller.send(

@@ -106,17 +106,17 @@ final class ControllerBrokerQueue {
             @Override
             public void onResponse(ApiMessage response, Runnable release) {
                 release.run();
-                onAnswer(order, response);
+                handleResponse(order, response);
             }
 
             @Override
             public void onFailure(LinkException failure) {
-                onNoAnswer(order, failure);
+                onNoResponse(order, failure);
             }
         });
     }
 
-    private void onAnswer(Order order, ApiMessage response) {
+    private void handleResponse(Order order, ApiMessage response) {
         if (closed) {
             return;
         }
@@ -136,7 +136,7 @@ final class ControllerBrokerQueue {
         next();
     }
 
-    private void onNoAnswer(Order order, LinkException failure) {
+    private void onNoResponse(Order order, LinkException failure) {
         if (closed || failure.why() == LinkException.Cause.CLOSED) {
             return;
         }

@@ -136,10 +136,10 @@ public final class LinkToController implements ControllerLink, AutoCloseable {
         short version = version(call.request);
         if (found.get().local().isPresent()) {
             recordTarget(found.get());
-            ask(found.get().local().get(), call.request, version)
+            sendRequest(found.get().local().get(), call.request, version)
                     .whenComplete((response, failure) -> Loop.tryExecute(executor, () -> {
                         if (failure == null) {
-                            onAnswer(call, response);
+                            handleResponse(call, response);
                         } else {
                             LOG.debug("This broker's controller does not answer", failure);
                             again(call);
@@ -154,7 +154,7 @@ public final class LinkToController implements ControllerLink, AutoCloseable {
             @Override
             public void onResponse(ApiMessage response, Runnable release) {
                 release.run();
-                Loop.tryExecute(executor, () -> onAnswer(call, response));
+                Loop.tryExecute(executor, () -> handleResponse(call, response));
             }
 
             @Override
@@ -193,7 +193,7 @@ public final class LinkToController implements ControllerLink, AutoCloseable {
         }
     }
 
-    private void onAnswer(Call call, ApiMessage response) {
+    private void handleResponse(Call call, ApiMessage response) {
         if (isNotControllers(response)) {
             again(call);
         } else if (calls.remove(call)) {
@@ -231,7 +231,7 @@ public final class LinkToController implements ControllerLink, AutoCloseable {
         };
     }
 
-    private static CompletableFuture<? extends ApiMessage> ask(
+    private static CompletableFuture<? extends ApiMessage> sendRequest(
             Controller controller, ApiMessage request, short version) {
         if (request instanceof AlterPartitionRequestData alterPartition) {
             return controller.alterPartition(alterPartition, version);

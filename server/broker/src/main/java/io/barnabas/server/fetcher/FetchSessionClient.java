@@ -223,7 +223,7 @@ final class FetchSessionClient {
                 .setPartition(partition.topicPartition().partition())
                 .setCurrentLeaderEpoch(partition.leaderEpoch())
                 .setFetchOffset(partition.fetchOffset())
-                .setLastFetchedEpoch(config.versions().tellsDivergence() ? partition.lastFetchedEpoch() : -1)
+                .setLastFetchedEpoch(config.versions().reportsDivergence() ? partition.lastFetchedEpoch() : -1)
                 .setLogStartOffset(partition.logStartOffset())
                 .setPartitionMaxBytes(
                         partition.isDiskFull() ? 1 : config.replication().fetchMaxBytes());

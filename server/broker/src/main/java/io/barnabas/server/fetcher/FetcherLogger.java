@@ -55,7 +55,7 @@ final class FetcherLogger {
     }
 
     /** Logs which partitions were added and removed since the last call. */
-    void tellChanges() {
+    void logChanges() {
         if (!removed.isEmpty()) {
             MANAGER_LOG.info("{}Removed fetcher for partitions {}", managerIdent, removed);
             removed.clear();

@@ -36,7 +36,7 @@ final class FetcherMeters {
         return clientId;
     }
 
-    void onAnswer() {
+    void handleResponse() {
         requests.mark();
     }
 

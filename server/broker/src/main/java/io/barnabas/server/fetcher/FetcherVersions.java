@@ -10,7 +10,7 @@ import io.barnabas.controller.InterBrokerProtocol;
  * @param offsetForLeaderEpoch of OffsetForLeaderEpoch
  */
 public record FetcherVersions(short fetch, short listOffsets, short offsetForLeaderEpoch) {
-    private static final short FIRST_FETCH_THAT_TELLS_DIVERGENCE = 12;
+    private static final short FIRST_FETCH_WITH_DIVERGENCE = 12;
     private static final short FIRST_FETCH_BY_TOPIC_ID = 13;
     private static final short FIRST_FETCH_WITH_REPLICA_STATE = 15;
 
@@ -20,8 +20,8 @@ public record FetcherVersions(short fetch, short listOffsets, short offsetForLea
     }
 
     /** Whether the fetch response contains the point where the logs diverge (KIP-595), so that no request is needed before. */
-    boolean tellsDivergence() {
-        return fetch >= FIRST_FETCH_THAT_TELLS_DIVERGENCE;
+    boolean reportsDivergence() {
+        return fetch >= FIRST_FETCH_WITH_DIVERGENCE;
     }
 
     /** The version for partitions some of which have no topic id. */

@@ -65,7 +65,7 @@ final class FollowedPartition implements Runnable {
     private boolean caughtUp;
 
     private Task task = Task.BEGIN;
-    private PartitionData answer;
+    private PartitionData response;
     private EpochEndOffset leaderEpochEnd;
     private long leaderOffset;
     private RuntimeException failure;
@@ -172,7 +172,7 @@ final class FollowedPartition implements Runnable {
 
     /** Hands a response without an error to the partition's owner; {@link ReplicaFetcher#onApplied} follows. */
     void append(PartitionData data) {
-        answer = data;
+        response = data;
         hand(isDiverging(data) ? Task.DIVERGENCE : Task.APPEND);
     }
 
@@ -233,7 +233,7 @@ final class FollowedPartition implements Runnable {
         } catch (RuntimeException | Error e) {
             failure = Failures.triage(e);
         } finally {
-            answer = null;
+            response = null;
             long startBefore = logStartOffset;
             readPosition();
             if (current != Task.APPEND || failure != null || logStartOffset != startBefore) {
@@ -260,7 +260,7 @@ final class FollowedPartition implements Runnable {
     private void perform(Task current) {
         switch (current) {
             case BEGIN -> chooseStart();
-            case APPEND -> appendAnswer();
+            case APPEND -> appendResponse();
             case DIVERGENCE -> truncateToEpochEnd();
             case LEADER_END -> settleLeaderEnd();
             case LEADER_START -> settleLeaderStart();
@@ -276,18 +276,18 @@ final class FollowedPartition implements Runnable {
             truncation = log.truncateToHighWatermark();
             phase = Phase.FETCHING;
         } else {
-            phase = versions.tellsDivergence() ? Phase.FETCHING : Phase.TRUNCATING;
+            phase = versions.reportsDivergence() ? Phase.FETCHING : Phase.TRUNCATING;
         }
     }
 
-    private void appendAnswer() {
+    private void appendResponse() {
         if (fetchOffset != log.logEndOffset()) {
             throw new IllegalStateException("Offset mismatch for partition " + topicPartition + ": fetched offset = "
                     + fetchOffset + ", log end offset = " + log.logEndOffset() + ".");
         }
-        MemoryRecords records = answer.records() == null ? MemoryRecords.EMPTY : (MemoryRecords) answer.records();
-        boolean moved = log.append(records, answer.highWatermark(), answer.logStartOffset());
-        noteLag(answer, log.logEndOffset());
+        MemoryRecords records = response.records() == null ? MemoryRecords.EMPTY : (MemoryRecords) response.records();
+        boolean moved = log.append(records, response.highWatermark(), response.logStartOffset());
+        noteLag(response, log.logEndOffset());
         owned.onReplicated(records.sizeInBytes());
         if (moved) {
             owned.onHighWatermark();
@@ -301,20 +301,20 @@ final class FollowedPartition implements Runnable {
 
     private void truncateToEpochEnd() {
         EpochEndOffset end = leaderEpochEnd;
-        if (answer != null) {
+        if (response != null) {
             end = new EpochEndOffset(
-                    answer.divergingEpoch().epoch(), answer.divergingEpoch().endOffset());
+                    response.divergingEpoch().epoch(), response.divergingEpoch().endOffset());
         }
         leaderEpochEnd = null;
         int epochBefore = log.latestEpoch();
         truncation = log.truncateToEpochEnd(end);
         boolean same = truncation.to() == truncation.from() && log.latestEpoch() == epochBefore;
-        if (same && answer != null) {
+        if (same && response != null) {
             // The same request would get the same response, in an endless loop without a pause.
             throw new IllegalStateException("The leader of " + topicPartition + " says that the logs part at " + end
                     + ", but there is nothing to truncate");
         }
-        boolean done = truncation.complete() || fetcher.versions().tellsDivergence();
+        boolean done = truncation.complete() || fetcher.versions().reportsDivergence();
         phase = done ? Phase.FETCHING : Phase.TRUNCATING;
     }
 

@@ -27,15 +27,15 @@ final class LeaderOffsetRequests {
 
     private final FetcherConfig config;
     private final Map<TopicPartition, FollowedPartition> open = new LinkedHashMap<>();
-    private Map<TopicPartition, FollowedPartition> asked = Map.of();
-    private Phase askedPhase;
+    private Map<TopicPartition, FollowedPartition> requested = Map.of();
+    private Phase requestedPhase;
 
     LeaderOffsetRequests(FetcherConfig config) {
         this.config = config;
     }
 
     /** Receives the result for one partition. */
-    interface Answers {
+    interface Listener {
         void onError(FollowedPartition partition, Errors error);
 
         /**
@@ -43,7 +43,7 @@ final class LeaderOffsetRequests {
          *
          * @param epoch of the requested end offset, -1 for a start offset or if unknown
          */
-        void onAnswer(FollowedPartition partition, Phase phase, int epoch, long offset);
+        void handleResponse(FollowedPartition partition, Phase phase, int epoch, long offset);
     }
 
     void add(FollowedPartition partition) {
@@ -60,31 +60,31 @@ final class LeaderOffsetRequests {
 
     /** Builds the next request, for all partitions that are in the same phase as the first. */
     ApiMessage next() {
-        askedPhase = open.values().iterator().next().phase();
-        asked = new LinkedHashMap<>();
+        requestedPhase = open.values().iterator().next().phase();
+        requested = new LinkedHashMap<>();
         for (FollowedPartition partition : open.values()) {
-            if (partition.phase() == askedPhase) {
-                asked.put(partition.topicPartition(), partition);
+            if (partition.phase() == requestedPhase) {
+                requested.put(partition.topicPartition(), partition);
             }
         }
-        return askedPhase == Phase.TRUNCATING ? epochsRequest() : offsetsRequest();
+        return requestedPhase == Phase.TRUNCATING ? epochsRequest() : offsetsRequest();
     }
 
     /** The version of the last request. */
     short version() {
-        return askedPhase == Phase.TRUNCATING
+        return requestedPhase == Phase.TRUNCATING
                 ? config.versions().offsetForLeaderEpoch()
                 : config.versions().listOffsets();
     }
 
     /** The partitions of the last request. */
-    List<FollowedPartition> asked() {
-        return new ArrayList<>(asked.values());
+    List<FollowedPartition> requested() {
+        return new ArrayList<>(requested.values());
     }
 
     private ApiMessage epochsRequest() {
         Map<String, OffsetForLeaderTopic> topics = new LinkedHashMap<>();
-        for (FollowedPartition partition : asked.values()) {
+        for (FollowedPartition partition : requested.values()) {
             topics.computeIfAbsent(
                             partition.topicPartition().topic(), name -> new OffsetForLeaderTopic().setTopic(name))
                     .partitions()
@@ -100,19 +100,19 @@ final class LeaderOffsetRequests {
 
     private ApiMessage offsetsRequest() {
         Map<String, ListOffsetsTopic> topics = new LinkedHashMap<>();
-        for (FollowedPartition partition : asked.values()) {
+        for (FollowedPartition partition : requested.values()) {
             topics.computeIfAbsent(partition.topicPartition().topic(), name -> new ListOffsetsTopic().setName(name))
                     .partitions()
                     .add(new ListOffsetsPartition()
                             .setPartitionIndex(partition.topicPartition().partition())
                             .setCurrentLeaderEpoch(partition.leaderEpoch())
-                            .setTimestamp(askedPhase == Phase.SEEKING_END ? LATEST : EARLIEST));
+                            .setTimestamp(requestedPhase == Phase.SEEKING_END ? LATEST : EARLIEST));
         }
         return new ListOffsetsRequestData().setReplicaId(config.brokerId()).setTopics(new ArrayList<>(topics.values()));
     }
 
     /** Passes each partition its result. Skips partitions that are missing in the response or no longer wait for it. */
-    void onResponse(ApiMessage response, Answers answers) {
+    void onResponse(ApiMessage response, Listener answers) {
         if (response instanceof OffsetForLeaderEpochResponseData epochs) {
             epochs.topics().forEach(topic -> topic.partitions().forEach(each -> {
                 FollowedPartition partition = settle(topic.topic(), each.partition());
@@ -124,15 +124,15 @@ final class LeaderOffsetRequests {
                 deal(partition, each.errorCode(), -1, each.offset(), answers);
             }));
         }
-        asked = Map.of();
+        requested = Map.of();
     }
 
     private FollowedPartition settle(String topic, int index) {
-        FollowedPartition partition = asked.remove(new TopicPartition(topic, index));
+        FollowedPartition partition = requested.remove(new TopicPartition(topic, index));
         return partition != null && open.remove(partition.topicPartition(), partition) ? partition : null;
     }
 
-    private void deal(FollowedPartition partition, short errorCode, int epoch, long offset, Answers answers) {
+    private void deal(FollowedPartition partition, short errorCode, int epoch, long offset, Listener answers) {
         if (partition == null) {
             return;
         }
@@ -140,7 +140,7 @@ final class LeaderOffsetRequests {
         if (error != Errors.NONE) {
             answers.onError(partition, error);
         } else {
-            answers.onAnswer(partition, askedPhase, epoch, offset);
+            answers.handleResponse(partition, requestedPhase, epoch, offset);
         }
     }
 }

@@ -35,8 +35,8 @@ import java.util.function.LongSupplier;
  * may be called from any thread.
  *
  * <pre>
- *   IDLE -- something is wanted --&gt; ASKING (Fetch, or a question before it) -- answer --&gt; APPLYING -- all applied --&gt; IDLE
- *                                     +-- no answer --&gt; BACKING_OFF -- some time, or told of a role --&gt; IDLE
+ *   IDLE -- something is wanted --&gt; IN_FLIGHT (Fetch, or a request before it) -- response --&gt; APPLYING -- all applied --&gt; IDLE
+ *                                     +-- no response --&gt; BACKING_OFF -- some time, or a new role --&gt; IDLE
  * </pre>
  */
 final class ReplicaFetcher {
@@ -45,7 +45,7 @@ final class ReplicaFetcher {
 
     private enum Activity {
         IDLE,
-        ASKING,
+        IN_FLIGHT,
         APPLYING,
         BACKING_OFF,
         CLOSED
@@ -60,7 +60,7 @@ final class ReplicaFetcher {
     private final FetcherLogger log;
     private final FetcherMeters meters;
     private final FetchSessionClient session;
-    private final LeaderOffsetRequests questions;
+    private final LeaderOffsetRequests offsetRequests;
 
     /** All partitions of this fetcher, fetched or not; by topic id or name, then index. */
     private final Map<Object, Map<Integer, FollowedPartition>> byTopic = new LinkedHashMap<>();
@@ -70,9 +70,9 @@ final class ReplicaFetcher {
     private final AtomicInteger unapplied = new AtomicInteger();
     private final List<FollowedPartition> touched = new ArrayList<>();
     private final ResponseHandler onFetched = new FetchHandler();
-    private final ResponseHandler onAnswered = new AnswerHandler();
+    private final ResponseHandler responseHandler = new LeaderResponseHandler();
     private Activity activity = Activity.IDLE;
-    private Runnable releaseAnswer;
+    private Runnable releaseResponse;
     private int failures;
     private int backoffs;
 
@@ -97,7 +97,7 @@ final class ReplicaFetcher {
         this.link = link;
         this.log = log;
         this.session = new FetchSessionClient(config);
-        this.questions = new LeaderOffsetRequests(config);
+        this.offsetRequests = new LeaderOffsetRequests(config);
     }
 
     FetcherVersions versions() {
@@ -174,7 +174,7 @@ final class ReplicaFetcher {
         while ((command = commands.poll()) != null) {
             command.run();
         }
-        log.tellChanges();
+        log.logChanges();
         proceed();
     }
 
@@ -185,7 +185,7 @@ final class ReplicaFetcher {
         FollowedPartition before = byTopic.computeIfAbsent(keyOf(partition), key -> new LinkedHashMap<>())
                 .put(partition.topicPartition().partition(), partition);
         if (before != null && before != partition) {
-            questions.remove(before);
+            offsetRequests.remove(before);
         }
         log.added(partition);
         if (activity == Activity.BACKING_OFF) {
@@ -204,7 +204,7 @@ final class ReplicaFetcher {
             byTopic.remove(keyOf(partition));
         }
         session.remove(partition);
-        questions.remove(partition);
+        offsetRequests.remove(partition);
         log.removed(partition);
     }
 
@@ -218,12 +218,12 @@ final class ReplicaFetcher {
         if (activity != Activity.IDLE) {
             return;
         }
-        if (!questions.isEmpty()) {
-            activity = Activity.ASKING;
-            ApiMessage question = questions.next();
-            link.send(question, questions.version(), config.replication().socketTimeoutMs(), onAnswered);
+        if (!offsetRequests.isEmpty()) {
+            activity = Activity.IN_FLIGHT;
+            ApiMessage question = offsetRequests.next();
+            link.send(question, offsetRequests.version(), config.replication().socketTimeoutMs(), responseHandler);
         } else if (!session.isEmpty()) {
-            activity = Activity.ASKING;
+            activity = Activity.IN_FLIGHT;
             link.send(nextFetch(), session.version(), config.replication().socketTimeoutMs(), onFetched);
         }
     }
@@ -250,8 +250,8 @@ final class ReplicaFetcher {
             Errors error = Errors.forCode(answer.errorCode());
             boolean usable = session.onResponse(error, answer.sessionId());
             if (usable) {
-                meters.onAnswer();
-                onLeaderAnswered();
+                meters.handleResponse();
+                onLeaderResponded();
                 for (FetchableTopicResponse topic : answer.responses()) {
                     apply(topic);
                 }
@@ -270,12 +270,12 @@ final class ReplicaFetcher {
     }
 
     /** Handles the response to OffsetForLeaderEpoch or ListOffsets. */
-    private final class AnswerHandler implements ResponseHandler, LeaderOffsetRequests.Answers {
+    private final class LeaderResponseHandler implements ResponseHandler, LeaderOffsetRequests.Listener {
         @Override
         public void onResponse(ApiMessage response, Runnable release) {
             beginApplying(release);
-            onLeaderAnswered();
-            questions.onResponse(response, this);
+            onLeaderResponded();
+            offsetRequests.onResponse(response, this);
             endApplying(false);
         }
 
@@ -291,7 +291,7 @@ final class ReplicaFetcher {
         }
 
         @Override
-        public void onAnswer(FollowedPartition partition, Phase phase, int epoch, long offset) {
+        public void handleResponse(FollowedPartition partition, Phase phase, int epoch, long offset) {
             touch(partition);
             switch (phase) {
                 case TRUNCATING -> partition.onLeaderEpochEnd(epoch, offset);
@@ -313,10 +313,10 @@ final class ReplicaFetcher {
      * of it is processed.
      */
     private void beginApplying(Runnable release) {
-        if (activity == Activity.ASKING) {
+        if (activity == Activity.IN_FLIGHT) {
             activity = Activity.APPLYING;
         }
-        releaseAnswer = release;
+        releaseResponse = release;
         unapplied.set(1);
     }
 
@@ -385,7 +385,7 @@ final class ReplicaFetcher {
         partition.phase(Phase.SEEKING_END);
         if (partition.outOfRange == 0) {
             session.remove(partition);
-            questions.add(partition);
+            offsetRequests.add(partition);
         } else {
             // Seeking has not helped, for example because this log has a leader epoch that the leader does not know.
             delay(partition, partition.outOfRange);
@@ -415,8 +415,8 @@ final class ReplicaFetcher {
     }
 
     private void onAllApplied() {
-        Runnable release = releaseAnswer;
-        releaseAnswer = null;
+        Runnable release = releaseResponse;
+        releaseResponse = null;
         release.run();
         if (activity == Activity.APPLYING) {
             activity = Activity.IDLE;
@@ -459,7 +459,7 @@ final class ReplicaFetcher {
                     session.add(partition);
                 }
             }
-            case TRUNCATING, SEEKING_END, SEEKING_START -> questions.add(partition);
+            case TRUNCATING, SEEKING_END, SEEKING_START -> offsetRequests.add(partition);
             case STOPPED -> stop(partition);
         }
     }
@@ -482,7 +482,7 @@ final class ReplicaFetcher {
     private void stop(FollowedPartition partition) {
         partition.phase(Phase.STOPPED);
         session.remove(partition);
-        questions.remove(partition);
+        offsetRequests.remove(partition);
     }
 
     /** Backs off for this partition. The others continue. */
@@ -492,7 +492,7 @@ final class ReplicaFetcher {
 
     private void delay(FollowedPartition partition, int failuresInARow) {
         session.remove(partition);
-        questions.remove(partition);
+        offsetRequests.remove(partition);
         partition.delayed = true;
         afterBackoff(failuresInARow, () -> {
             partition.delayed = false;
@@ -503,7 +503,7 @@ final class ReplicaFetcher {
         });
     }
 
-    private void onLeaderAnswered() {
+    private void onLeaderResponded() {
         if (failures > 0) {
             failures = 0;
             log.reachable();

@@ -60,7 +60,7 @@ public final class PartitionOffsets {
      * respond.
      */
     public Map<TopicPartition, Long> find(Collection<TopicPartition> partitions, long time) {
-        return ask(partitions, time).join();
+        return send(partitions, time).join();
     }
 
     /**
@@ -69,8 +69,8 @@ public final class PartitionOffsets {
      * @param time milliseconds since 1970, {@link #LATEST} or {@link #EARLIEST}
      * @return offsets; partitions without an answer are missing. It does not fail
      */
-    public CompletableFuture<Map<TopicPartition, Long>> ask(Collection<TopicPartition> partitions, long time) {
-        return ask(metadata.get(), partitions, CONSUMER, tp -> asked(tp, time, ANY_EPOCH));
+    public CompletableFuture<Map<TopicPartition, Long>> send(Collection<TopicPartition> partitions, long time) {
+        return send(metadata.get(), partitions, CONSUMER, tp -> partitionRequest(tp, time, ANY_EPOCH));
     }
 
     /**
@@ -79,23 +79,23 @@ public final class PartitionOffsets {
      *
      * @param committed whether to ask for the high watermark, or else for the log end offset
      */
-    public CompletableFuture<Map<TopicPartition, Long>> askEnds(
+    public CompletableFuture<Map<TopicPartition, Long>> requestEnds(
             MetadataImage image, Collection<TopicPartition> partitions, boolean committed) {
-        return ask(
+        return send(
                 image,
                 partitions,
                 committed ? CONSUMER : DEBUGGING_CONSUMER,
-                tp -> asked(tp, LATEST, image.partition(tp).leaderEpoch()));
+                tp -> partitionRequest(tp, LATEST, image.partition(tp).leaderEpoch()));
     }
 
-    private static ListOffsetsPartition asked(TopicPartition tp, long time, int leaderEpoch) {
+    private static ListOffsetsPartition partitionRequest(TopicPartition tp, long time, int leaderEpoch) {
         return new ListOffsetsPartition()
                 .setPartitionIndex(tp.partition())
                 .setTimestamp(time)
                 .setCurrentLeaderEpoch(leaderEpoch);
     }
 
-    private CompletableFuture<Map<TopicPartition, Long>> ask(
+    private CompletableFuture<Map<TopicPartition, Long>> send(
             MetadataImage image,
             Collection<TopicPartition> partitions,
             int replicaId,

@@ -16,13 +16,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class CallbackAccounts {
     private static final long MAX_AGE_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private record Answer(KafkaPrincipal principal, String clientId, ClientAccounts accounts, long atNs) {}
+    private record CachedResult(KafkaPrincipal principal, String clientId, ClientAccounts accounts, long atNs) {}
 
     private final ClientQuotas quotas;
     private final PluginPool pool;
     private final Time time;
-    private final AtomicBoolean isAsking = new AtomicBoolean();
-    private volatile Answer last;
+    private final AtomicBoolean isCalling = new AtomicBoolean();
+    private volatile CachedResult last;
 
     CallbackAccounts(ClientQuotas quotas, PluginPool pool, Time time) {
         this.quotas = quotas;
@@ -32,26 +32,26 @@ final class CallbackAccounts {
 
     /** The cached accounts of the request's client, or null if the callback must be called first. Does not block. */
     ClientAccounts known(RequestContext request) {
-        Answer answer = last;
+        CachedResult answer = last;
         KafkaPrincipal principal = request.principal();
         if (answer == null || !answer.principal.equals(principal) || !answer.clientId.equals(request.clientId())) {
             return null;
         }
-        if (time.nanoseconds() - answer.atNs > MAX_AGE_NS && isAsking.compareAndSet(false, true)) {
-            pool.submit(() -> ask(principal, answer.clientId)).whenComplete((accounts, failure) -> {
+        if (time.nanoseconds() - answer.atNs > MAX_AGE_NS && isCalling.compareAndSet(false, true)) {
+            pool.submit(() -> call(principal, answer.clientId)).whenComplete((accounts, failure) -> {
                 if (failure != null) {
-                    last = new Answer(principal, answer.clientId, answer.accounts, time.nanoseconds());
+                    last = new CachedResult(principal, answer.clientId, answer.accounts, time.nanoseconds());
                 }
-                isAsking.set(false);
+                isCalling.set(false);
             });
         }
         return answer.accounts;
     }
 
     /** Calls the callback and caches its result. Call it on a plugin's thread. */
-    ClientAccounts ask(KafkaPrincipal principal, String clientId) {
+    ClientAccounts call(KafkaPrincipal principal, String clientId) {
         ClientAccounts accounts = quotas.accountsOf(principal, clientId);
-        last = new Answer(principal, clientId, accounts, time.nanoseconds());
+        last = new CachedResult(principal, clientId, accounts, time.nanoseconds());
         return accounts;
     }
 }

@@ -505,7 +505,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         }
         response = message;
         closeReason = reason;
-        onAnswered();
+        onResponded();
         if (plugins == null && connection.eventLoop().inEventLoop()) {
             connection.onEnded(this);
             return;

@@ -125,7 +125,7 @@ final class PluginDispatcher {
         }
         ClientAccounts found = accounts == null ? request.storedAccounts(handlers.quotas()) : accounts.known(request);
         if (found == null && lacksAccounts(request, accounts)) {
-            found = accounts.ask(request.principal(), request.clientId());
+            found = accounts.call(request.principal(), request.clientId());
         }
         request.beginUsage(handlers.quotas(), found, time);
         request.handler().handle(request, request.request());

@@ -16,7 +16,7 @@ abstract class TimedRequest implements ObservedRequest {
     /** The time at which processing ended; {@link #beginNs} until then. Written by any thread. */
     private volatile long processedNs;
 
-    private volatile long answeredNs;
+    private volatile long respondedNs;
     private long endedNs;
     private long writtenNs;
     private long sentNs;
@@ -69,12 +69,12 @@ abstract class TimedRequest implements ObservedRequest {
     }
 
     /** Notes that the request has its response, or will have none. Any thread. */
-    final void onAnswered() {
+    final void onResponded() {
         long nowNs = time.nanoseconds();
         if (processedNs == beginNs) {
             processedNs = nowNs;
         }
-        answeredNs = nowNs;
+        respondedNs = nowNs;
         endedNs = nowNs;
     }
 
@@ -115,17 +115,17 @@ abstract class TimedRequest implements ObservedRequest {
     @Override
     public final long processingNs() {
         // A handler may answer before it returns.
-        return Math.min(processedNs, answeredNs) - beginNs;
+        return Math.min(processedNs, respondedNs) - beginNs;
     }
 
     @Override
     public final long waitingNs() {
-        return Math.max(answeredNs - processedNs, 0);
+        return Math.max(respondedNs - processedNs, 0);
     }
 
     @Override
     public final long responseQueuedNs() {
-        return writtenNs - answeredNs;
+        return writtenNs - respondedNs;
     }
 
     @Override

@@ -51,7 +51,7 @@ final class DamagedReplicas {
 
     private record Replica(Uuid topicId, TopicPartition partition) {}
 
-    private enum Answer {
+    private enum Response {
         NONE,
         WHOLE,
         /** It is damaged too, but a higher log start offset would delete records that it has. */
@@ -60,9 +60,9 @@ final class DamagedReplicas {
     }
 
     /** The results of the queries, by broker. They count for {@link #GRACE_MS}. */
-    private record Survey(long askedMs, Map<Integer, Answer> answers) {
-        Answer of(int broker) {
-            return answers.getOrDefault(broker, Answer.NONE);
+    private record Survey(long requestedMs, Map<Integer, Response> responses) {
+        Response of(int broker) {
+            return responses.getOrDefault(broker, Response.NONE);
         }
     }
 
@@ -115,14 +115,14 @@ final class DamagedReplicas {
         }
         long now = nowMs.getAsLong();
         Survey known = surveys.get(repair);
-        if (known == null || now - known.askedMs() >= GRACE_MS) {
+        if (known == null || now - known.requestedMs() >= GRACE_MS) {
             known = new Survey(now, Map.of());
         }
         boolean leads = role.leaderId() == brokerId;
-        List<Answer> inSync =
+        List<Response> inSync =
                 role.isr().stream().filter(id -> id != brokerId).map(known::of).toList();
         if (!role.isr().contains(brokerId)) {
-            if (known.of(role.leaderId()) == Answer.WHOLE) {
+            if (known.of(role.leaderId()) == Response.WHOLE) {
                 return replace(
                         hosted,
                         topicId,
@@ -130,7 +130,7 @@ final class DamagedReplicas {
                         log,
                         repair.isWithheld() ? "It is older than an erasure" : "It lacks segments");
             }
-        } else if (inSync.contains(Answer.WHOLE) || (leads && inSync.contains(Answer.STARTS_EARLIER))) {
+        } else if (inSync.contains(Response.WHOLE) || (leads && inSync.contains(Response.STARTS_EARLIER))) {
             aloneSinceMs.remove(repair);
             throw repair.isWithheld()
                     ? new ApiException(
@@ -140,7 +140,7 @@ final class DamagedReplicas {
         }
         if (leads && !repair.isWithheld()) {
             long waitedMs = now - aloneSinceMs.computeIfAbsent(repair, key -> now);
-            if (role.replicas().size() == 1 || (waitedMs >= GRACE_MS && !inSync.contains(Answer.NONE))) {
+            if (role.replicas().size() == 1 || (waitedMs >= GRACE_MS && !inSync.contains(Response.NONE))) {
                 repair.skipMissingStart();
             }
         } else {
@@ -156,24 +156,25 @@ final class DamagedReplicas {
         surveys.put(repair, next);
         for (int broker : role.replicas()) {
             if (broker != brokerId) {
-                var unused = ask(broker, tp, repair.lastOffsetOfMissingStart()).thenAccept(answer -> {
-                    next.answers().put(broker, answer);
-                    boolean matters = answer != Answer.DAMAGED || repair.lastOffsetOfMissingStart() >= 0;
-                    if (matters && answer != known.of(broker)) {
-                        repair.askForRole();
-                    }
-                });
+                var unused = query(broker, tp, repair.lastOffsetOfMissingStart())
+                        .thenAccept(answer -> {
+                            next.responses().put(broker, answer);
+                            boolean matters = answer != Response.DAMAGED || repair.lastOffsetOfMissingStart() >= 0;
+                            if (matters && answer != known.of(broker)) {
+                                repair.requestRole();
+                            }
+                        });
             }
         }
     }
 
-    private CompletableFuture<Answer> ask(int broker, TopicPartition tp, long missingOffset) {
+    private CompletableFuture<Response> query(int broker, TopicPartition tp, long missingOffset) {
         return others.isWhole(broker, tp).thenCompose(whole -> {
             if (whole || missingOffset < 0) {
-                return CompletableFuture.completedFuture(whole ? Answer.WHOLE : Answer.DAMAGED);
+                return CompletableFuture.completedFuture(whole ? Response.WHOLE : Response.DAMAGED);
             }
             return others.hasOffset(broker, tp, missingOffset)
-                    .thenApply(has -> has ? Answer.STARTS_EARLIER : Answer.DAMAGED);
+                    .thenApply(has -> has ? Response.STARTS_EARLIER : Response.DAMAGED);
         });
     }
 
@@ -194,7 +195,7 @@ final class DamagedReplicas {
         fetchers.unfollow(hosted.partition().topicPartition());
         hosted.owner().executeAndWait(() -> {
             hosted.partition().makeOffline(false);
-            hosted.tellRole();
+            hosted.notifyRole();
         });
     }
 

@@ -21,7 +21,7 @@ public final class EpochEndOffsets {
      *
      * @param allowed whether the sender may ask about a topic
      */
-    public static OffsetForLeaderEpochResponseData answer(
+    public static OffsetForLeaderEpochResponseData response(
             ReplicaManager replicas, OffsetForLeaderEpochRequestData request, Predicate<String> allowed) {
         OffsetForLeaderEpochResponseData response = new OffsetForLeaderEpochResponseData();
         for (OffsetForLeaderTopic topic : request.topics()) {
@@ -31,14 +31,14 @@ public final class EpochEndOffsets {
                 result.partitions()
                         .add(
                                 allowed.test(topic.topic())
-                                        ? answer(replicas, request.replicaId(), topic.topic(), asked)
+                                        ? response(replicas, request.replicaId(), topic.topic(), asked)
                                         : failed(asked, Errors.TOPIC_AUTHORIZATION_FAILED));
             }
         }
         return response;
     }
 
-    private static EpochEndOffset answer(
+    private static EpochEndOffset response(
             ReplicaManager replicas, int replicaId, String topic, OffsetForLeaderPartition asked) {
         try {
             Partition partition = replicas.partition(topic, asked.partition());

@@ -65,8 +65,8 @@ public abstract class FetchOperation {
             select();
             beforeRead.run();
             PartitionRead[] reads = read(reader);
-            if (isWorthAnswering(reads)) {
-                answer(reader, reads);
+            if (isWorthResponding(reads)) {
+                respond(reader, reads);
             } else {
                 new DelayedFetch(reader, reads, counter, awaitedFollowers).await(timer);
             }
@@ -93,8 +93,8 @@ public abstract class FetchOperation {
         wanted = readable(subscription.select(this));
     }
 
-    private void answer(ReplicaReader reader, PartitionRead[] reads) {
-        reader.onAnswer(params, wanted, reads);
+    private void respond(ReplicaReader reader, PartitionRead[] reads) {
+        reader.handleResponse(params, wanted, reads);
         onComplete(reads);
         subscription.end(this, wanted, reads);
     }
@@ -108,7 +108,7 @@ public abstract class FetchOperation {
      * Whether to respond at once. That is so if the fetcher does not want to wait, has no partition to wait for, gets enough bytes, or must
      * learn of an error or a diverging log.
      */
-    private boolean isWorthAnswering(PartitionRead[] reads) {
+    private boolean isWorthResponding(PartitionRead[] reads) {
         if (params.maxWaitMs() <= 0 || (reads.length == 0 && !subscription.hasIdle())) {
             return true;
         }
@@ -187,7 +187,7 @@ public abstract class FetchOperation {
         void onComplete() {
             try {
                 select();
-                answer(reader, read(reader));
+                respond(reader, read(reader));
             } catch (RuntimeException | Error e) {
                 abort();
                 throw e;

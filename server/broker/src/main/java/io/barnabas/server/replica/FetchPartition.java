@@ -28,9 +28,9 @@ public final class FetchPartition implements ReadPosition {
      * The high watermark of the last response; -1 at first and after an error, so that the next response contains the
      * partition.
      */
-    private long toldHighWatermark = -1;
+    private long sentHighWatermark = -1;
 
-    private long toldLogStartOffset = -1;
+    private long sentLogStartOffset = -1;
     /** When the partition was first found not to be here; 0 before. */
     private long missingSinceNs;
 
@@ -68,9 +68,9 @@ public final class FetchPartition implements ReadPosition {
      * start offset has changed. Remembers both.
      */
     public boolean isNews(long highWatermark, long logStartOffset) {
-        boolean news = highWatermark != toldHighWatermark || logStartOffset != toldLogStartOffset;
-        toldHighWatermark = highWatermark;
-        toldLogStartOffset = logStartOffset;
+        boolean news = highWatermark != sentHighWatermark || logStartOffset != sentLogStartOffset;
+        sentHighWatermark = highWatermark;
+        sentLogStartOffset = logStartOffset;
         return news;
     }
 
@@ -81,9 +81,9 @@ public final class FetchPartition implements ReadPosition {
     boolean isUpToDate(PartitionRead read) {
         return read.error() == Errors.NONE
                 && !read.isUrgent()
-                && read.info().highWatermark() == toldHighWatermark
-                && read.info().logStartOffset() == toldLogStartOffset
-                && (!params.isFromFollower() || toldHighWatermark == fetchOffset)
+                && read.info().highWatermark() == sentHighWatermark
+                && read.info().logStartOffset() == sentLogStartOffset
+                && (!params.isFromFollower() || sentHighWatermark == fetchOffset)
                 && hosted != null
                 && !hosted.partition().hasRecordsFor(this);
     }
@@ -126,7 +126,7 @@ public final class FetchPartition implements ReadPosition {
 
     /** Makes the next response contain the partition again, after an error in this one. */
     public void onError() {
-        toldHighWatermark = -1;
+        sentHighWatermark = -1;
     }
 
     /** Whether a partition that is not hosted here has been missing only briefly. The first call starts that time. */

@@ -202,7 +202,7 @@ final class HostedPartition implements OwnedPartition {
     }
 
     /** Reports a change of the role or its state. Runs as an event of the partition's owner. */
-    void tellRole() {
+    void notifyRole() {
         verifications.onRoleChange();
         if (listener == null) {
             return;

@@ -92,13 +92,13 @@ final class LeaderAndIsrApplier {
                 List<LeaderAndIsrPartitionError> errors = version >= FIRST_VERSION_BY_TOPIC_ID
                         ? topicErrors.partitionErrors()
                         : response.partitionErrors();
-                errors.add(answer(state, error, version));
+                errors.add(partitionError(state, error, version));
             }
             forgetTrafficOfLeader(topic.topicName());
         }
         for (LeaderAndIsrPartitionState state : request.ungroupedPartitionStates()) {
             response.partitionErrors()
-                    .add(answer(state, apply(Controller.of(request), Uuid.ZERO_UUID, state), version));
+                    .add(partitionError(state, apply(Controller.of(request), Uuid.ZERO_UUID, state), version));
             changed++;
         }
         if (version < FIRST_VERSION_BY_TOPIC_ID) {
@@ -148,7 +148,8 @@ final class LeaderAndIsrApplier {
         }
     }
 
-    private static LeaderAndIsrPartitionError answer(LeaderAndIsrPartitionState state, Errors error, short version) {
+    private static LeaderAndIsrPartitionError partitionError(
+            LeaderAndIsrPartitionState state, Errors error, short version) {
         LeaderAndIsrPartitionError answer = new LeaderAndIsrPartitionError()
                 .setPartitionIndex(state.partitionIndex())
                 .setErrorCode(error.code());
@@ -202,7 +203,7 @@ final class LeaderAndIsrApplier {
             // Added last, so that other threads see the partition with its role.
             partitions.put(hosted);
         }
-        tellFetchers(hosted, isNew);
+        notifyFetchers(hosted, isNew);
         if (hosted.partition().state() instanceof Leader leader) {
             awaitedFollowers.onLeader(hosted.partition(), leader);
         }
@@ -226,7 +227,7 @@ final class LeaderAndIsrApplier {
         }
     }
 
-    private void tellFetchers(HostedPartition hosted, boolean isNew) {
+    private void notifyFetchers(HostedPartition hosted, boolean isNew) {
         if (hosted.partition().state() instanceof Follower follower
                 && follower.leaderId() >= 0
                 && !hosted.partition().isWithheld()) {
@@ -293,14 +294,14 @@ final class LeaderAndIsrApplier {
                 }
                 // Also if nothing has changed: the controller has confirmed the role.
                 partition.setFenced(false);
-                hosted.tellRole();
+                hosted.notifyRole();
             });
         } catch (ApiException e) {
             logFailure(partition, e);
             hosted.setLogFailure(e);
             hosted.owner().executeAndWait(() -> {
                 partition.makeOffline(true);
-                hosted.tellRole();
+                hosted.notifyRole();
             });
             return e.error();
         } finally {

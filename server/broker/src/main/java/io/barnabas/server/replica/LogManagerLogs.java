@@ -97,8 +97,8 @@ public class LogManagerLogs implements PartitionLogs {
     }
 
     @Override
-    public void askForRoles() {
-        logManager.askForRoles();
+    public void requestRoles() {
+        logManager.requestRoles();
     }
 
     @Override

@@ -273,7 +273,7 @@ public final class PartitionAppend {
             error = reject.reason().error();
             failure = operation.withFewRecordErrors(reject.reason());
             release();
-            tellOperation();
+            notifyOperation();
         }
         return result == AppendCheck.Step.CONTINUE;
     }
@@ -282,7 +282,7 @@ public final class PartitionAppend {
      * Notifies the operation that this append has finished. A failure is only logged, so that the other appends of the group still get
      * their responses.
      */
-    private void tellOperation() {
+    private void notifyOperation() {
         try {
             operation.onAppended();
         } catch (RuntimeException | Error e) {
@@ -389,7 +389,7 @@ public final class PartitionAppend {
             error = Errors.UNKNOWN_SERVER_ERROR;
         }
         release();
-        tellOperation();
+        notifyOperation();
     }
 
     /** Completes the append with the result of the search for the batch's original. Exactly one argument is null. */
@@ -398,7 +398,7 @@ public final class PartitionAppend {
         failure = refusal;
         error = refusal == null ? Errors.NONE : refusal.error();
         release();
-        tellOperation();
+        notifyOperation();
     }
 
     HostedPartition hosted() {

@@ -87,7 +87,7 @@ public interface PartitionLogs {
     void setFreeSpaceListener(Runnable listener);
 
     /** Calls the listener for refused logs, because one of them can be created now. */
-    void askForRoles();
+    void requestRoles();
 
     /** Renames the log's directory at once and deletes its files later. Does nothing if there is no log. */
     void delete(TopicPartition topicPartition);

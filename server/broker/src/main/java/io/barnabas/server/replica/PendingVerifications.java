@@ -64,7 +64,7 @@ final class PendingVerifications implements AppendCheck {
         begun.waiting().add(append);
         byProducer.put(producer, begun);
         try {
-            ask(producer, begun, check);
+            sendRequest(producer, begun, check);
         } catch (RuntimeException | Error e) {
             byProducer.remove(producer);
             throw e;
@@ -72,7 +72,7 @@ final class PendingVerifications implements AppendCheck {
         return Step.WAIT;
     }
 
-    private void ask(Producer producer, Verification verification, TransactionCheck check) {
+    private void sendRequest(Producer producer, Verification verification, TransactionCheck check) {
         TopicPartition tp = hosted.partition().topicPartition();
         check.verifier()
                 .verify(

@@ -217,7 +217,7 @@ public final class ReplicaManager {
         waitingRoles.clear();
         partitions.forEach((tp, hosted) -> hosted.executeAlways(() -> {
             hosted.partition().setFenced(true);
-            hosted.tellRole();
+            hosted.notifyRole();
             hosted.onRoleChange();
         }));
         isFencing = false;
@@ -465,7 +465,7 @@ public final class ReplicaManager {
                 fetchers.unfollow(tp);
                 hosted.owner().executeAlways(() -> {
                     partition.makeOffline(true);
-                    hosted.tellRole();
+                    hosted.notifyRole();
                     hosted.onRoleChange();
                 });
             }

@@ -96,7 +96,7 @@ final class ReplicaReader {
     }
 
     /** Counts the request that is being answered, and the bytes that followers get from throttled partitions. */
-    void onAnswer(FetchParams params, List<FetchPartition> wanted, PartitionRead[] reads) {
+    void handleResponse(FetchParams params, List<FetchPartition> wanted, PartitionRead[] reads) {
         count(wanted);
         if (!params.isFromFollower() || leaderQuota.isIdle()) {
             return;

@@ -129,7 +129,7 @@ final class ReplicaStopper {
             partitions.remove(tp);
             hosted.owner().executeAndWait(() -> {
                 partition.makeOffline(false);
-                hosted.tellRole();
+                hosted.notifyRole();
             });
             hosted.onRoleChange();
         }

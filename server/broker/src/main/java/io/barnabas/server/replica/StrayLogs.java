@@ -175,9 +175,10 @@ public final class StrayLogs {
         if (error.retriable()) {
             throw error.exception();
         }
-        RecordBatch found = error == Errors.NONE && answer(response).records() instanceof MemoryRecords records
-                ? records.firstBatch()
-                : null;
+        RecordBatch found =
+                error == Errors.NONE && partitionResponse(response).records() instanceof MemoryRecords records
+                        ? records.firstBatch()
+                        : null;
         return found != null && LastBatch.of(found).equals(batch);
     }
 
@@ -201,7 +202,7 @@ public final class StrayLogs {
                             if (leads && logs.topicId(tp).equals(oldId) && !replicas.usesLog(tp)) {
                                 logs.setAside(
                                         tp, "Broker " + partition.leader() + " leads a new topic of the same name.");
-                                logs.askForRoles();
+                                logs.requestRoles();
                             }
                         },
                         stateChanges);
@@ -221,10 +222,10 @@ public final class StrayLogs {
         return Errors.forCode(
                 response.errorCode() != 0
                         ? response.errorCode()
-                        : answer(response).errorCode());
+                        : partitionResponse(response).errorCode());
     }
 
-    private static FetchResponseData.PartitionData answer(FetchResponseData response) {
+    private static FetchResponseData.PartitionData partitionResponse(FetchResponseData response) {
         return response.responses().get(0).partitions().get(0);
     }
 

@@ -55,7 +55,7 @@ public record RestServer(URI url, Password credentials) {
      * @param path with the query, encoded
      * @throws IOException if the server does not answer
      */
-    public RestClient.Answer send(RestClient client, String method, String path) throws IOException {
+    public RestClient.Response send(RestClient client, String method, String path) throws IOException {
         String authorization = credentials == null ? null : RestClient.basic(credentials.value());
         return client.send(method, URI.create(url + path).toURL(), authorization, HEADERS, null);
     }

@@ -25,7 +25,7 @@ public final class SchemaRegistry implements SchemaIds {
     /** The maximum number of cached ids. Ids and GUIDs are small, and a registry has some thousands. */
     private static final int MAX_KNOWN = 100_000;
 
-    private static final int MAX_QUESTIONS = 1_000;
+    private static final int MAX_LOOKUPS = 1_000;
     private static final int THREADS = 2;
     private static final long THREAD_IDLE_S = 10;
 
@@ -46,18 +46,18 @@ public final class SchemaRegistry implements SchemaIds {
     private final Times times;
     private final ScheduledThreadPoolExecutor threads;
     private final Set<SchemaId> known = ConcurrentHashMap.newKeySet();
-    private final Map<SchemaId, Question> questions = new HashMap<>();
+    private final Map<SchemaId, Lookup> lookups = new HashMap<>();
     /** Whether the last lookup has failed. Then only one request at a time is sent, to check whether the registry is back. */
     private boolean failing;
 
     /** A lookup on its way to the registry. */
-    private static final class Question {
-        private final CompletableFuture<Answer> answer;
+    private static final class Lookup {
+        private final CompletableFuture<Result> result;
         /** The result for callers that came after the request was sent. The schema may have been registered since. */
-        private CompletableFuture<Answer> next;
+        private CompletableFuture<Result> next;
 
-        Question(CompletableFuture<Answer> answer) {
-            this.answer = answer;
+        Lookup(CompletableFuture<Result> result) {
+            this.result = result;
         }
     }
 
@@ -87,69 +87,69 @@ public final class SchemaRegistry implements SchemaIds {
     }
 
     @Override
-    public synchronized CompletableFuture<Answer> ask(SchemaId id) {
-        Question question = questions.get(id);
+    public synchronized CompletableFuture<Result> ask(SchemaId id) {
+        Lookup question = lookups.get(id);
         if (question != null) {
             if (question.next == null) {
-                question.next = newAnswer();
+                question.next = newResult();
             }
             return question.next;
         }
-        if (questions.size() >= (failing ? 1 : MAX_QUESTIONS)) {
-            return CompletableFuture.completedFuture(Answer.NONE);
+        if (lookups.size() >= (failing ? 1 : MAX_LOOKUPS)) {
+            return CompletableFuture.completedFuture(Result.NONE);
         }
-        return send(id, newAnswer());
+        return send(id, newResult());
     }
 
-    private CompletableFuture<Answer> newAnswer() {
-        return new CompletableFuture<Answer>().completeOnTimeout(Answer.NONE, times.limit(), TimeUnit.MILLISECONDS);
+    private CompletableFuture<Result> newResult() {
+        return new CompletableFuture<Result>().completeOnTimeout(Result.NONE, times.limit(), TimeUnit.MILLISECONDS);
     }
 
-    private CompletableFuture<Answer> send(SchemaId id, CompletableFuture<Answer> answer) {
-        questions.put(id, new Question(answer));
+    private CompletableFuture<Result> send(SchemaId id, CompletableFuture<Result> answer) {
+        lookups.put(id, new Lookup(answer));
         threads.execute(() -> lookUp(id, true));
         return answer;
     }
 
     private void lookUp(SchemaId id, boolean isFirstLook) {
         if (isTooLate(id)) {
-            onAnswer(id, Answer.NONE);
+            onResult(id, Result.NONE);
             return;
         }
-        Answer answer;
+        Result answer;
         try {
-            answer = servers.exists(id) ? Answer.EXISTS : Answer.UNKNOWN;
+            answer = servers.exists(id) ? Result.EXISTS : Result.UNKNOWN;
             noteFailing(false, null);
         } catch (IOException | RuntimeException | Error e) {
-            answer = Answer.NONE;
+            answer = Result.NONE;
             noteFailing(true, e instanceof IOException failure ? failure : Failures.triage(e));
         }
-        if (answer == Answer.UNKNOWN && isFirstLook) {
+        if (answer == Result.UNKNOWN && isFirstLook) {
             threads.schedule(() -> lookUp(id, false), times.secondLook(), TimeUnit.MILLISECONDS);
         } else {
-            onAnswer(id, answer);
+            onResult(id, answer);
         }
     }
 
     /** Whether no caller waits for the answer any more, because earlier lookups in the registry took too long. */
     private synchronized boolean isTooLate(SchemaId id) {
-        Question question = questions.get(id);
-        return question.answer.isDone() && (question.next == null || question.next.isDone());
+        Lookup question = lookups.get(id);
+        return question.result.isDone() && (question.next == null || question.next.isDone());
     }
 
-    private void onAnswer(SchemaId id, Answer answer) {
-        if (answer == Answer.EXISTS) {
+    private void onResult(SchemaId id, Result answer) {
+        if (answer == Result.EXISTS) {
             remember(id);
         }
-        Question question;
+        Lookup question;
         synchronized (this) {
-            question = questions.remove(id);
-            if (question.next != null && answer == Answer.UNKNOWN) {
+            question = lookups.remove(id);
+            if (question.next != null && answer == Result.UNKNOWN) {
                 send(id, question.next);
                 question.next = null;
             }
         }
-        question.answer.complete(answer);
+        question.result.complete(answer);
         if (question.next != null) {
             question.next.complete(answer);
         }

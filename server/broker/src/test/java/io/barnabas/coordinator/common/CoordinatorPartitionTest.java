@@ -77,7 +77,7 @@ class CoordinatorPartitionTest {
         run(same -> write("a"));
         run(same -> write("b"));
         run(same -> CoordinatorResult.read(() -> said.add("read"), error -> said.add("read " + error)));
-        run(same -> CoordinatorResult.answer(() -> said.add("answer")));
+        run(same -> CoordinatorResult.respond(() -> said.add("answer")));
         List<String> replayedBefore = List.copyOf(shard.replayed);
         log.highWatermark = 1;
         partition.onHighWatermark();
@@ -192,7 +192,7 @@ class CoordinatorPartitionTest {
 
         // When
         FakeShard shard = lead(1);
-        partition.read(same -> CoordinatorResult.answer(() -> said.add("answer")), error -> said.add(error.name()));
+        partition.read(same -> CoordinatorResult.respond(() -> said.add("answer")), error -> said.add(error.name()));
         run(same -> write("a"));
         boolean loadedBefore = shard.loaded;
         log.highWatermark = 3;
@@ -309,7 +309,7 @@ class CoordinatorPartitionTest {
         log.appendBug = bug;
         run(shard -> write("a"));
         log.appendBug = null;
-        run(shard -> CoordinatorResult.answer(() -> {
+        run(shard -> CoordinatorResult.respond(() -> {
             throw bug;
         }));
         run(shard -> write("b"));

@@ -117,7 +117,7 @@ public final class TestBroker implements AutoCloseable {
         }
 
         @Override
-        public CompletableFuture<Answer> ask(SchemaId id) {
+        public CompletableFuture<Result> ask(SchemaId id) {
             return schemaIdsInUse.ask(id);
         }
     };

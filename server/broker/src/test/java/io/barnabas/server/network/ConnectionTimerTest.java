@@ -68,12 +68,12 @@ class ConnectionTimerTest {
         timer.onHandled(first);
         TimedRequest second = begin();
         pass(2);
-        second.onAnswered();
+        second.onResponded();
         timer.onEnded(second, false);
 
         // When the first one is answered by another thread, and its response lets the other one leave
         pass(4);
-        first.onAnswered();
+        first.onResponded();
         pass(8);
         first.onHandedOver();
         timer.onEnded(first, false);
@@ -97,7 +97,7 @@ class ConnectionTimerTest {
 
         // When
         pass(100);
-        alone.onAnswered();
+        alone.onResponded();
         timer.onEnded(alone, true);
         timer.onNotWritten(alone);
         TimedRequest next = begin();
@@ -118,7 +118,7 @@ class ConnectionTimerTest {
         pass(1);
         produce.onProcessed();
         pass(2);
-        produce.onAnswered();
+        produce.onResponded();
 
         // Then
         assertEquals(List.of(0L, 1L, 2L), times(produce).subList(0, 3));

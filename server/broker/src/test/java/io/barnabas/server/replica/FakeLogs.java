@@ -81,7 +81,7 @@ final class FakeLogs implements PartitionLogs {
     }
 
     @Override
-    public void askForRoles() {
+    public void requestRoles() {
         askedForRoles = true;
     }
 

@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.SchemaRegistryConfig;
 import io.barnabas.storage.validation.SchemaId;
-import io.barnabas.storage.validation.SchemaIds.Answer;
+import io.barnabas.storage.validation.SchemaIds.Result;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -102,14 +102,14 @@ class SchemaRegistryTest {
 
         // When
         assertFalse(registry.isKnown(SchemaId.of(1)));
-        assertEquals(Answer.EXISTS, registry.ask(SchemaId.of(1)).join());
-        assertEquals(Answer.UNKNOWN, registry.ask(SchemaId.of(2)).join());
+        assertEquals(Result.EXISTS, registry.ask(SchemaId.of(1)).join());
+        assertEquals(Result.UNKNOWN, registry.ask(SchemaId.of(2)).join());
 
         // Then
         assertTrue(registry.isKnown(SchemaId.of(1)));
         assertFalse(registry.isKnown(SchemaId.of(2)));
         registered.add(2);
-        assertEquals(Answer.EXISTS, registry.ask(SchemaId.of(2)).join());
+        assertEquals(Result.EXISTS, registry.ask(SchemaId.of(2)).join());
     }
 
     /** The first question was sent before the registration, the second one came after it. */
@@ -118,19 +118,19 @@ class SchemaRegistryTest {
         // Given
         SchemaRegistry registry = registry("confluent.schema.registry.url=" + url());
         gate = new CountDownLatch(1);
-        CompletableFuture<Answer> early = registry.ask(SchemaId.of(5));
+        CompletableFuture<Result> early = registry.ask(SchemaId.of(5));
         while (requests.isEmpty()) {
             Thread.onSpinWait();
         }
 
         // When
         registered.add(5);
-        CompletableFuture<Answer> late = registry.ask(SchemaId.of(5));
+        CompletableFuture<Result> late = registry.ask(SchemaId.of(5));
         gate.countDown();
 
         // Then
-        assertEquals(Answer.EXISTS, late.join());
-        assertEquals(Answer.EXISTS, early.join(), "an unknown id is looked up twice");
+        assertEquals(Result.EXISTS, late.join());
+        assertEquals(Result.EXISTS, early.join(), "an unknown id is looked up twice");
         assertTrue(registry.isKnown(SchemaId.of(5)));
     }
 
@@ -146,7 +146,7 @@ class SchemaRegistryTest {
 
         // When
         assertEquals(
-                Answer.EXISTS,
+                Result.EXISTS,
                 registry(
                                 urls + url(),
                                 "confluent.basic.auth.credentials.source=USER_INFO",
@@ -154,7 +154,7 @@ class SchemaRegistryTest {
                         .ask(SchemaId.of(1))
                         .join());
         assertEquals(
-                Answer.EXISTS,
+                Result.EXISTS,
                 registry(urls + url().replace("//", "//bob:secret@"))
                         .ask(SchemaId.of(1))
                         .join());
@@ -168,11 +168,11 @@ class SchemaRegistryTest {
         // Given
         SchemaRegistry registry = registry("confluent.schema.registry.url=" + url());
         failure = 500;
-        assertEquals(Answer.NONE, registry.ask(SchemaId.of(1)).join());
+        assertEquals(Result.NONE, registry.ask(SchemaId.of(1)).join());
         gate = new CountDownLatch(1);
 
         // When
-        List<CompletableFuture<Answer>> answers = new ArrayList<>();
+        List<CompletableFuture<Result>> answers = new ArrayList<>();
         for (int id = 10; id < 20; id++) {
             answers.add(registry.ask(SchemaId.of(id)));
         }
@@ -185,31 +185,31 @@ class SchemaRegistryTest {
         gate.countDown();
 
         // Then
-        assertEquals(Answer.UNKNOWN, answers.get(0).join());
-        assertEquals(Answer.UNKNOWN, registry.ask(SchemaId.of(30)).join());
+        assertEquals(Result.UNKNOWN, answers.get(0).join());
+        assertEquals(Result.UNKNOWN, registry.ask(SchemaId.of(30)).join());
     }
 
     @Test
     void shouldGiveUpASilentRegistryInTime() {
         gate = new CountDownLatch(1);
         SchemaRegistry registry = registry(new SchemaRegistry.Times(50, 1), "confluent.schema.registry.url=" + url());
-        assertEquals(Answer.NONE, registry.ask(SchemaId.of(1)).join());
+        assertEquals(Result.NONE, registry.ask(SchemaId.of(1)).join());
     }
 
     /** Such as a proxy's, or one for a wrong path. */
     @Test
     void shouldNotTakeEveryNotFoundForAnUnknownSchema() {
         SchemaRegistry registry = registry("confluent.schema.registry.url=" + url() + "/wrong");
-        assertEquals(Answer.NONE, registry.ask(SchemaId.of(1)).join());
+        assertEquals(Result.NONE, registry.ask(SchemaId.of(1)).join());
     }
 
     @Test
     void shouldLookUpGuids() {
         SchemaId guid = new SchemaId(0, new UUID(1, 2));
         SchemaRegistry registry = registry("confluent.schema.registry.url=" + url());
-        assertEquals(Answer.UNKNOWN, registry.ask(guid).join(), "the registry has no GUIDs");
+        assertEquals(Result.UNKNOWN, registry.ask(guid).join(), "the registry has no GUIDs");
         assertEquals(
-                Answer.NONE,
+                Result.NONE,
                 registry("confluent.schema.registry.url=" + url() + "/wrong")
                         .ask(guid)
                         .join());
@@ -219,7 +219,7 @@ class SchemaRegistryTest {
             exchange.close();
         });
 
-        assertEquals(Answer.EXISTS, registry.ask(guid).join());
+        assertEquals(Result.EXISTS, registry.ask(guid).join());
         assertTrue(registry.isKnown(guid));
         assertFalse(registry.isKnown(new SchemaId(0, new UUID(1, 3))));
     }

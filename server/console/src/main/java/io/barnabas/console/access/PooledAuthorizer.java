@@ -24,7 +24,7 @@ public record PooledAuthorizer(Authorizer authorizer, PluginPool pool) {
     }
 
     /** Waits for the answer, so it is for the threads of pages. Throws a {@code PluginException} if a plugin fails. */
-    <T> T ask(Function<Authorizer, T> question) {
+    <T> T call(Function<Authorizer, T> question) {
         try {
             return submit(question).join();
         } catch (CompletionException e) {
@@ -38,6 +38,6 @@ public record PooledAuthorizer(Authorizer authorizer, PluginPool pool) {
      * @throws io.barnabas.common.protocol.ApiException if a plugin cannot list them
      */
     public Optional<List<AclBinding>> acls() {
-        return ask(asked -> asked.acls().map(acls -> acls.describe(AclBindingFilter.ANY)));
+        return call(asked -> asked.acls().map(acls -> acls.describe(AclBindingFilter.ANY)));
     }
 }

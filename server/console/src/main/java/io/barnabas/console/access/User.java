@@ -38,7 +38,7 @@ public final class User implements AuthorizableRequest {
 
     /** Whether a page may show the resource. A refusal is not logged as one. */
     public boolean maySee(AclOperation operation, ResourceType type, String name) {
-        return origin.authorizer().ask(asked -> asked.authorize(this, operation, type, name, Audit.HIDDEN));
+        return origin.authorizer().call(asked -> asked.authorize(this, operation, type, name, Audit.HIDDEN));
     }
 
     /** Whether a page may show that a topic exists. */
@@ -53,7 +53,7 @@ public final class User implements AuthorizableRequest {
 
     /** Whether the user may do what it asks for. */
     public boolean may(AclOperation operation, ResourceType type, String name) {
-        return origin.authorizer().ask(asked -> asked.authorize(this, operation, type, name, Audit.ONCE));
+        return origin.authorizer().call(asked -> asked.authorize(this, operation, type, name, Audit.ONCE));
     }
 
     /** Tells the user that a permission is missing, with the command that gives it. */

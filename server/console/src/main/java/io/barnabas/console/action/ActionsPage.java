@@ -42,7 +42,7 @@ public final class ActionsPage implements Page {
         String topic = request.parameter("topic");
         List<Setting> all =
                 enabled && !topic.isEmpty() && user.maySee(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, topic)
-                        ? settings.ask(topic).join().stream()
+                        ? settings.request(topic).join().stream()
                                 .sorted(Comparator.comparing(Setting::name))
                                 .toList()
                         : List.of();

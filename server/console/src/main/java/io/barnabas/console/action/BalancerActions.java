@@ -201,7 +201,7 @@ final class BalancerActions {
     }
 
     private List<String> alter(AlterBalancerRequestData change) {
-        AlterBalancerResponseData response = Checks.answer("The balancer", balancer.alter(change));
+        AlterBalancerResponseData response = Checks.await("The balancer", balancer.alter(change));
         Checks.noError(response.errorCode(), response.errorMessage());
         return List.of();
     }

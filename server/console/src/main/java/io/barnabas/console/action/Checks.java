@@ -59,7 +59,8 @@ final class Checks {
 
     /** The effective values of a topic's settings. A preview that guessed them could hide a warning. */
     static Map<String, String> settings(TopicSettings settings, String topic) {
-        Map<String, String> values = TopicSettings.values(settings.ask(topic).join());
+        Map<String, String> values =
+                TopicSettings.values(settings.request(topic).join());
         if (values.isEmpty()) {
             throw new ActionException("The settings of " + topic + " cannot be read. Try again in a few seconds.");
         }
@@ -67,7 +68,7 @@ final class Checks {
     }
 
     /** @param broker its role, for the message: {@code The controller} */
-    static <R> R answer(String broker, CompletableFuture<R> answer) {
+    static <R> R await(String broker, CompletableFuture<R> answer) {
         R result = BrokerClient.await(answer);
         if (result == null) {
             throw new ActionException(

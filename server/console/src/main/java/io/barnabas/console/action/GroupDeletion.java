@@ -55,7 +55,7 @@ final class GroupDeletion implements Action {
                 Section.GROUPS.path(),
                 confirming -> {
                     requirePermission(confirming, group);
-                    short error = Checks.answer(
+                    short error = Checks.await(
                             "The coordinator of the group",
                             brokers.send(
                                     groups.coordinator(group),

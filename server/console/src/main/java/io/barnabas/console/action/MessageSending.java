@@ -259,7 +259,7 @@ final class MessageSending {
                         .setName(topic)
                         .setPartitionData(List.of(
                                 new PartitionProduceData().setIndex(partition).setRecords(batch)))));
-        PartitionProduceResponse result = Checks.answer(
+        PartitionProduceResponse result = Checks.await(
                 "The leader of the partition",
                 brokers.send(
                         image.partition(topic, partition).leader(),

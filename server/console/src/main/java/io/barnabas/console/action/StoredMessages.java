@@ -52,8 +52,8 @@ final class StoredMessages {
         partitions = topic.partitions().stream()
                 .map(partition -> new TopicPartition(topic.name(), partition.partitionIndex()))
                 .toList();
-        var replicas = sizes.ask(partitions);
-        var starts = offsets.ask(partitions, PartitionOffsets.EARLIEST);
+        var replicas = sizes.request(partitions);
+        var starts = offsets.send(partitions, PartitionOffsets.EARLIEST);
         Map<TopicPartition, Long> ends = offsets.find(partitions, PartitionOffsets.LATEST);
         Map<TopicPartition, Long> bytes = new HashMap<>();
         replicas.join().forEach(replica -> bytes.merge(replica.partition(), replica.bytes(), Math::max));

@@ -137,7 +137,7 @@ final class TopicAlteration {
                         .setResourceName(topic)
                         .setConfigs(List.of(change))))
                 .setValidateOnly(validateOnly);
-        AlterConfigsResourceResponse result = Checks.answer(
+        AlterConfigsResourceResponse result = Checks.await(
                 "This broker",
                 brokers.send(
                         brokerId,
@@ -178,7 +178,7 @@ final class TopicAlteration {
                         .setAssignments(null)))
                 .setTimeoutMs(Checks.TIMEOUT_MS)
                 .setValidateOnly(validateOnly);
-        CreatePartitionsTopicResult result = Checks.answer(
+        CreatePartitionsTopicResult result = Checks.await(
                 "The controller",
                 brokers.send(
                         metadata.get().controllerId(),

@@ -135,7 +135,7 @@ final class TopicDeletion {
                 Section.TOPICS.path(),
                 confirming -> {
                     Checks.sameTopic(metadata.get(), confirming, api, AclOperation.DELETE, topic);
-                    DeletableTopicResult result = Checks.answer(
+                    DeletableTopicResult result = Checks.await(
                             "The controller",
                             brokers.send(
                                     metadata.get().controllerId(),

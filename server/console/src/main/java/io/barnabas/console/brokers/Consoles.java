@@ -32,7 +32,7 @@ final class Consoles {
     /** The addresses that a browser can reach, with host and port, by broker. Blocks for some seconds if a broker is silent. */
     Map<Integer, String> find(MetadataImage metadata) {
         Map<Integer, CompletableFuture<String>> answers = new TreeMap<>();
-        metadata.brokers().keySet().stream().filter(id -> id != brokerId).forEach(id -> answers.put(id, ask(id)));
+        metadata.brokers().keySet().stream().filter(id -> id != brokerId).forEach(id -> answers.put(id, request(id)));
         Map<Integer, String> addresses = new HashMap<>();
         answers.forEach((id, answer) -> {
             String listener = BrokerClient.await(answer);
@@ -45,7 +45,7 @@ final class Consoles {
         return addresses;
     }
 
-    private CompletableFuture<String> ask(int id) {
+    private CompletableFuture<String> request(int id) {
         DescribeConfigsRequestData request = new DescribeConfigsRequestData()
                 .setResources(List.of(new DescribeConfigsResource()
                         .setResourceType(BROKER)

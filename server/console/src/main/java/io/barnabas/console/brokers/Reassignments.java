@@ -65,7 +65,7 @@ final class Reassignments {
     /** The sizes of replicas by broker. */
     private Map<TopicPartition, Map<Integer, Long>> bytes(List<TopicPartition> partitions) {
         Map<TopicPartition, Map<Integer, Long>> bytes = new HashMap<>();
-        Collection<ReplicaSize> found = sizes.ask(partitions).join();
+        Collection<ReplicaSize> found = sizes.request(partitions).join();
         found.forEach(size -> bytes.computeIfAbsent(size.partition(), partition -> new HashMap<>())
                 .put(size.brokerId(), size.bytes()));
         return bytes;

@@ -47,7 +47,7 @@ public final class BalancerClient implements AutoCloseable {
 
     /** The state and the running moves. The balancer measures nothing for it. */
     public DescribeBalancerResponseData status() {
-        return ask(new DescribeBalancerRequestData());
+        return sendRequest(new DescribeBalancerRequestData());
     }
 
     /** Makes the balancer measure the cluster and plan, which can take 20 s. */
@@ -73,7 +73,7 @@ public final class BalancerClient implements AutoCloseable {
                     .setErrorMessage("Two other pages are waiting for a plan. Try again in some seconds.");
         }
         try {
-            return ask(request.setPlan(true));
+            return sendRequest(request.setPlan(true));
         } finally {
             plans.release();
         }
@@ -90,7 +90,7 @@ public final class BalancerClient implements AutoCloseable {
                                 : CompletableFuture.completedFuture(response));
     }
 
-    private DescribeBalancerResponseData ask(DescribeBalancerRequestData request) {
+    private DescribeBalancerResponseData sendRequest(DescribeBalancerRequestData request) {
         DescribeBalancerResponseData response = send(self, request);
         if (response.errorCode() == Errors.NOT_CONTROLLER.code() && response.balancerId() >= 0) {
             response = send(response.balancerId(), request);

@@ -30,15 +30,15 @@ public final class EncryptionClient {
      *
      * @param apache the brokers that do not have the API
      */
-    public record Answers(SortedMap<Integer, DescribeEncryptionResponseData> ours, SortedSet<Integer> apache) {}
+    public record Responses(SortedMap<Integer, DescribeEncryptionResponseData> ours, SortedSet<Integer> apache) {}
 
     /** Blocks for some seconds if a broker does not answer. Without topics, the answers tell only of the master keys. */
-    public Answers read(List<String> topics) {
+    public Responses read(List<String> topics) {
         Map<Integer, CompletableFuture<Optional<DescribeEncryptionResponseData>>> asked = new TreeMap<>();
         for (int id : metadata.get().brokers().keySet()) {
-            asked.put(id, PrivateApis.ask(brokers, id, new DescribeEncryptionRequestData().setTopics(topics)));
+            asked.put(id, PrivateApis.sendRequest(brokers, id, new DescribeEncryptionRequestData().setTopics(topics)));
         }
-        Answers answers = new Answers(new TreeMap<>(), new TreeSet<>());
+        Responses answers = new Responses(new TreeMap<>(), new TreeSet<>());
         asked.forEach((id, future) -> {
             Optional<DescribeEncryptionResponseData> answer = BrokerClient.await(future);
             if (answer != null && answer.isEmpty()) {

@@ -16,7 +16,7 @@ public final class PrivateApis {
     private PrivateApis() {}
 
     /** The result is empty if the broker lacks the API. Ours list private APIs only to clients with our name. */
-    public static <T extends ApiMessage> CompletableFuture<Optional<T>> ask(
+    public static <T extends ApiMessage> CompletableFuture<Optional<T>> sendRequest(
             BrokerClient brokers, int id, ApiMessage request) {
         ApiVersionsRequestData named = new ApiVersionsRequestData()
                 .setClientSoftwareName(ApiKeys.OWN_CLIENT_SOFTWARE)

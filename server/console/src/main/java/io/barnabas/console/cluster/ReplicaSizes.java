@@ -35,7 +35,7 @@ public final class ReplicaSizes {
     public record ReplicaSize(TopicPartition partition, int brokerId, long bytes) {}
 
     /** Asks for all replicas of partitions. The result lacks those of brokers that do not answer. It does not fail. */
-    public CompletableFuture<Collection<ReplicaSize>> ask(Collection<TopicPartition> partitions) {
+    public CompletableFuture<Collection<ReplicaSize>> request(Collection<TopicPartition> partitions) {
         MetadataImage image = metadata.get();
         Map<Integer, Map<String, DescribableLogDirTopic>> byBroker = new HashMap<>();
         for (TopicPartition partition : partitions) {
@@ -54,7 +54,7 @@ public final class ReplicaSizes {
     }
 
     /** The same for all topics. */
-    public CompletableFuture<Collection<ReplicaSize>> askAll() {
+    public CompletableFuture<Collection<ReplicaSize>> requestAll() {
         Map<Integer, DescribeLogDirsRequestData> requests = new HashMap<>();
         metadata.get()
                 .brokers()

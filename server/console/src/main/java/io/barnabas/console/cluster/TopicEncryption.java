@@ -3,7 +3,7 @@ package io.barnabas.console.cluster;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeEncryptionResponseData;
 import io.barnabas.common.message.DescribeEncryptionResponseData.EncryptedReplica;
-import io.barnabas.console.cluster.EncryptionClient.Answers;
+import io.barnabas.console.cluster.EncryptionClient.Responses;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.ReplicaNote;
 import io.barnabas.metadata.PartitionImage;
@@ -32,7 +32,7 @@ public record TopicEncryption(State state, List<ReplicaNote> unsettled) {
     }
 
     /** The state of each of these topics, by name. */
-    public static Map<String, TopicEncryption> of(Collection<TopicImage> topics, Answers answers) {
+    public static Map<String, TopicEncryption> of(Collection<TopicImage> topics, Responses answers) {
         Map<TopicPartition, Map<Integer, EncryptedReplica>> logs = new HashMap<>();
         answers.ours().forEach((id, answer) -> answer.replicas().forEach(log -> logs.computeIfAbsent(
                         new TopicPartition(log.topic(), log.partition()), partition -> new HashMap<>())

@@ -52,21 +52,21 @@ public final class TopicSettings {
     }
 
     /** Asks any broker for all its own settings. The result is empty if there is no answer. It does not fail. */
-    public CompletableFuture<List<Setting>> askBroker(int id) {
-        return ask(id, BROKER, Integer.toString(id));
+    public CompletableFuture<List<Setting>> requestForBroker(int id) {
+        return request(id, BROKER, Integer.toString(id));
     }
 
     /** Asks for all settings of a topic. The result is empty if there is no answer. It does not fail. */
-    public CompletableFuture<List<Setting>> ask(String topic) {
-        return ask(brokerId, TOPIC, topic);
+    public CompletableFuture<List<Setting>> request(String topic) {
+        return request(brokerId, TOPIC, topic);
     }
 
     /** Asks for all settings of a group. The result is empty if there is no answer. It does not fail. */
-    public CompletableFuture<List<Setting>> askGroup(String id) {
-        return ask(brokerId, GROUP, id);
+    public CompletableFuture<List<Setting>> requestForGroup(String id) {
+        return request(brokerId, GROUP, id);
     }
 
-    private CompletableFuture<List<Setting>> ask(int broker, byte type, String name) {
+    private CompletableFuture<List<Setting>> request(int broker, byte type, String name) {
         DescribeConfigsRequestData request = new DescribeConfigsRequestData()
                 .setResources(List.of(new DescribeConfigsResource()
                         .setResourceType(type)

@@ -67,11 +67,11 @@ public final class TopicStatistics {
                 partitions.add(new TopicPartition(topic.name(), state.partitionIndex()));
             }
         }
-        CompletableFuture<Map<TopicPartition, Long>> starts = offsets.ask(partitions, PartitionOffsets.EARLIEST);
+        CompletableFuture<Map<TopicPartition, Long>> starts = offsets.send(partitions, PartitionOffsets.EARLIEST);
         CompletableFuture<Map<TopicPartition, Long>> recent =
-                offsets.ask(partitions, time.milliseconds() - TimeUnit.SECONDS.toMillis(WINDOW_S));
-        CompletableFuture<Map<TopicPartition, Long>> ends = offsets.ask(partitions, PartitionOffsets.LATEST);
-        Map<TopicPartition, long[]> bytes = bytes(sizes.ask(partitions).join());
+                offsets.send(partitions, time.milliseconds() - TimeUnit.SECONDS.toMillis(WINDOW_S));
+        CompletableFuture<Map<TopicPartition, Long>> ends = offsets.send(partitions, PartitionOffsets.LATEST);
+        Map<TopicPartition, long[]> bytes = bytes(sizes.request(partitions).join());
         return join(bytes, starts.join(), recent.join(), ends.join());
     }
 

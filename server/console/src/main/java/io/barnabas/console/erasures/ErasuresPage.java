@@ -64,7 +64,7 @@ public final class ErasuresPage implements Page {
 
     @Override
     public Response show(Request request, User user) {
-        DescribeErasuresResponseData response = ask(Uuid.ZERO_UUID);
+        DescribeErasuresResponseData response = request(Uuid.ZERO_UUID);
         List<DescribedErasure> all = response.erasures().stream()
                 .filter(erasure -> erasure.topics().stream().allMatch(user::maySeeTopic))
                 .sorted(Comparator.comparing((DescribedErasure erasure) -> !isOpen(erasure))
@@ -74,7 +74,7 @@ public final class ErasuresPage implements Page {
         List<Open> open = all.stream()
                 .filter(ErasuresPage::isOpen)
                 .limit(MAX_EXPLAINED)
-                .flatMap(erasure -> ask(erasure.id()).erasures().stream())
+                .flatMap(erasure -> request(erasure.id()).erasures().stream())
                 .filter(ErasuresPage::isOpen)
                 .map(erasure -> new Open(erasure, unsigned(erasure)))
                 .toList();
@@ -94,7 +94,7 @@ public final class ErasuresPage implements Page {
                         commands.get()));
     }
 
-    private DescribeErasuresResponseData ask(Uuid id) {
+    private DescribeErasuresResponseData request(Uuid id) {
         DescribeErasuresResponseData response = BrokerClient.await(brokers.send(
                 brokerId, new DescribeErasuresRequestData().setId(id), 0, (DescribeErasuresResponseData read) -> read));
         return response != null

@@ -143,19 +143,19 @@ public final class ClusterGroups {
     /** The states and members of groups of all types. A group that does not exist is {@code Dead}. */
     public Map<String, GroupDescription> describe(Collection<String> ids) {
         Map<String, GroupDescription> described = new HashMap<>();
-        List<DescribeGroupsResponseData> classic =
-                ask(ids, groups -> new DescribeGroupsRequestData().setGroups(groups), DESCRIBE_VERSION, described);
+        List<DescribeGroupsResponseData> classic = sendRequest(
+                ids, groups -> new DescribeGroupsRequestData().setGroups(groups), DESCRIBE_VERSION, described);
         classic.forEach(response ->
                 response.groups().forEach(group -> note(group.errorCode(), GroupDescription.of(group), described)));
         // DescribeGroups calls the groups of the other types Dead.
-        List<ConsumerGroupDescribeResponseData> consumer = ask(
+        List<ConsumerGroupDescribeResponseData> consumer = sendRequest(
                 dead(described),
                 groups -> new ConsumerGroupDescribeRequestData().setGroupIds(groups),
                 KAFKA_4_VERSION,
                 described);
         consumer.forEach(response ->
                 response.groups().forEach(group -> note(group.errorCode(), GroupDescription.of(group), described)));
-        List<ShareGroupDescribeResponseData> share = ask(
+        List<ShareGroupDescribeResponseData> share = sendRequest(
                 dead(described),
                 groups -> new ShareGroupDescribeRequestData().setGroupIds(groups),
                 KAFKA_4_VERSION,
@@ -185,7 +185,7 @@ public final class ClusterGroups {
      *
      * @param results loses the groups whose coordinator does not answer
      */
-    private <T extends ApiMessage> List<T> ask(
+    private <T extends ApiMessage> List<T> sendRequest(
             Collection<String> ids, Function<List<String>, ApiMessage> requests, int version, Map<String, ?> results) {
         Map<List<String>, CompletableFuture<T>> answers = new HashMap<>();
         ids.stream().collect(Collectors.groupingBy(this::coordinator)).forEach((broker, groups) -> {
@@ -210,7 +210,7 @@ public final class ClusterGroups {
 
     /** All settings of a group of Kafka 4; empty if there is no answer. */
     List<TopicSettings.Setting> settings(String id) {
-        return new TopicSettings(brokers, coordinator(id)).askGroup(id).join();
+        return new TopicSettings(brokers, coordinator(id)).requestForGroup(id).join();
     }
 
     /**
@@ -245,7 +245,7 @@ public final class ClusterGroups {
 
     /** A share group has no committed offsets, and other groups have no start offsets. */
     private void addShareGroups(Map<String, List<GroupOffset>> committed, AtomicInteger left) {
-        List<DescribeShareGroupOffsetsResponseData> responses = ask(
+        List<DescribeShareGroupOffsetsResponseData> responses = sendRequest(
                 committed.keySet().stream()
                         .filter(id -> committed.get(id).isEmpty())
                         .toList(),

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /** Makes the rows of a table of consumer groups, with their members and lag. */
 public final class GroupTable {
     /** No request finds the groups of a topic, so each group is asked. */
-    static final int MAX_ASKED = 500;
+    static final int MAX_REQUESTED = 500;
 
     private final ClusterGroups groups;
     private final PartitionOffsets offsets;
@@ -52,7 +52,7 @@ public final class GroupTable {
     public Readers readers(String topic, User user) {
         ClusterGroups.Listing listing = groups.list();
         List<ListedGroup> visible = visible(listing.groups(), user);
-        List<ListedGroup> asked = visible.subList(0, Math.min(visible.size(), MAX_ASKED));
+        List<ListedGroup> asked = visible.subList(0, Math.min(visible.size(), MAX_REQUESTED));
         Map<String, GroupDescription> described = groups.describe(ids(asked));
         Map<String, List<GroupOffset>> committed = committed(described.keySet(), topic::equals);
         List<ListedGroup> readers = asked.stream()

@@ -27,7 +27,10 @@ final class ResponseTimes {
     Map<String, Double> measure() {
         Map<Integer, CompletableFuture<Double>> answers = new TreeMap<>();
         // The first request opens a connection, if there is none.
-        metadata.get().brokers().keySet().forEach(id -> answers.put(id, ask(id).thenCompose(first -> ask(id))));
+        metadata.get()
+                .brokers()
+                .keySet()
+                .forEach(id -> answers.put(id, request(id).thenCompose(first -> request(id))));
         Map<String, Double> times = new HashMap<>();
         answers.forEach((id, answer) -> {
             Double ms = BrokerClient.await(answer);
@@ -38,7 +41,7 @@ final class ResponseTimes {
         return times;
     }
 
-    private CompletableFuture<Double> ask(int brokerId) {
+    private CompletableFuture<Double> request(int brokerId) {
         long beginNs = time.nanoseconds();
         return brokers.send(
                 brokerId,

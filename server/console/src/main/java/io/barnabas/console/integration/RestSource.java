@@ -35,7 +35,7 @@ final class RestSource implements JsonSource {
     private Object send(String method, String path) throws IOException {
         IOException failure = null;
         for (RestServer server : servers) {
-            RestClient.Answer answer;
+            RestClient.Response answer;
             try {
                 answer = server.send(client, method, path);
             } catch (IOException e) {
@@ -47,7 +47,7 @@ final class RestSource implements JsonSource {
         throw failure;
     }
 
-    private Object json(RestServer server, RestClient.Answer answer) throws IOException {
+    private Object json(RestServer server, RestClient.Response answer) throws IOException {
         if (answer.status() == HttpURLConnection.HTTP_ACCEPTED
                 || answer.status() == HttpURLConnection.HTTP_NO_CONTENT) {
             return null;

@@ -145,7 +145,7 @@ public final class MessageSearch {
         List<TopicPartition> partitions = query.positions().keySet().stream()
                 .map(partition -> new TopicPartition(query.topic(), partition))
                 .toList();
-        CompletableFuture<Map<TopicPartition, Long>> starts = offsets.ask(partitions, PartitionOffsets.EARLIEST);
+        CompletableFuture<Map<TopicPartition, Long>> starts = offsets.send(partitions, PartitionOffsets.EARLIEST);
         Map<TopicPartition, Long> ends = offsets.find(partitions, PartitionOffsets.LATEST);
         BatchSearch search = new BatchSearch(query.filter(), query.maxFieldBytes(), budget);
         int partBytes = Math.max(PartitionScan.MIN_PART_BYTES, MAX_FETCH_BYTES / Math.max(1, partitions.size()));

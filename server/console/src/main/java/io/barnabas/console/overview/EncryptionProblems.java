@@ -7,7 +7,7 @@ import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.console.cluster.EncryptionClient;
-import io.barnabas.console.cluster.EncryptionClient.Answers;
+import io.barnabas.console.cluster.EncryptionClient.Responses;
 import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Format;
@@ -37,7 +37,7 @@ final class EncryptionProblems {
     /** @param isVisible whether the user may see a topic */
     List<Problem> find(PartitionSurvey survey, Commands commands, Predicate<String> isVisible) {
         // An offline log is neither leader nor in sync. So a healthy cluster need not describe any log.
-        Answers answers = encryption.read(
+        Responses answers = encryption.read(
                 Stream.concat(survey.withoutLeader().named().stream(), survey.incomplete().named().stream())
                         .map(TopicPartition::topic)
                         .distinct()

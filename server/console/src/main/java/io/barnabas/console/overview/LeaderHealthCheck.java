@@ -19,11 +19,11 @@ final class LeaderHealthCheck {
 
     private final BrokerClient brokers;
     private final Time time;
-    private volatile Answers last;
+    private volatile CachedResult last;
 
-    private record Answers(MetadataImage metadata, long untilMs, List<LeaderProbe.Failure> failures) {}
+    private record CachedResult(MetadataImage metadata, long untilMs, List<LeaderProbe.Failure> failures) {}
 
-    private record Asked(
+    private record SentRequest(
             int leader, ListOffsetsRequestData request, CompletableFuture<ListOffsetsResponseData> answer) {}
 
     LeaderHealthCheck(BrokerClient brokers, Time time) {
@@ -33,10 +33,10 @@ final class LeaderHealthCheck {
 
     /** Blocks for some seconds if a leader does not answer. */
     List<LeaderProbe.Failure> failures(MetadataImage metadata, int partitions) {
-        Answers known = last;
+        CachedResult known = last;
         if (known == null || !known.metadata().equals(metadata) || nowMs() >= known.untilMs()) {
-            List<LeaderProbe.Failure> failures = ask(metadata);
-            known = new Answers(metadata, nowMs() + partitions / PARTITIONS_PER_MS, failures);
+            List<LeaderProbe.Failure> failures = request(metadata);
+            known = new CachedResult(metadata, nowMs() + partitions / PARTITIONS_PER_MS, failures);
             last = known;
         }
         return known.failures();
@@ -46,20 +46,20 @@ final class LeaderHealthCheck {
         return TimeUnit.NANOSECONDS.toMillis(time.nanoseconds());
     }
 
-    private List<LeaderProbe.Failure> ask(MetadataImage metadata) {
+    private List<LeaderProbe.Failure> request(MetadataImage metadata) {
         LeaderProbe probe = new LeaderProbe();
         metadata.forEachTopic(topic -> topic.partitions().forEach(partition -> {
             if (metadata.brokers().containsKey(partition.leader())) {
                 probe.add(topic.name(), partition.partitionIndex(), partition.leader(), partition.leaderEpoch());
             }
         }));
-        List<Asked> asked = new ArrayList<>();
+        List<SentRequest> asked = new ArrayList<>();
         probe.requests()
-                .forEach((leader, requests) -> requests.forEach(request -> asked.add(new Asked(
+                .forEach((leader, requests) -> requests.forEach(request -> asked.add(new SentRequest(
                         leader,
                         request,
                         brokers.send(leader, request, MAX_VERSION, (ListOffsetsResponseData read) -> read)))));
-        for (Asked each : asked) {
+        for (SentRequest each : asked) {
             ListOffsetsResponseData response = BrokerClient.await(each.answer());
             if (response == null) {
                 probe.onSilence(each.leader(), each.request());

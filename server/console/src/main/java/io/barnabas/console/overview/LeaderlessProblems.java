@@ -88,7 +88,7 @@ final class LeaderlessProblems {
                         LogEnd.query(Map.of(partition.name(), partition.leaderEpoch())),
                         MAX_VERSION,
                         (OffsetForLeaderEpochResponseData response) ->
-                                LogEnd.answers(brokerId, response).get(partition.name()))
+                                LogEnd.fromResponse(brokerId, response).get(partition.name()))
                 .exceptionally(failure -> null);
     }
 }

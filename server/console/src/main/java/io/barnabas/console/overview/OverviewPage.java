@@ -172,7 +172,7 @@ public final class OverviewPage implements Page {
 
     /** How many replicas of a topic must be in sync for producers with acks=all. 0 if it is not known. */
     private int minInSync(String topic) {
-        return settings.ask(topic).join().stream()
+        return settings.request(topic).join().stream()
                 .filter(setting -> setting.name().equals("min.insync.replicas"))
                 .mapToInt(setting -> Integer.parseInt(setting.value()))
                 .findFirst()

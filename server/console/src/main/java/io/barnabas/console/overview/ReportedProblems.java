@@ -39,7 +39,7 @@ final class ReportedProblems {
     List<Problem> find(
             Collection<Integer> brokerIds, boolean hasZooKeeper, Commands commands, Predicate<String> isVisible) {
         Map<Integer, CompletableFuture<Optional<DescribeProblemsResponseData>>> asked = new TreeMap<>();
-        brokerIds.forEach(id -> asked.put(id, PrivateApis.ask(brokers, id, new DescribeProblemsRequestData())));
+        brokerIds.forEach(id -> asked.put(id, PrivateApis.sendRequest(brokers, id, new DescribeProblemsRequestData())));
         SortedMap<Integer, DescribeProblemsResponseData> answers = new TreeMap<>();
         asked.forEach((id, future) ->
                 future.exceptionally(failure -> Optional.empty()).join().ifPresent(answer -> answers.put(id, answer)));

@@ -164,7 +164,7 @@ public final class SettingsPages {
 
     private Table settings(int broker) {
         List<Setting> settings =
-                new TopicSettings(brokers, brokerId).askBroker(broker).join();
+                new TopicSettings(brokers, brokerId).requestForBroker(broker).join();
         if (settings.isEmpty()) {
             return Table.failed("Broker " + broker
                     + " does not answer, or the brokers' own user lacks DescribeConfigs on the cluster.");

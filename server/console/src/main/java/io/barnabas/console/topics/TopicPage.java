@@ -134,7 +134,7 @@ public final class TopicPage implements Page {
             return Response.text(404, "There is no topic " + name + ", or " + user.principal() + " may not see it.");
         }
         List<Setting> all = user.maySee(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, name)
-                ? settings.ask(name).join()
+                ? settings.request(name).join()
                 : null;
         Map<TopicPartition, Content> contents = statistics.read(List.of(topic));
         Commands commands = Commands.of(listeners, image.brokers().get(brokerId));

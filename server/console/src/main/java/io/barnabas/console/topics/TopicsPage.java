@@ -141,7 +141,7 @@ public final class TopicsPage implements Page {
     /** The largest topics first. This needs the sizes of all. */
     private Comparator<TopicImage> bySize() {
         Map<String, Long> bytes = new HashMap<>();
-        sizes.askAll().join().forEach(size -> bytes.merge(size.partition().topic(), size.bytes(), Long::sum));
+        sizes.requestAll().join().forEach(size -> bytes.merge(size.partition().topic(), size.bytes(), Long::sum));
         return Comparator.comparing((TopicImage topic) -> -bytes.getOrDefault(topic.name(), 0L))
                 .thenComparing(BY_NAME);
     }

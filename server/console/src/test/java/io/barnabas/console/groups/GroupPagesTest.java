@@ -92,7 +92,7 @@ class GroupPagesTest {
 
     @Test
     void shouldAskALimitedNumberOfGroupsForATopic() {
-        for (int i = 0; i < GroupTable.MAX_ASKED; i++) {
+        for (int i = 0; i < GroupTable.MAX_REQUESTED; i++) {
             cluster.group("group-" + i, 0, Map.of());
         }
         assertEquals(

@@ -38,7 +38,7 @@ final class HandlerServer extends AbstractSaslServer {
 
     private SaslServer server;
     private SaslException refusal;
-    private boolean isAsked;
+    private boolean isHandlerCalled;
     private String user;
     private Long expiresMs;
     private boolean byToken;
@@ -57,7 +57,7 @@ final class HandlerServer extends AbstractSaslServer {
     public byte[] evaluateResponse(byte[] response) throws SaslException {
         byte[] answer = handler.call(plugin -> {
             try {
-                isAsked = false;
+                isHandlerCalled = false;
                 return step(new Watched(plugin), response);
             } catch (SaslAuthenticationException e) {
                 refusal = new LoginRefusedException(e.getMessage() == null ? "Authentication failed" : e.getMessage());
@@ -66,7 +66,7 @@ final class HandlerServer extends AbstractSaslServer {
                 refusal = e;
                 logHidden(e.getCause());
             } catch (IllegalArgumentException | StackOverflowError e) {
-                if (isAsked) {
+                if (isHandlerCalled) {
                     throw e;
                 }
                 // Apache's parser throws these for malformed messages.
@@ -114,7 +114,7 @@ final class HandlerServer extends AbstractSaslServer {
 
         @Override
         public void handle(Callback[] callbacks) throws IOException, UnsupportedCallbackException {
-            isAsked = true;
+            isHandlerCalled = true;
             plugin.handle(callbacks);
         }
 

@@ -98,7 +98,7 @@ final class MetricsReporterAdapter implements ReporterAdapter.Reporter {
             readings.attributes().forEach((attribute, gauge) -> {
                 KafkaMetric added = toApache(name, attribute, gauge);
                 if (attributes.putIfAbsent(attribute, added) == null) {
-                    tell(MetricsReporter::metricChange, added);
+                    notifyReporter(MetricsReporter::metricChange, added);
                 }
             });
         }
@@ -108,15 +108,15 @@ final class MetricsReporterAdapter implements ReporterAdapter.Reporter {
     public void onRemoved(MetricName name) {
         Map<String, KafkaMetric> attributes = known.getOrDefault(name, Map.of());
         for (String attribute : List.copyOf(attributes.keySet())) {
-            tell(MetricsReporter::metricRemoval, attributes.remove(attribute));
+            notifyReporter(MetricsReporter::metricRemoval, attributes.remove(attribute));
         }
         known.remove(name);
     }
 
-    private void tell(BiConsumer<MetricsReporter, KafkaMetric> method, KafkaMetric metric) {
+    private void notifyReporter(BiConsumer<MetricsReporter, KafkaMetric> method, KafkaMetric metric) {
         MetricsReporter reporter = open;
         if (reporter != null) {
-            notifier.tell(metric.metricName(), () -> method.accept(reporter, metric));
+            notifier.submit(metric.metricName(), () -> method.accept(reporter, metric));
         }
     }
 

@@ -22,7 +22,7 @@ final class Notifier {
     /**
      * Runs a notification through {@link Plugin#call}, and logs its exception.
      */
-    void tell(Object metricName, Runnable notification) {
+    void submit(Object metricName, Runnable notification) {
         plugin.call(() -> {
             try {
                 notification.run();

@@ -37,14 +37,14 @@ final class YammerRegistry implements MetricsListener {
     @Override
     public void onAdded(MetricName name, Metric metric) {
         if (isYammers(name)) {
-            notifier.tell(name, () -> BarnabasMetrics.add(registry(), toYammer(name), metric));
+            notifier.submit(name, () -> BarnabasMetrics.add(registry(), toYammer(name), metric));
         }
     }
 
     @Override
     public void onRemoved(MetricName name) {
         if (isYammers(name)) {
-            notifier.tell(name, () -> registry().removeMetric(toYammer(name)));
+            notifier.submit(name, () -> registry().removeMetric(toYammer(name)));
         }
     }
 

@@ -32,9 +32,9 @@ final class LeaderGate {
     private static final String FORWARDED = "X-Barnabas-Forwarded";
     private static final List<String> FORWARDED_HEADERS = List.of("Content-Type", "Accept", "Authorization");
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-    private static final long ANSWER_TIMEOUT_MS = 30_000;
+    private static final long RESPONSE_TIMEOUT_MS = 30_000;
     private static final long CHECK_INTERVAL_MS = 100;
-    private static final int MAX_ANSWER_BYTES = 16 * 1024 * 1024;
+    private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
     private static final long ELECTION_TIMEOUT_MS = 15_000;
 
     private final LongFunction<Optional<Leader>> election;
@@ -105,7 +105,7 @@ final class LeaderGate {
         Future<HttpResponse<Void>> response = client().sendAsync(
                         copy.build(),
                         BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(bytes ->
-                                content.write(bytes, 0, Math.min(bytes.length, MAX_ANSWER_BYTES - content.size())))));
+                                content.write(bytes, 0, Math.min(bytes.length, MAX_RESPONSE_BYTES - content.size())))));
         try {
             return new ApiResponse(await(response, leader).statusCode(), out -> {
                 content.writeTo(out);
@@ -120,7 +120,7 @@ final class LeaderGate {
      * Waits for the leader's response, and gives up if another leader is elected. A frozen leader keeps its connections open, so only the election shows that it is gone.
      */
     private <T> T await(Future<T> response, Leader leader) throws IOException {
-        for (long waitedMs = 0; waitedMs < ANSWER_TIMEOUT_MS; waitedMs += CHECK_INTERVAL_MS) {
+        for (long waitedMs = 0; waitedMs < RESPONSE_TIMEOUT_MS; waitedMs += CHECK_INTERVAL_MS) {
             try {
                 return response.get(CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
@@ -134,7 +134,7 @@ final class LeaderGate {
                 throw new IOException("this registry shuts down", e);
             }
         }
-        throw new IOException("no answer within " + ANSWER_TIMEOUT_MS + " ms");
+        throw new IOException("no answer within " + RESPONSE_TIMEOUT_MS + " ms");
     }
 
     /**

@@ -67,7 +67,7 @@ final class LeaderClient implements AutoCloseable {
      * @throws TimeoutException if no leader answers in time. It may have received the request.
      * @throws ApiException if the connection was lost or the leader refused it
      */
-    <T extends ApiMessage> T ask(
+    <T extends ApiMessage> T sendRequest(
             ApiKeys api, ApiMessage request, Supplier<T> response, VersionRange versions, long timeoutMs) {
         long deadlineMs = client.nowMs() + timeoutMs;
         Node leader = leader(deadlineMs);

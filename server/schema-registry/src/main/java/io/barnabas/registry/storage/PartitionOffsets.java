@@ -43,7 +43,7 @@ final class PartitionOffsets {
                                 .setPartitionIndex(partition.partition())
                                 .setCurrentLeaderEpoch(ANY_EPOCH)
                                 .setTimestamp(which)))));
-        ListOffsetsResponseData response = client.ask(
+        ListOffsetsResponseData response = client.sendRequest(
                 ApiKeys.LIST_OFFSETS,
                 request,
                 ListOffsetsResponseData::new,

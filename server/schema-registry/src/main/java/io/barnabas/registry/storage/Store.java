@@ -24,7 +24,7 @@ public final class Store implements AutoCloseable {
     private static final long READ_TIMEOUT_MS = 2_000;
 
     /** A change that is decided, or none. */
-    public record Decision<T>(List<Change> changes, T answer) {
+    public record Decision<T>(List<Change> changes, T result) {
         /**
          * Returns a decision that writes nothing.
          */
@@ -189,7 +189,7 @@ public final class Store implements AutoCloseable {
                 Decision<T> decision = decider.decide();
                 if (decision.changes().isEmpty()
                         || topic.append(position, complete(decision.changes()), leftMs(deadlineNs))) {
-                    return decision.answer();
+                    return decision.result();
                 }
                 if (System.nanoTime() >= deadlineNs) {
                     throw new TimeoutException("Other registries write all the time");

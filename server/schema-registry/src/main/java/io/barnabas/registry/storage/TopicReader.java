@@ -91,7 +91,7 @@ final class TopicReader implements Runnable {
                 .setMaxBytes(MAX_BYTES)
                 .setSessionEpoch(NO_SESSION)
                 .setTopics(List.of(new FetchTopic().setTopic(partition.topic()).setPartitions(List.of(wanted))));
-        FetchResponseData response = client.ask(
+        FetchResponseData response = client.sendRequest(
                 ApiKeys.FETCH,
                 request,
                 FetchResponseData::new,

@@ -134,7 +134,7 @@ final class TopicWriter implements AutoCloseable {
                                 .setIndex(partition.partition())
                                 .setRecords(batch)))));
         try {
-            ProduceResponseData response = client.ask(
+            ProduceResponseData response = client.sendRequest(
                     ApiKeys.PRODUCE, request, ProduceResponseData::new, VersionRange.of(ApiKeys.PRODUCE), timeoutMs);
             PartitionProduceResponse result =
                     response.responses().get(0).partitionResponses().get(0);

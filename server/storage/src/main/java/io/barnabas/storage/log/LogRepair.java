@@ -99,7 +99,7 @@ public final class LogRepair {
     }
 
     /** Requests the role from the controller again within a second, and then with a growing backoff. */
-    public void askForRole() {
+    public void requestRole() {
         log.logDir().onGap();
     }
 
@@ -185,7 +185,7 @@ public final class LogRepair {
         withheld = isWithheld;
         markFailed = false;
         if (begins) {
-            askForRole();
+            requestRole();
         }
     }
 
@@ -196,7 +196,7 @@ public final class LogRepair {
     public void onMarkFailed() {
         if (!markFailed) {
             markFailed = true;
-            askForRole();
+            requestRole();
         }
     }
 

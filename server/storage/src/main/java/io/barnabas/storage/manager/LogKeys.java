@@ -19,7 +19,7 @@ public final class LogKeys {
     private final LogLoading loading;
     private final SetAsideLogs strays;
     private final LogCopies copies;
-    private final Runnable askForRoles;
+    private final Runnable requestRoles;
 
     LogKeys(
             KeyFiles files,
@@ -27,13 +27,13 @@ public final class LogKeys {
             LogLoading loading,
             SetAsideLogs strays,
             LogCopies copies,
-            Runnable askForRoles) {
+            Runnable requestRoles) {
         this.files = files;
         this.configs = configs;
         this.loading = loading;
         this.strays = strays;
         this.copies = copies;
-        this.askForRoles = askForRoles;
+        this.requestRoles = requestRoles;
     }
 
     /** Sets the keyring. Call before the logs are loaded. Without it, there is no master key. */
@@ -59,7 +59,7 @@ public final class LogKeys {
     /** Gives the {@link #refused} logs another chance. Call it when the master key works. */
     public void retryRefused() {
         if (files.forgetRefused()) {
-            askForRoles.run();
+            requestRoles.run();
         }
     }
 

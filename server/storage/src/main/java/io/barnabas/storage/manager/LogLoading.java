@@ -90,7 +90,7 @@ public final class LogLoading {
     }
 
     private final Listener listener;
-    private final Runnable askForRoles;
+    private final Runnable requestRoles;
     private final Time time;
     private final Map<LogDirLoader, Waiting> waiting = new ConcurrentHashMap<>();
     private final Map<TopicPartition, LoadJob> jobs = new ConcurrentHashMap<>();
@@ -113,11 +113,11 @@ public final class LogLoading {
     /**
      * Creates a loading that has not started.
      *
-     * @param askForRoles called when a postponed log has become available
+     * @param requestRoles called when a postponed log has become available
      */
-    LogLoading(Listener listener, Runnable askForRoles, Time time) {
+    LogLoading(Listener listener, Runnable requestRoles, Time time) {
         this.listener = listener;
-        this.askForRoles = askForRoles;
+        this.requestRoles = requestRoles;
         this.time = time;
     }
 
@@ -397,7 +397,7 @@ public final class LogLoading {
             }
         }
         if (any) {
-            askForRoles.run();
+            requestRoles.run();
         }
     }
 

@@ -101,10 +101,10 @@ public final class LogManager implements AutoCloseable {
         this.dirs = new LogDirs(settings, time, this::handleLogDirFailure);
         this.futureLogs = new FutureLogs(dirs.all(), dirs.keys(), this::openNew);
         this.configs = new LogConfigs(defaultConfig, List.of(logs.values(), futureLogs.all()));
-        this.loading = new LogLoading(new LoadingListener(), this::askForRoles, time);
+        this.loading = new LogLoading(new LoadingListener(), this::requestRoles, time);
         this.strays = new SetAsideLogs(dirs, this::context, configs, loading);
         this.copies = new LogCopies(dirs, futureLogs, this, loading, strays);
-        this.keys = new LogKeys(dirs.keys(), configs, loading, strays, copies, this::askForRoles);
+        this.keys = new LogKeys(dirs.keys(), configs, loading, strays, copies, this::requestRoles);
         this.tasks = new LogTasks(settings, scheduler, logs.values());
         // Retention may free disk space, so it does not wait for its interval when a disk is full.
         dirs.all().forEach(dir -> dir.space()
@@ -332,7 +332,7 @@ public final class LogManager implements AutoCloseable {
     private void onFreeSpace() {
         if (refusedLogs) {
             refusedLogs = false;
-            askForRoles();
+            requestRoles();
         }
     }
 
@@ -342,7 +342,7 @@ public final class LogManager implements AutoCloseable {
     }
 
     /** Has the controller send all roles again, through the listener for free space. */
-    public void askForRoles() {
+    public void requestRoles() {
         freeSpaceListener.run();
     }
 
@@ -351,10 +351,10 @@ public final class LogManager implements AutoCloseable {
         environment.descriptors().count();
         if (logsWaitForDescriptors && environment.descriptors().hasRoomForLogs()) {
             logsWaitForDescriptors = false;
-            askForRoles();
+            requestRoles();
         }
         dirs.checkFreeSpace();
-        dirs.reportGaps(logs.values(), this::askForRoles);
+        dirs.reportGaps(logs.values(), this::requestRoles);
     }
 
     private UnifiedLog create(TopicPartition tp) {

@@ -10,7 +10,7 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordCursor;
 import io.barnabas.common.record.UpConverter;
 import io.barnabas.common.record.compression.BufferSupplier;
-import io.barnabas.storage.validation.SchemaIds.Answer;
+import io.barnabas.storage.validation.SchemaIds.Result;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -184,18 +184,18 @@ public final class RecordSchemas {
      * @return completes with null if all ids exist, else with the error for the producer; never fails
      */
     public CompletableFuture<RecordValidationException> verdict() {
-        Map<SchemaId, CompletableFuture<Answer>> answers = new LinkedHashMap<>();
+        Map<SchemaId, CompletableFuture<Result>> answers = new LinkedHashMap<>();
         unknown.keySet().forEach(id -> answers.put(id, schemaIds.ask(id)));
         return Futures.all(answers.values()).thenApply(nothing -> {
             boolean isAnswered = !hasTooManyIds;
-            for (Map.Entry<SchemaId, CompletableFuture<Answer>> answer : answers.entrySet()) {
+            for (Map.Entry<SchemaId, CompletableFuture<Result>> answer : answers.entrySet()) {
                 switch (answer.getValue().join()) {
                     case EXISTS -> {}
                     case UNKNOWN -> errors.addAll(unknown.get(answer.getKey()));
                     case NONE -> isAnswered = false;
                 }
             }
-            return !errors.isEmpty() ? refusal() : isAnswered ? null : noAnswer();
+            return !errors.isEmpty() ? refusal() : isAnswered ? null : noResponse();
         });
     }
 
@@ -215,7 +215,7 @@ public final class RecordSchemas {
      * Creates the error for ids that could not be checked. All producers retry after this error, and none refreshes its
      * metadata because of it.
      */
-    private static RecordValidationException noAnswer() {
+    private static RecordValidationException noResponse() {
         return new RecordValidationException(
                 Errors.NOT_ENOUGH_REPLICAS,
                 "The schema ids of the records cannot be checked, because the schema registry does not answer",

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 /** Looks up which schema ids exist in a schema registry. Thread-safe. */
 public interface SchemaIds {
     /** The result of a lookup. */
-    enum Answer {
+    enum Result {
         EXISTS,
         UNKNOWN,
         /** The registry did not respond, or responded with an error. */
@@ -20,8 +20,8 @@ public interface SchemaIds {
         }
 
         @Override
-        public CompletableFuture<Answer> ask(SchemaId id) {
-            return CompletableFuture.completedFuture(Answer.NONE);
+        public CompletableFuture<Result> ask(SchemaId id) {
+            return CompletableFuture.completedFuture(Result.NONE);
         }
     };
 
@@ -33,5 +33,5 @@ public interface SchemaIds {
      *
      * @return completes within some seconds, on any thread; never fails
      */
-    CompletableFuture<Answer> ask(SchemaId id);
+    CompletableFuture<Result> ask(SchemaId id);
 }

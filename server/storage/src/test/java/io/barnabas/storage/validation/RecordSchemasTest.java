@@ -31,7 +31,7 @@ class RecordSchemasTest {
     private static final int MAX_MESSAGE_SIZE = 1_000_000;
 
     private final Set<Integer> asked = new TreeSet<>();
-    private final Map<Integer, SchemaIds.Answer> answers = new HashMap<>();
+    private final Map<Integer, SchemaIds.Result> answers = new HashMap<>();
     private final SchemaIds schemaIds = new SchemaIds() {
         @Override
         public boolean isKnown(SchemaId id) {
@@ -39,9 +39,9 @@ class RecordSchemasTest {
         }
 
         @Override
-        public CompletableFuture<Answer> ask(SchemaId id) {
+        public CompletableFuture<Result> ask(SchemaId id) {
             assertTrue(asked.add(id.id()), "asked once");
-            return CompletableFuture.completedFuture(answers.getOrDefault(id.id(), Answer.UNKNOWN));
+            return CompletableFuture.completedFuture(answers.getOrDefault(id.id(), Result.UNKNOWN));
         }
     };
 
@@ -59,7 +59,7 @@ class RecordSchemasTest {
     @EnumSource(CompressionType.class)
     void shouldNameTheRecordsWithoutAValidSchemaId(CompressionType type) {
         // Given
-        answers.put(2, SchemaIds.Answer.EXISTS);
+        answers.put(2, SchemaIds.Result.EXISTS);
         MemoryRecords records = new RecordBatchBuilder(Compression.of(type))
                 .append(0, null, withSchema(1))
                 .append(0, null, withSchema(77))
@@ -158,7 +158,7 @@ class RecordSchemasTest {
     @Test
     void shouldHaveTheProducerRetryIfTheRegistryDoesNotAnswer() {
         // Given
-        answers.put(2, SchemaIds.Answer.NONE);
+        answers.put(2, SchemaIds.Result.NONE);
         MemoryRecords undecided = new RecordBatchBuilder(Compression.NONE)
                 .append(0, null, withSchema(2))
                 .build();
@@ -178,7 +178,7 @@ class RecordSchemasTest {
         RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE);
         for (int id = 100; id < 300; id++) {
             builder.append(0, null, withSchema(id));
-            answers.put(id, SchemaIds.Answer.EXISTS);
+            answers.put(id, SchemaIds.Result.EXISTS);
         }
 
         // When

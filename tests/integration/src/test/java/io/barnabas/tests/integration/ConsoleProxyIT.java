@@ -43,7 +43,7 @@ class ConsoleProxyIT {
 
     private int port;
 
-    private record Answer(int status, String text) {}
+    private record Response(int status, String text) {}
 
     @Test
     void shouldStayUnderThePrefixAndRefuseForeignNamesAndPages() throws Exception {
@@ -100,7 +100,7 @@ class ConsoleProxyIT {
                 403,
                 send("POST", NAME, form.group(1), "https://evil.example.com", content)
                         .status());
-        Answer result = send("POST", NAME, form.group(1), ORIGIN, content);
+        Response result = send("POST", NAME, form.group(1), ORIGIN, content);
         assertTrue(result.text().contains("href=\"/kafka/topic?name=orders\""), result.text());
     }
 
@@ -120,7 +120,7 @@ class ConsoleProxyIT {
         for (URI page = open.poll(); page != null; page = open.poll()) {
             // Asks with HEAD first, because a download or a live tail need not end.
             String path = page.toString().substring(ORIGIN.length());
-            Answer head = send("HEAD", NAME, path, ORIGIN, "");
+            Response head = send("HEAD", NAME, path, ORIGIN, "");
             // Forms are asked without their fields, and with the wrong method if they change something.
             assertTrue(List.of(200, 400, 405).contains(head.status()), page + " of " + sources.get(page) + ": " + head);
             String html = head.text().contains("text/html") ? get(NAME, path).text() : "";
@@ -136,12 +136,12 @@ class ConsoleProxyIT {
         return paths;
     }
 
-    private Answer get(String host, String path) throws IOException {
+    private Response get(String host, String path) throws IOException {
         return send("GET", host, path, ORIGIN, "");
     }
 
     /** The JDK's client does not let its caller set {@code Host}. */
-    private Answer send(String method, String host, String path, String origin, String form) throws IOException {
+    private Response send(String method, String host, String path, String origin, String form) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", port)) {
             socket.setSoTimeout(TIMEOUT_MS);
             String request = method + " " + path + " HTTP/1.0\r\nHost: " + host + "\r\nOrigin: " + origin
@@ -149,7 +149,7 @@ class ConsoleProxyIT {
                     + "\r\n\r\n" + form;
             socket.getOutputStream().write(request.getBytes(UTF_8));
             String text = new String(socket.getInputStream().readAllBytes(), UTF_8);
-            return new Answer(Integer.parseInt(text.split(" ", 3)[1]), text);
+            return new Response(Integer.parseInt(text.split(" ", 3)[1]), text);
         }
     }
 }

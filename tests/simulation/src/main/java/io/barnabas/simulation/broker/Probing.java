@@ -11,7 +11,7 @@ record Probing(CompletableFuture<Finding> found) implements SimNetwork.Connectin
     @Override
     public SimConnection.End onConnected(SimConnection connection) {
         connection.closeByClient();
-        found.complete(Finding.ANSWERS);
+        found.complete(Finding.RESPONDS);
         return this;
     }
 

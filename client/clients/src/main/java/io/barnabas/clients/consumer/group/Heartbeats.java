@@ -9,7 +9,7 @@ final class Heartbeats {
     private boolean active;
     private boolean inFlight;
     private long nextMs;
-    private long lastAnswerMs;
+    private long lastResponseMs;
     private long lastPollMs = Long.MIN_VALUE;
 
     Heartbeats(GroupSettings settings) {
@@ -19,7 +19,7 @@ final class Heartbeats {
     /** Starts the heartbeats, because the member has joined. */
     void start(long nowMs) {
         active = true;
-        lastAnswerMs = nowMs;
+        lastResponseMs = nowMs;
         nextMs = nowMs + settings.heartbeatIntervalMs();
     }
 
@@ -44,9 +44,9 @@ final class Heartbeats {
         nextMs = nowMs + settings.heartbeatIntervalMs();
     }
 
-    void onAnswer(long nowMs) {
+    void onResponse(long nowMs) {
         inFlight = false;
-        lastAnswerMs = nowMs;
+        lastResponseMs = nowMs;
     }
 
     void onFailure(long nowMs) {
@@ -60,12 +60,12 @@ final class Heartbeats {
      */
     void restartSession(long nowMs) {
         inFlight = false;
-        lastAnswerMs = nowMs;
+        lastResponseMs = nowMs;
     }
 
     /** The coordinator has not responded for a session timeout, so it has removed this member. */
     boolean sessionExpired(long nowMs) {
-        return active && nowMs - lastAnswerMs > settings.sessionTimeoutMs();
+        return active && nowMs - lastResponseMs > settings.sessionTimeoutMs();
     }
 
     boolean pollExpired(long nowMs) {

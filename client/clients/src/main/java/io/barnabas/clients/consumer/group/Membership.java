@@ -380,7 +380,7 @@ public final class Membership {
         HeartbeatResponseData beat = response.as();
         Errors error = Errors.forCode(beat.errorCode());
         if (error == Errors.NONE || error == Errors.REBALANCE_IN_PROGRESS) {
-            heartbeats.onAnswer(nowMs);
+            heartbeats.onResponse(nowMs);
             if (error == Errors.REBALANCE_IN_PROGRESS && state == State.STABLE && asked.equals(generation)) {
                 requestRejoin("group is already rebalancing");
             }

@@ -63,7 +63,7 @@ abstract class TransactionCall {
     }
 
     /** An attempt was answered. */
-    final void answered() {
+    final void onResponded() {
         inDoubt = false;
     }
 

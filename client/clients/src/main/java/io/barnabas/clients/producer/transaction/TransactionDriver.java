@@ -107,7 +107,7 @@ public final class TransactionDriver {
             onFailure(call, response, lookup);
             return;
         }
-        call.answered();
+        call.onResponded();
         switch (call.onResponse(response.body())) {
             case DONE -> {
                 manager.onCallDone(call);

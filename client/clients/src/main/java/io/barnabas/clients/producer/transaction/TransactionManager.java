@@ -118,7 +118,7 @@ public final class TransactionManager {
         PendingOperation operation = pend(commit ? "commitTransaction" : "abortTransaction", "EndTxn(" + commit + ")");
         if (lastError instanceof ApiException cause && cause.error() == Errors.INVALID_PRODUCER_ID_MAPPING) {
             // A coordinator that does not know the producer has no transaction to end.
-            askForFreshEpoch(operation);
+            requestFreshEpoch(operation);
         } else {
             calls.add(new EndTxnCall(this, commit, operation));
         }
@@ -415,7 +415,7 @@ public final class TransactionManager {
             return;
         }
         if (freshEpochNeeded) {
-            askForFreshEpoch(operation);
+            requestFreshEpoch(operation);
             return;
         }
         clear();
@@ -423,7 +423,7 @@ public final class TransactionManager {
         operation.complete();
     }
 
-    private void askForFreshEpoch(PendingOperation operation) {
+    private void requestFreshEpoch(PendingOperation operation) {
         clear();
         transitionTo(TransactionState.INITIALIZING);
         calls.add(new InitProducerIdCall(this, identity, operation));

@@ -50,7 +50,7 @@ class TransactionManagerTest {
     private Verdict answer(ApiKeys expected, ApiMessage response) {
         TransactionCall call = manager.nextCall(true);
         assertEquals(expected, call.api());
-        call.answered();
+        call.onResponded();
         Verdict verdict = call.onResponse(response);
         if (verdict == Verdict.DONE) {
             manager.onCallDone(call);

@@ -26,7 +26,7 @@ final class TokenEndpoint implements TokenSource {
      */
     record Limits(int connectMs, int readMs, long firstBackoffMs, long retriesMs) {}
 
-    private static final int MAX_ANSWER_BYTES = 1 << 20;
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
     private static final int MAX_DOUBLINGS = 10;
     private static final Map<String, String> HEADERS =
             Map.of("Accept", "application/json", "Content-Type", "application/x-www-form-urlencoded");
@@ -51,7 +51,7 @@ final class TokenEndpoint implements TokenSource {
         this.authorization = authorization;
         this.body = body;
         this.client = new RestClient(
-                sockets, true, new RestClient.Limits(limits.connectMs(), limits.readMs(), MAX_ANSWER_BYTES));
+                sockets, true, new RestClient.Limits(limits.connectMs(), limits.readMs(), MAX_RESPONSE_BYTES));
         this.limits = limits;
     }
 
@@ -94,7 +94,7 @@ final class TokenEndpoint implements TokenSource {
     }
 
     private String request() throws IOException {
-        RestClient.Answer answer = client.send("POST", url, authorization, HEADERS, body.getBytes(UTF_8));
+        RestClient.Response answer = client.send("POST", url, authorization, HEADERS, body.getBytes(UTF_8));
         int status = answer.status();
         if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_CREATED) {
             String message = shownUrl + " answers with the HTTP status " + status;

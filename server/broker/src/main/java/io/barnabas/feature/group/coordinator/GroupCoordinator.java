@@ -117,7 +117,7 @@ public final class GroupCoordinator {
         public void resume(Consumer<GroupDecision> event, Runnable unloaded) {
             shards.runAlways(
                     partition,
-                    current -> current == shard ? decide(event) : CoordinatorResult.answer(unloaded),
+                    current -> current == shard ? decide(event) : CoordinatorResult.respond(unloaded),
                     error -> unloaded.run());
         }
     }
@@ -219,7 +219,7 @@ public final class GroupCoordinator {
      * @param done receives the answers, and NONE, or why some are missing: COORDINATOR_LOAD_IN_PROGRESS or
      *     COORDINATOR_NOT_AVAILABLE
      */
-    public <T> void runAll(Question<T> question, AllAnswers<T> done) {
+    public <T> void runAll(ShardRequest<T> question, AllResponses<T> done) {
         if (!active) {
             done.accept(Errors.COORDINATOR_NOT_AVAILABLE, List.of());
             return;
@@ -254,13 +254,13 @@ public final class GroupCoordinator {
 
     /** The request that {@link #runAll} sends to every shard. */
     @FunctionalInterface
-    public interface Question<T> {
+    public interface ShardRequest<T> {
         CoordinatorResult ask(GroupCoordinatorShard shard, Consumer<T> reply);
     }
 
     /** Receives the responses of {@link #runAll}. The response of an unavailable shard is null. */
     @FunctionalInterface
-    public interface AllAnswers<T> {
+    public interface AllResponses<T> {
         void accept(Errors error, List<T> answers);
     }
 

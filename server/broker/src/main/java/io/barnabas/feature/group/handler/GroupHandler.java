@@ -96,7 +96,7 @@ public final class GroupHandler<Q extends ApiMessage, R extends ApiMessage> impl
         coordinator.run(
                 groupId,
                 shard -> event.decide(shard, from, request, context::respond),
-                error -> refuse.accept(answerTo(apiKey, error)));
+                error -> refuse.accept(errorFor(apiKey, error)));
     }
 
     @Override
@@ -108,7 +108,7 @@ public final class GroupHandler<Q extends ApiMessage, R extends ApiMessage> impl
      * Maps the coordinator's refusal to the error of the response. While a group is loading, Heartbeat gets NONE and SyncGroup gets
      * REBALANCE_IN_PROGRESS, as in Apache Kafka. Some clients (aiokafka) give up on any other error.
      */
-    public static Errors answerTo(ApiKeys api, Errors refusal) {
+    public static Errors errorFor(ApiKeys api, Errors refusal) {
         if (refusal != Errors.COORDINATOR_LOAD_IN_PROGRESS) {
             return refusal;
         }

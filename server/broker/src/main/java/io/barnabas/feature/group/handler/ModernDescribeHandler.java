@@ -78,7 +78,7 @@ public abstract class ModernDescribeHandler<Q extends ApiMessage, G> implements 
                         id,
                         shard -> {
                             G group = describe(shard, id);
-                            return CoordinatorResult.answer(() -> responses.set(index, group));
+                            return CoordinatorResult.respond(() -> responses.set(index, group));
                         },
                         error -> responses.set(index, failed(id, error, null)));
             }

@@ -88,7 +88,7 @@ public final class OffsetCommitHandler implements RequestHandler<OffsetCommitReq
                 shard -> shard.admitCommit(request, context.connectionNumber())
                         ? shard.commitOffsets(from, request, reply)
                         // After an error, a client that still uses the connection could retry on it for ever.
-                        : CoordinatorResult.answer(() ->
+                        : CoordinatorResult.respond(() ->
                                 context.closeConnection("its member has committed higher offsets on a newer one")),
                 error -> reply.accept(failed(request, error)));
     }

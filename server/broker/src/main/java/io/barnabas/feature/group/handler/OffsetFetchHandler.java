@@ -84,7 +84,7 @@ public final class OffsetFetchHandler implements RequestHandler<OffsetFetchReque
                     request.requireStable(),
                     found -> respond(context, request, groups, List.of(found)));
         } else {
-            manyGroups.begin(() -> answerMany(context, request, groups));
+            manyGroups.begin(() -> respondToMany(context, request, groups));
         }
     }
 
@@ -150,7 +150,7 @@ public final class OffsetFetchHandler implements RequestHandler<OffsetFetchReque
         }
     }
 
-    private void answerMany(RequestContext context, OffsetFetchRequestData request, List<VisibleOffsets> groups) {
+    private void respondToMany(RequestContext context, OffsetFetchRequestData request, List<VisibleOffsets> groups) {
         ShardResponses<OffsetFetchResponseGroup> responses = new ShardResponses<>(groups.size(), answers -> {
             // A plugin may take long to filter the response. Other requests must not wait for it.
             boolean waitsForPlugin = context.authorizer().mayBlock();

@@ -79,7 +79,7 @@ public final class TxnOffsetCommitHandler implements RequestHandler<TxnOffsetCom
     private record Commit(
             RequestContext context,
             TxnOffsetCommitRequestData request,
-            List<TxnOffsetCommitRequestTopic> asked,
+            List<TxnOffsetCommitRequestTopic> requested,
             Predicate<String> readable) {
         /** Responds in the order of the request. */
         void reply(TxnOffsetCommitResponseData known) {
@@ -92,7 +92,7 @@ public final class TxnOffsetCommitHandler implements RequestHandler<TxnOffsetCom
                 }
             }
             TxnOffsetCommitResponseData response = new TxnOffsetCommitResponseData();
-            for (TxnOffsetCommitRequestTopic topic : asked) {
+            for (TxnOffsetCommitRequestTopic topic : requested) {
                 TxnOffsetCommitResponseTopic answers = new TxnOffsetCommitResponseTopic().setName(topic.name());
                 Errors refusal = Permissions.whyLeftOut(topic.name(), readable);
                 for (TxnOffsetCommitRequestPartition partition : topic.partitions()) {

@@ -313,12 +313,12 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         ModernGroup known = groups.modern(group.groupId());
         Errors refusal = known == null ? Errors.NONE : MemberCommits.check(known, group);
         if (refusal != Errors.NONE) {
-            return CoordinatorResult.answer(() -> reply.accept(
+            return CoordinatorResult.respond(() -> reply.accept(
                     new OffsetFetchResponseGroup().setGroupId(group.groupId()).setErrorCode(refusal.code())));
         }
         Runnable answer = () -> reply.accept(OffsetFetches.fetch(stored.offsets(), group, requireStable));
         if (stored.offsets().areCommittedKnown()) {
-            return CoordinatorResult.answer(answer);
+            return CoordinatorResult.respond(answer);
         }
         return CoordinatorResult.read(
                 answer,

@@ -39,7 +39,7 @@ final class OffsetFetches {
             OffsetFetchResponseTopics answer = new OffsetFetchResponseTopics().setName(topic.name());
             for (int partition : topic.partitionIndexes()) {
                 TopicPartition key = new TopicPartition(topic.name(), partition);
-                answer.partitions().add(answer(key, offsets.getOrDefault(key, NOTHING), unstable));
+                answer.partitions().add(partitionResponse(key, offsets.getOrDefault(key, NOTHING), unstable));
             }
             response.topics().add(answer);
         }
@@ -54,11 +54,11 @@ final class OffsetFetches {
         offsets.forEach((partition, offset) -> topics.computeIfAbsent(
                         partition.topic(), name -> new OffsetFetchResponseTopics().setName(name))
                 .partitions()
-                .add(answer(partition, offset, unstable)));
+                .add(partitionResponse(partition, offset, unstable)));
         response.topics().addAll(topics.values());
     }
 
-    private static OffsetFetchResponsePartitions answer(
+    private static OffsetFetchResponsePartitions partitionResponse(
             TopicPartition partition, OffsetAndMetadata committed, Set<TopicPartition> unstable) {
         boolean open = unstable.contains(partition);
         OffsetAndMetadata offset = open ? NOTHING : committed;

@@ -88,7 +88,7 @@ public final class ShareProgress {
                 groupId,
                 shard -> {
                     Set<PartitionId> partitions = shard.shares().offsets().partitions(groupId);
-                    return CoordinatorResult.answer(() -> known.complete(partitions));
+                    return CoordinatorResult.respond(() -> known.complete(partitions));
                 },
                 error -> known.completeExceptionally(error.exception()));
         return known.thenCompose(partitions -> read(groupId, partitions));
@@ -139,7 +139,7 @@ public final class ShareProgress {
                 LOG.debug("The high watermark of {} is unknown: {}", partition, e.getMessage());
             }
         }
-        return offsets.ask(remote, PartitionOffsets.LATEST).thenApply(others -> {
+        return offsets.send(remote, PartitionOffsets.LATEST).thenApply(others -> {
             found.putAll(others);
             return found;
         });

@@ -82,7 +82,7 @@ public final class ShareAcknowledgeHandler implements RequestHandler<ShareAcknow
                 .setAcquisitionLockTimeoutMs(requests.services().lockMs(member.groupId()))
                 .setResponses(PartitionResult.toTopics(
                         results,
-                        result -> answer(result, leaders.of(result)),
+                        result -> partitionResponse(result, leaders.of(result)),
                         (id, partitions) -> new ShareAcknowledgeTopicResponse()
                                 .setTopicId(id)
                                 .setPartitions(partitions)))
@@ -93,7 +93,7 @@ public final class ShareAcknowledgeHandler implements RequestHandler<ShareAcknow
                         .setRack(node.rack())));
     }
 
-    private static PartitionData answer(PartitionResult result, CurrentLeaders.Hint leader) {
+    private static PartitionData partitionResponse(PartitionResult result, CurrentLeaders.Hint leader) {
         return new PartitionData()
                 .setPartitionIndex(result.id.index())
                 .setErrorCode(result.acknowledgeError.error().code())

@@ -199,7 +199,7 @@ public final class ShareFetchHandler implements RequestHandler<ShareFetchRequest
                 .setAcquisitionLockTimeoutMs(requests.services().lockMs(request.groupId()))
                 .setResponses(PartitionResult.toTopics(
                         listed,
-                        result -> answer(result, leaders.of(result)),
+                        result -> partitionResponse(result, leaders.of(result)),
                         (id, partitions) ->
                                 new ShareFetchableTopicResponse().setTopicId(id).setPartitions(partitions)))
                 .setNodeEndpoints(leaders.endpoints(node -> new NodeEndpoint()
@@ -209,7 +209,7 @@ public final class ShareFetchHandler implements RequestHandler<ShareFetchRequest
                         .setRack(node.rack())));
     }
 
-    private static PartitionData answer(PartitionResult result, CurrentLeaders.Hint leader) {
+    private static PartitionData partitionResponse(PartitionResult result, CurrentLeaders.Hint leader) {
         return new PartitionData()
                 .setPartitionIndex(result.id.index())
                 .setErrorCode(result.fetchError.error().code())

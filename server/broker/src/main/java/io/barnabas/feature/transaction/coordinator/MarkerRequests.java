@@ -80,7 +80,7 @@ final class MarkerRequests {
     }
 
     /** The error of each partition in a response, by producer id. */
-    static Map<Long, Map<TopicPartition, Errors>> answers(WriteTxnMarkersResponseData response) {
+    static Map<Long, Map<TopicPartition, Errors>> errorsOf(WriteTxnMarkersResponseData response) {
         Map<Long, Map<TopicPartition, Errors>> answers = new HashMap<>();
         for (WritableTxnMarkerResult marker : response.markers()) {
             Map<TopicPartition, Errors> errors = answers.computeIfAbsent(marker.producerId(), id -> new HashMap<>());

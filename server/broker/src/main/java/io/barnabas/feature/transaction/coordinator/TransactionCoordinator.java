@@ -126,7 +126,7 @@ public final class TransactionCoordinator {
     private void abortTimedOut() {
         forEachShard((partition, shard) -> {
             for (String transactionalId : shard.timedOut(nowMs())) {
-                run(partition, each -> each.abortTimedOut(nowMs(), transactionalId), this::onNotAsked);
+                run(partition, each -> each.abortTimedOut(nowMs(), transactionalId), this::onNotQueried);
             }
             return CoordinatorResult.nothing();
         });
@@ -142,11 +142,11 @@ public final class TransactionCoordinator {
 
     private void forEachShard(Job job) {
         for (int partition : partitions()) {
-            run(partition, shard -> job.run(partition, shard), this::onNotAsked);
+            run(partition, shard -> job.run(partition, shard), this::onNotQueried);
         }
     }
 
-    private void onNotAsked(Errors error) {
+    private void onNotQueried(Errors error) {
         LOG.debug("{}A partition is not asked: {}", prefix, error);
     }
 

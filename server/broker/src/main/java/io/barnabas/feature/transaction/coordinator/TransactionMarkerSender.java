@@ -217,10 +217,10 @@ public final class TransactionMarkerSender {
         @Override
         public void onResponse(int broker, List<OutgoingMarker> batch, ApiMessage response) {
             Map<Long, Map<TopicPartition, Errors>> answers =
-                    MarkerRequests.answers((WriteTxnMarkersResponseData) response);
+                    MarkerRequests.errorsOf((WriteTxnMarkersResponseData) response);
             forEach(
                     batch,
-                    each -> onAnswer(
+                    each -> handleResponse(
                             each, answers.getOrDefault(each.marker().producer().producerId(), Map.of())));
         }
 
@@ -243,7 +243,7 @@ public final class TransactionMarkerSender {
         }
     }
 
-    private void onAnswer(OutgoingMarker sent, Map<TopicPartition, Errors> errors) {
+    private void handleResponse(OutgoingMarker sent, Map<TopicPartition, Errors> errors) {
         if (sent.term().isOver()) {
             LOG.info(
                     "{}I am no longer the coordinator for {}; cancel sending transaction markers {} to the brokers",

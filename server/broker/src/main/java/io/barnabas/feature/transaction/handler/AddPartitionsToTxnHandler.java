@@ -67,7 +67,7 @@ public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartit
                 context.respond(errorResponse(request, version, Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, null));
                 return;
             }
-            answer(
+            respond(
                     version,
                     only,
                     writable(context, only.topics()),
@@ -83,7 +83,7 @@ public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartit
         for (int i = 0; i < transactions.size(); i++) {
             int index = i;
             AddPartitionsToTxnTransaction each = transactions.get(i);
-            answer(
+            respond(
                     version,
                     each,
                     topic -> true,
@@ -111,7 +111,7 @@ public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartit
         return topic -> !InternalTopics.contains(topic) && allowed.test(topic);
     }
 
-    private void answer(
+    private void respond(
             short version,
             AddPartitionsToTxnTransaction transaction,
             Predicate<String> writable,

@@ -117,10 +117,10 @@ public final class InitProducerIdHandler implements RequestHandler<InitProducerI
                         request.transactionTimeoutMs(),
                         new ProducerIdAndEpoch(request.producerId(), request.producerEpoch()),
                         NO_PRODUCER_ID),
-                result -> context.respond(answer(context.apiVersion(), result)));
+                result -> context.respond(response(context.apiVersion(), result)));
     }
 
-    private static InitProducerIdResponseData answer(short version, InitProducerIdResult result) {
+    private static InitProducerIdResponseData response(short version, InitProducerIdResult result) {
         if (result.error() != Errors.NONE) {
             boolean unknownToClient = result.error() == Errors.PRODUCER_FENCED && version < FIRST_WITH_PRODUCER_FENCED;
             return refusal(unknownToClient ? Errors.INVALID_PRODUCER_EPOCH : result.error());

@@ -57,7 +57,7 @@ public final class WriteTxnMarkersHandler implements RequestHandler<WriteTxnMark
         if (!Permissions.isClusterAllowed(context, AclOperation.ALTER)) {
             Permissions.requireCluster(context, AclOperation.CLUSTER_ACTION);
         }
-        Answer answer = new Answer(context);
+        PendingResponse answer = new PendingResponse(context);
         List<TransactionMarkerOperation> operations = new ArrayList<>();
         for (WritableTxnMarker marker : request.markers()) {
             List<TopicPartition> hosted = answer.takeHosted(marker, replicaManager);
@@ -99,13 +99,13 @@ public final class WriteTxnMarkersHandler implements RequestHandler<WriteTxnMark
     }
 
     /** Collects the outcomes by producer and partition, and sends the response after the last one. */
-    private static final class Answer {
+    private static final class PendingResponse {
         private final RequestContext context;
         private final Map<Long, Map<TopicPartition, Errors>> outcomes = new LinkedHashMap<>();
         /** The number of unfinished markers, plus one for the loop that submits them. */
         private final AtomicInteger remaining = new AtomicInteger(1);
 
-        Answer(RequestContext context) {
+        PendingResponse(RequestContext context) {
             this.context = context;
         }
 

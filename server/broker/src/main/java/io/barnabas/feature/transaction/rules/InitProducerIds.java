@@ -70,7 +70,7 @@ final class InitProducerIds {
     }
 
     private static CoordinatorResult refuse(Errors error, Consumer<InitProducerIdResult> reply) {
-        return CoordinatorResult.answer(() -> reply.accept(InitProducerIdResult.failed(error)));
+        return CoordinatorResult.respond(() -> reply.accept(InitProducerIdResult.failed(error)));
     }
 
     private CoordinatorResult first(InitProducerIdRequest request, Consumer<InitProducerIdResult> reply) {
@@ -78,7 +78,7 @@ final class InitProducerIds {
             return refuse(Errors.COORDINATOR_NOT_AVAILABLE, reply);
         }
         if (!request.hasFreshProducerId()) {
-            return CoordinatorResult.answer(() -> reply.accept(InitProducerIdResult.withoutProducerId()));
+            return CoordinatorResult.respond(() -> reply.accept(InitProducerIdResult.withoutProducerId()));
         }
         return give(
                 request, new ProducerIdAndEpoch(request.freshProducerId(), (short) 0), ProducerIdAndEpoch.NONE, reply);
@@ -111,7 +111,7 @@ final class InitProducerIds {
             return give(request, next, former, reply);
         }
         if (!request.hasFreshProducerId()) {
-            return CoordinatorResult.answer(() -> reply.accept(InitProducerIdResult.withoutProducerId()));
+            return CoordinatorResult.respond(() -> reply.accept(InitProducerIdResult.withoutProducerId()));
         }
         return give(request, new ProducerIdAndEpoch(request.freshProducerId(), (short) 0), former, reply);
     }

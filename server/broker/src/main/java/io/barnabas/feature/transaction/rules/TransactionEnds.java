@@ -48,7 +48,7 @@ final class TransactionEnds {
         TransactionEntry entry = transactions.find(transactionalId);
         Errors known = TransactionPartitions.check(entry, producer);
         if (entry == null || known != Errors.NONE) {
-            return CoordinatorResult.answer(() -> reply.accept(known));
+            return CoordinatorResult.respond(() -> reply.accept(known));
         }
         if (entry.state() == TransactionState.ONGOING) {
             TransactionMetadata next =
@@ -63,7 +63,7 @@ final class TransactionEnds {
                     entry.state().displayName(),
                     commit ? "COMMIT" : "ABORT");
         }
-        return CoordinatorResult.answer(() -> reply.accept(answer));
+        return CoordinatorResult.respond(() -> reply.accept(answer));
     }
 
     /** The error code of EndTxn for a transaction that is not open. Often the request is a retry. */

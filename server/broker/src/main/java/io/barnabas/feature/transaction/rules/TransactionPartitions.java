@@ -42,17 +42,17 @@ final class TransactionPartitions {
         TransactionEntry entry = transactions.find(transactionalId);
         Errors refusal = check(entry, producer);
         if (entry == null || refusal != Errors.NONE) {
-            return CoordinatorResult.answer(() -> reply.accept(refusal));
+            return CoordinatorResult.respond(() -> reply.accept(refusal));
         }
         if (entry.state().isPrepare()) {
-            return CoordinatorResult.answer(() -> reply.accept(Errors.CONCURRENT_TRANSACTIONS));
+            return CoordinatorResult.respond(() -> reply.accept(Errors.CONCURRENT_TRANSACTIONS));
         }
         if (entry.state() == TransactionState.ONGOING
                 && entry.metadata().partitions().containsAll(partitions)) {
-            return CoordinatorResult.answer(() -> reply.accept(Errors.NONE));
+            return CoordinatorResult.respond(() -> reply.accept(Errors.NONE));
         }
         if (!transactions.mayGrow(transactionalId, nowMs)) {
-            return CoordinatorResult.answer(() -> reply.accept(Errors.COORDINATOR_NOT_AVAILABLE));
+            return CoordinatorResult.respond(() -> reply.accept(Errors.COORDINATOR_NOT_AVAILABLE));
         }
         return writes.write(entry.metadata().withPartitions(partitions, nowMs), () -> {}, reply);
     }

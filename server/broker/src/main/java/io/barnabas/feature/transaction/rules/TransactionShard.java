@@ -155,6 +155,6 @@ public final class TransactionShard implements CoordinatorShard {
     public CoordinatorResult list(
             TransactionFilter filter, Consumer<List<ListTransactionsResponseData.TransactionState>> reply) {
         var listed = TransactionDescriptions.list(transactions.all(), filter);
-        return CoordinatorResult.answer(() -> reply.accept(listed));
+        return CoordinatorResult.respond(() -> reply.accept(listed));
     }
 }

@@ -128,7 +128,7 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
             if (guard == null) {
                 return event.apply(shard, producer);
             }
-            question.ask(here.topicPartition(), outcome -> {
+            question.send(here.topicPartition(), outcome -> {
                 if (outcome == Errors.NONE) {
                     run(partition, later -> event.apply(later, producer), refused);
                 } else {

@@ -31,7 +31,7 @@ public record VerificationRequest(
         return new TransactionalProducer(producerId, producerEpoch, isOpen ? VerificationGuard.ALREADY_OPEN : guard);
     }
 
-    void ask(TopicPartition partition, Consumer<Errors> done) {
+    void send(TopicPartition partition, Consumer<Errors> done) {
         verifier.verify(
                 transactionalId,
                 producerId,

@@ -41,7 +41,7 @@ public final class ControllerRequestHandler<Q extends ApiMessage> implements Req
     /** Calls the controller. */
     @FunctionalInterface
     private interface Call<Q> {
-        CompletableFuture<? extends ApiMessage> ask(Controller controller, Q request, short version);
+        CompletableFuture<? extends ApiMessage> sendRequest(Controller controller, Q request, short version);
     }
 
     private ControllerRequestHandler(
@@ -145,7 +145,7 @@ public final class ControllerRequestHandler<Q extends ApiMessage> implements Req
             throw new ApiException(
                     api == ApiKeys.CONTROLLED_SHUTDOWN ? Errors.STALE_CONTROLLER_EPOCH : Errors.NOT_CONTROLLER);
         }
-        call.ask(current, request, context.apiVersion()).whenComplete((response, failure) -> {
+        call.sendRequest(current, request, context.apiVersion()).whenComplete((response, failure) -> {
             if (failure == null) {
                 context.respond(response);
             } else {

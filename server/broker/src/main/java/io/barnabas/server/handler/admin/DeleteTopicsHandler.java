@@ -89,7 +89,7 @@ public final class DeleteTopicsHandler implements RequestHandler<DeleteTopicsReq
         MetadataImage image = metadataCache.image();
         List<DeletableTopicResult> results = new ArrayList<>();
         Map<String, DeletableTopicResult> existing = new LinkedHashMap<>();
-        List<DeletableTopicResult> named = forEach(asked(request, version), asked -> named(image, asked));
+        List<DeletableTopicResult> named = forEach(requested(request, version), asked -> named(image, asked));
         Predicate<String> describable = Permissions.allowed(
                 context, AclOperation.DESCRIBE, ResourceType.TOPIC, named, DeletableTopicResult::name);
         Predicate<String> deletable = Permissions.allowed(
@@ -123,15 +123,15 @@ public final class DeleteTopicsHandler implements RequestHandler<DeleteTopicsReq
     @Override
     public ApiMessage errorResponse(DeleteTopicsRequestData request, short version, Errors error, String message) {
         return new DeleteTopicsResponseData()
-                .setResponses(
-                        forEach(asked(request, version), topic -> new DeleteTopicsResponseData.DeletableTopicResult()
+                .setResponses(forEach(
+                        requested(request, version), topic -> new DeleteTopicsResponseData.DeletableTopicResult()
                                 .setName(topic.name())
                                 .setTopicId(topic.topicId())
                                 .setErrorCode(error.code())
                                 .setErrorMessage(message)));
     }
 
-    private static List<DeleteTopicState> asked(DeleteTopicsRequestData request, short version) {
+    private static List<DeleteTopicState> requested(DeleteTopicsRequestData request, short version) {
         if (version >= FIRST_VERSION_BY_TOPIC_ID) {
             return request.topics();
         }

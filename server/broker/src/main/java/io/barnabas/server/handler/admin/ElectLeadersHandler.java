@@ -70,7 +70,7 @@ public final class ElectLeadersHandler implements RequestHandler<ElectLeadersReq
         if (!unclean && request.electionType() != PREFERRED) {
             throw new ApiException(Errors.INVALID_REQUEST, "Unknown election type " + request.electionType());
         }
-        Set<TopicPartition> partitions = all ? allPartitions() : asked(request);
+        Set<TopicPartition> partitions = all ? allPartitions() : requested(request);
         elect(partitions, unclean)
                 .thenCompose(outcome -> awaitLeaders(outcome, unclean, request.timeoutMs()))
                 .whenComplete((outcome, failure) -> {
@@ -108,7 +108,7 @@ public final class ElectLeadersHandler implements RequestHandler<ElectLeadersReq
         return partitions;
     }
 
-    private static Set<TopicPartition> asked(ElectLeadersRequestData request) {
+    private static Set<TopicPartition> requested(ElectLeadersRequestData request) {
         Set<TopicPartition> partitions = new LinkedHashSet<>();
         request.topicPartitions().forEach(topic -> topic.partitions()
                 .forEach(p -> partitions.add(new TopicPartition(topic.topic(), p))));

@@ -100,9 +100,9 @@ public final class FindCoordinatorHandler implements RequestHandler<FindCoordina
                 && metadataCache.image().topic(kind.topic()) == null
                 && keys.stream().anyMatch(allowed)) {
             CompletableFuture<Void> created = kind.creation().create();
-            created.whenComplete((nothing, failure) -> answer(context, request, allowed));
+            created.whenComplete((nothing, failure) -> respond(context, request, allowed));
         } else {
-            answer(context, request, allowed);
+            respond(context, request, allowed);
         }
     }
 
@@ -145,7 +145,7 @@ public final class FindCoordinatorHandler implements RequestHandler<FindCoordina
         return Permissions.allowed(context, AclOperation.DESCRIBE, type, keys, Function.identity());
     }
 
-    private void answer(RequestContext context, FindCoordinatorRequestData request, Predicate<String> allowed) {
+    private void respond(RequestContext context, FindCoordinatorRequestData request, Predicate<String> allowed) {
         MetadataImage image = metadataCache.image();
         if (context.apiVersion() >= FIRST_BATCHED_VERSION) {
             List<Coordinator> coordinators =

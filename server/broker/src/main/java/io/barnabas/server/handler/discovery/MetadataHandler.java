@@ -82,12 +82,12 @@ public final class MetadataHandler implements RequestHandler<MetadataRequestData
     public void handle(RequestContext context, MetadataRequestData request) {
         throwIfInvalid(request, context.apiVersion());
         if (!metadataCache.image().brokers().isEmpty()) {
-            answer(context, request);
+            respond(context, request);
             return;
         }
         // The broker has just started. A short delay is better than a response without brokers and topics.
         waits.await(image -> !image.brokers().isEmpty(), FIRST_UPDATE_WAIT_MS)
-                .thenRun(() -> context.authorizing(() -> answer(context, request)));
+                .thenRun(() -> context.authorizing(() -> respond(context, request)));
     }
 
     @Override
@@ -99,7 +99,7 @@ public final class MetadataHandler implements RequestHandler<MetadataRequestData
                         .setTopicId(topic.topicId())));
     }
 
-    private void answer(RequestContext context, MetadataRequestData request) {
+    private void respond(RequestContext context, MetadataRequestData request) {
         MetadataImage image = metadataCache.image();
         MetadataTopics topics = new MetadataTopics(image, context, request.includeTopicAuthorizedOperations());
         MetadataResponseData response = responseOf(image, request, context);

@@ -177,7 +177,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
         private final FetchContext fetch;
         private final FetchAccess access;
         private final Map<String, Boolean> mayRead = new HashMap<>();
-        private boolean mayAsk = true;
+        private boolean mayCallAuthorizer = true;
 
         /** The active partitions that the client may not read. */
         private List<FetchPartition> refused = List.of();
@@ -208,14 +208,14 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
                 refused = active;
                 return List.of();
             }
-            if (!mayAsk) {
+            if (!mayCallAuthorizer) {
                 // The topics that another request has added to the session during the wait stay active for the next
                 // one.
                 active.removeIf(partition -> partition.topic() != null && !mayRead.containsKey(partition.topic()));
             }
             // A plugin is asked only before the wait. It has no version of its rules, so all partitions are active
             // then.
-            mayAsk = !context.authorizer().mayBlock();
+            mayCallAuthorizer = !context.authorizer().mayBlock();
             // Each topic is checked once per request, also if it becomes active during the wait.
             Predicate<String> allowed = Permissions.allowed(
                     context,
@@ -292,7 +292,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
                 FetchPartition partition = wanted.get(i);
                 if (isNews(partition, reads[i]) || !incremental) {
                     topic = topicOf(response, topic, partition);
-                    topic.partitions().add(answer(partition, reads[i]));
+                    topic.partitions().add(partitionResponse(partition, reads[i]));
                     if (incremental && reads[i].sizeInBytes() > 0) {
                         fetch.subscription().moveToEnd(partition);
                     }
@@ -302,7 +302,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
                 FetchPartition partition = refused.get(i);
                 partition.onError();
                 topic = topicOf(response, topic, partition);
-                topic.partitions().add(failed(emptyAnswer(partition), Errors.TOPIC_AUTHORIZATION_FAILED));
+                topic.partitions().add(failed(emptyResponse(partition), Errors.TOPIC_AUTHORIZATION_FAILED));
             }
             return response;
         }
@@ -346,8 +346,8 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
             return !partition.topicId().equals(Uuid.ZERO_UUID) || name.equals(partition.topic());
         }
 
-        private PartitionData answer(FetchPartition partition, PartitionRead read) {
-            PartitionData answer = emptyAnswer(partition);
+        private PartitionData partitionResponse(FetchPartition partition, PartitionRead read) {
+            PartitionData answer = emptyResponse(partition);
             short version = context.apiVersion();
             Errors refusal = oldVersions.refusal(version, partition, params().isFromFollower());
             Errors error = refusal == Errors.NONE ? read.error() : refusal;
@@ -380,7 +380,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
             return answer;
         }
 
-        private static PartitionData emptyAnswer(FetchPartition partition) {
+        private static PartitionData emptyResponse(FetchPartition partition) {
             return new PartitionData().setPartitionIndex(partition.partition()).setRecords(NO_RECORDS);
         }
 

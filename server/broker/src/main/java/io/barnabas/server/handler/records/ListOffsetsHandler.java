@@ -115,7 +115,7 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
                         .add(
                                 twice
                                         ? failed(asked, Errors.INVALID_REQUEST)
-                                        : answer(request, topic.name(), asked, version));
+                                        : partitionResponse(request, topic.name(), asked, version));
             }
         }
         return response;
@@ -161,7 +161,7 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
                 .setOffset(-1);
     }
 
-    private ListOffsetsPartitionResponse answer(
+    private ListOffsetsPartitionResponse partitionResponse(
             ListOffsetsRequestData request, String topic, ListOffsetsPartition asked, short version) {
         try {
             if (asked.timestamp() < oldestSpecialTimestamp(version)) {

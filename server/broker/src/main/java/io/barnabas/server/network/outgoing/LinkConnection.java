@@ -123,7 +123,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
                         : null;
         ByteBuf frame = encode(header, request.message(), shared);
         if (frame == null) {
-            link.onAnswered();
+            link.onResponded();
             request.fail(new LinkException(
                     LinkException.Cause.MALFORMED, "A request to " + link + " cannot be written: see the log"));
             return;
@@ -186,7 +186,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** All requests that are not answered. */
-    List<PendingRequest> unanswered() {
+    List<PendingRequest> outstanding() {
         List<PendingRequest> all = new ArrayList<>(inFlight);
         if (held != null) {
             all.addAll(held);
@@ -200,7 +200,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
             // A reset. After a normal close, the kernel would deliver these requests even minutes later.
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
         }
-        List<PendingRequest> unanswered = unanswered();
+        List<PendingRequest> unanswered = outstanding();
         inFlight.clear();
         held = null;
         ended = true;
@@ -223,7 +223,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
             while (frame != null) {
                 accumulator.believe(Math.min(frame.readableBytes() + LENGTH_BYTES, MAX_BELIEVED_BYTES));
                 receiveAllocator.onRequest();
-                onAnswer(frame);
+                handleResponse(frame);
                 frame = ended ? null : accumulator.next();
             }
         } catch (SchemaException | InvalidFrameException e) {
@@ -239,7 +239,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Decodes a response and passes it to its request. It takes ownership of the frame. */
-    private void onAnswer(ByteBuf frame) {
+    private void handleResponse(ByteBuf frame) {
         PendingRequest request = inFlight.peek();
         ApiMessage response = null;
         boolean keep = false;
@@ -256,8 +256,8 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
             }
         }
         inFlight.poll();
-        link.onAnswered();
-        request.answer(response, keep ? releaseOnce(frame) : NOTHING);
+        link.onResponded();
+        request.respond(response, keep ? releaseOnce(frame) : NOTHING);
     }
 
     private static Runnable releaseOnce(ByteBuf frame) {

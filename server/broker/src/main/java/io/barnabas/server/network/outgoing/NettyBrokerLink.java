@@ -108,7 +108,7 @@ final class NettyBrokerLink implements BrokerLink {
         draining = true;
         for (PendingRequest next = outbox.poll(); next != null; next = outbox.poll()) {
             if (closed) {
-                onAnswered();
+                onResponded();
                 next.fail(failure(Cause.CLOSED, "the link is closed"));
                 continue;
             }
@@ -172,7 +172,7 @@ final class NettyBrokerLink implements BrokerLink {
         if (broken != connection) {
             // This is not the active connection, so only a login can be waiting on it.
             broken.end().forEach(request -> {
-                onAnswered();
+                onResponded();
                 request.fail(failure(why, reason));
             });
             return;
@@ -196,7 +196,7 @@ final class NettyBrokerLink implements BrokerLink {
     }
 
     /** Counts a request as no longer outstanding, after its response or its failure. */
-    void onAnswered() {
+    void onResponded() {
         outstanding.decrementAndGet();
     }
 
@@ -217,7 +217,7 @@ final class NettyBrokerLink implements BrokerLink {
         alarm = null;
         List<PendingRequest> waiting = new ArrayList<>(unsent);
         if (connection != null) {
-            waiting.addAll(connection.unanswered());
+            waiting.addAll(connection.outstanding());
         }
         if (waiting.isEmpty()) {
             return;
@@ -256,7 +256,7 @@ final class NettyBrokerLink implements BrokerLink {
         }
         LinkException failure = failure(why, reason);
         for (PendingRequest request : failed) {
-            onAnswered();
+            onResponded();
             request.fail(failure);
         }
     }

@@ -50,7 +50,7 @@ final class PendingRequest {
         return header;
     }
 
-    void answer(ApiMessage response, Runnable release) {
+    void respond(ApiMessage response, Runnable release) {
         try {
             handler.onResponse(response, release);
         } catch (RuntimeException | Error e) {

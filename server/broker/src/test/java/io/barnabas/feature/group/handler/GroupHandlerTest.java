@@ -15,16 +15,16 @@ class GroupHandlerTest {
     @Test
     void shouldLetMembersBeWhileTheirGroupIsLoaded() {
         Errors loading = Errors.COORDINATOR_LOAD_IN_PROGRESS;
-        assertEquals(Errors.NONE, GroupHandler.answerTo(ApiKeys.HEARTBEAT, loading));
-        assertEquals(Errors.REBALANCE_IN_PROGRESS, GroupHandler.answerTo(ApiKeys.SYNC_GROUP, loading));
-        assertEquals(loading, GroupHandler.answerTo(ApiKeys.JOIN_GROUP, loading));
-        assertEquals(loading, GroupHandler.answerTo(ApiKeys.LEAVE_GROUP, loading));
+        assertEquals(Errors.NONE, GroupHandler.errorFor(ApiKeys.HEARTBEAT, loading));
+        assertEquals(Errors.REBALANCE_IN_PROGRESS, GroupHandler.errorFor(ApiKeys.SYNC_GROUP, loading));
+        assertEquals(loading, GroupHandler.errorFor(ApiKeys.JOIN_GROUP, loading));
+        assertEquals(loading, GroupHandler.errorFor(ApiKeys.LEAVE_GROUP, loading));
     }
 
     @Test
     void shouldSendMembersElsewhereWhenTheirGroupIsElsewhere() {
-        assertEquals(Errors.NOT_COORDINATOR, GroupHandler.answerTo(ApiKeys.HEARTBEAT, Errors.NOT_COORDINATOR));
-        assertEquals(Errors.NOT_COORDINATOR, GroupHandler.answerTo(ApiKeys.SYNC_GROUP, Errors.NOT_COORDINATOR));
+        assertEquals(Errors.NOT_COORDINATOR, GroupHandler.errorFor(ApiKeys.HEARTBEAT, Errors.NOT_COORDINATOR));
+        assertEquals(Errors.NOT_COORDINATOR, GroupHandler.errorFor(ApiKeys.SYNC_GROUP, Errors.NOT_COORDINATOR));
     }
 
     @Test

@@ -15,7 +15,7 @@ class CoordinatorShardsTest {
     private final List<String> heard = new ArrayList<>();
 
     private void ask() {
-        partition.run(shard -> CoordinatorResult.answer(() -> heard.add("served")), error -> heard.add(error.name()));
+        partition.run(shard -> CoordinatorResult.respond(() -> heard.add("served")), error -> heard.add(error.name()));
     }
 
     @Test

@@ -184,11 +184,11 @@ abstract class LoginPluginChecks {
         InetSocketAddress address = new InetSocketAddress("127.0.0.1", port(1, listener));
         try (DirectConnection connection = DirectConnection.open(address, (int) LIMIT.toMillis(), "test")) {
             connection.negotiate();
-            connection.ask(
+            connection.sendRequest(
                     ApiKeys.SASL_HANDSHAKE,
                     new SaslHandshakeRequestData().setMechanism(mechanism),
                     new SaslHandshakeResponseData());
-            return connection.ask(
+            return connection.sendRequest(
                     ApiKeys.SASL_AUTHENTICATE,
                     new SaslAuthenticateRequestData().setAuthBytes(message.getBytes(UTF_8)),
                     new SaslAuthenticateResponseData());

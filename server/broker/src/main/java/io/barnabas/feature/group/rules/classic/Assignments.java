@@ -19,7 +19,7 @@ final class Assignments {
     void assign(ClassicGroup group, Map<String, byte[]> assignment) {
         for (ClassicGroupMember member : group.members()) {
             member.setAssignment(requireNonNull(assignment.get(member.id())));
-            answer(group, member, SyncResponses.assignment(group, member));
+            respond(group, member, SyncResponses.assignment(group, member));
         }
     }
 
@@ -28,11 +28,11 @@ final class Assignments {
         group.setAssignmentInFlight(false);
         for (ClassicGroupMember member : group.members()) {
             member.clearAssignment();
-            answer(group, member, SyncResponses.error(error));
+            respond(group, member, SyncResponses.error(error));
         }
     }
 
-    private void answer(ClassicGroup group, ClassicGroupMember member, SyncGroupResponseData response) {
+    private void respond(ClassicGroup group, ClassicGroupMember member, SyncGroupResponseData response) {
         Consumer<SyncGroupResponseData> sync = member.setAwaitedSync(null);
         if (sync != null) {
             // Restart the session before the response, so that it expires if the member does not continue.

@@ -155,7 +155,7 @@ final class JoinPhase {
             case COMPLETING_REBALANCE -> {
                 if (same) {
                     // The member may have missed the response.
-                    join.answer(JoinResponses.generation(group, member.id()));
+                    join.respond(JoinResponses.generation(group, member.id()));
                 } else {
                     update(decision, group, member, join, "Updating metadata for member " + member);
                 }
@@ -167,7 +167,7 @@ final class JoinPhase {
                 } else if (!same) {
                     update(decision, group, member, join, "Updating metadata for member " + member);
                 } else {
-                    join.answer(JoinResponses.withoutMembers(group, member.id()));
+                    join.respond(JoinResponses.withoutMembers(group, member.id()));
                 }
             }
             case EMPTY, DEAD -> join.fail(JoinRequest.UNKNOWN_MEMBER_ID, Errors.UNKNOWN_MEMBER_ID);

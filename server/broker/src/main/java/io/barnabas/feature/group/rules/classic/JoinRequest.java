@@ -78,7 +78,7 @@ record JoinRequest(
         return reason.length() <= MAX_REASON_LENGTH ? reason : reason.substring(0, MAX_REASON_LENGTH);
     }
 
-    void answer(JoinGroupResponseData response) {
+    void respond(JoinGroupResponseData response) {
         if (response.protocolName() == null && from.apiVersion() < FIRST_VERSION_WITHOUT_PROTOCOL_NAME) {
             response.setProtocolName("");
         }
@@ -86,7 +86,7 @@ record JoinRequest(
     }
 
     void fail(String memberId, Errors error) {
-        answer(new JoinGroupResponseData()
+        respond(new JoinGroupResponseData()
                 .setErrorCode(error.code())
                 .setMemberId(memberId)
                 .setGenerationId(NO_GENERATION)

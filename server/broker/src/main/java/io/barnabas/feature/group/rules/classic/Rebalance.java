@@ -105,7 +105,7 @@ final class Rebalance {
         if (group.is(ClassicGroupState.EMPTY)) {
             keepEmpty(decision, group);
         } else {
-            answerJoins(group);
+            respondToJoins(group);
         }
     }
 
@@ -134,7 +134,7 @@ final class Rebalance {
                 error -> log.warn("Failed to write that {} is empty: {}", log.where(group), error.message()));
     }
 
-    private void answerJoins(ClassicGroup group) {
+    private void respondToJoins(ClassicGroup group) {
         log.info("Stabilized {} with {} members", log.where(group), group.size());
         for (ClassicGroupMember member : group.members()) {
             member.setNew(false);
@@ -142,7 +142,7 @@ final class Rebalance {
             sessions.restart(group, member);
             JoinRequest join = group.takeAwaitedJoin(member);
             if (join != null) {
-                join.answer(JoinResponses.generation(group, member.id()));
+                join.respond(JoinResponses.generation(group, member.id()));
             }
         }
         int generation = group.generation();

@@ -109,7 +109,7 @@ final class StaticMembers {
                     if (isStillWaiting(group, member, join, generation)) {
                         group.takeAwaitedJoin(member);
                         sessions.restart(group, member);
-                        join.answer(welcome(group, member, join, before));
+                        join.respond(welcome(group, member, join, before));
                     }
                 },
                 error -> {
@@ -117,7 +117,7 @@ final class StaticMembers {
                     if (isStillWaiting(group, member, join, generation)) {
                         group.takeAwaitedJoin(member);
                         revert(group, member, before);
-                        join.answer(JoinResponses.withoutMembers(group, JoinRequest.UNKNOWN_MEMBER_ID)
+                        join.respond(JoinResponses.withoutMembers(group, JoinRequest.UNKNOWN_MEMBER_ID)
                                 .setErrorCode(AppendErrors.ofGroup(error).code()));
                     }
                 });

@@ -95,7 +95,7 @@ public final class ClassicMembers {
             Set<PartitionId> owned = ClassicFormats.owned(requireNonNull(subscription.classic()), image());
             update = updates.update(group, memberId, before, subscription, owned);
             if (before != null) {
-                before.setAskedToRejoin(false);
+                before.setRejoinRequested(false);
             }
         } catch (ApiException e) {
             reply.accept(failedJoin(from, request.memberId(), e.error()));
@@ -213,7 +213,7 @@ public final class ClassicMembers {
         byte[] assignment =
                 ClassicFormats.assignment(classic, member.progress().assigned().keySet(), image());
         members.cancel(MemberUpdates.REBALANCE, group, member.id());
-        member.setAskedToRejoin(false);
+        member.setRejoinRequested(false);
         members.restartSession(group, member.id(), member.subscription());
         return new SyncGroupResponseData()
                 .setProtocolType(request.protocolType())
@@ -233,7 +233,7 @@ public final class ClassicMembers {
             members.restartSession(group, member.id(), member.subscription());
             if (mustRejoin(group, member)) {
                 error = Errors.REBALANCE_IN_PROGRESS;
-                if (member.setAskedToRejoin(true)) {
+                if (member.setRejoinRequested(true)) {
                     updates.startRebalanceTimeout(group, member.id(), member.subscription(), member.progress());
                 }
             }

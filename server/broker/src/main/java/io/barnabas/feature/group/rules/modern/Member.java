@@ -14,7 +14,7 @@ public final class Member {
     // These are not persisted.
     private long commitConnection;
     private long heartbeatConnection;
-    private boolean askedToRejoin;
+    private boolean rejoinRequested;
 
     Member(String id) {
         this.id = id;
@@ -61,9 +61,9 @@ public final class Member {
     }
 
     /** Sets whether a classic member has been told to send JoinGroup. Returns whether that is a change. */
-    public boolean setAskedToRejoin(boolean asked) {
-        boolean changed = askedToRejoin != asked;
-        askedToRejoin = asked;
+    public boolean setRejoinRequested(boolean asked) {
+        boolean changed = rejoinRequested != asked;
+        rejoinRequested = asked;
         return changed;
     }
 }

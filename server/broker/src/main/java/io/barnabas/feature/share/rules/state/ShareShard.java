@@ -102,13 +102,13 @@ public final class ShareShard implements CoordinatorShard {
         if (entry == null || entry.isDeleted()) {
             return operation.kind() == Kind.ENSURE
                     ? create(decision, state)
-                    : decision.answer(new ShareOutcome(Errors.GROUP_ID_NOT_FOUND));
+                    : decision.respond(new ShareOutcome(Errors.GROUP_ID_NOT_FOUND));
         }
         return switch (operation.kind()) {
             case WRITE -> write(decision, entry, operation.argument());
             case READ -> read(decision, entry, operation.argument().leaderEpoch());
             case ENSURE -> update(decision, entry, noChange(state.leaderEpoch()), DONE);
-            default -> decision.answer(found(state, state.leaderEpoch(), List.of()));
+            default -> decision.respond(found(state, state.leaderEpoch(), List.of()));
         };
     }
 
@@ -128,14 +128,14 @@ public final class ShareShard implements CoordinatorShard {
     private CoordinatorResult replace(Decision decision, ShareState state, ShareState wanted) {
         int epoch = wanted.stateEpoch();
         if (epoch <= 0 || wanted.startOffset() < ShareOperation.DELETED) {
-            return decision.answer(new ShareOutcome(Errors.INVALID_REQUEST));
+            return decision.respond(new ShareOutcome(Errors.INVALID_REQUEST));
         }
         if (epoch == state.stateEpoch()) {
             // Only one operation has this epoch, so this is its retry.
-            return decision.answer(DONE);
+            return decision.respond(DONE);
         }
         if (epoch > entries.lastEpoch || !reserved.remove(decision.key(), epoch)) {
-            return decision.answer(new ShareOutcome(Errors.FENCED_STATE_EPOCH));
+            return decision.respond(new ShareOutcome(Errors.FENCED_STATE_EPOCH));
         }
         return decision.snapshot(entries.lastEpoch, empty(epoch, state, wanted.startOffset()), DONE);
     }
@@ -143,13 +143,13 @@ public final class ShareShard implements CoordinatorShard {
     private CoordinatorResult read(Decision decision, Entry entry, int leaderEpoch) {
         ShareState state = entry.state;
         return leaderEpoch < state.leaderEpoch()
-                ? decision.answer(new ShareOutcome(Errors.FENCED_LEADER_EPOCH))
+                ? decision.respond(new ShareOutcome(Errors.FENCED_LEADER_EPOCH))
                 : update(decision, entry, noChange(leaderEpoch), found(state, leaderEpoch, state.batches()));
     }
 
     private CoordinatorResult write(Decision decision, Entry entry, ShareState change) {
         Errors refusal = whyRefused(entry.state, change);
-        return refusal == null ? update(decision, entry, change, DONE) : decision.answer(new ShareOutcome(refusal));
+        return refusal == null ? update(decision, entry, change, DONE) : decision.respond(new ShareOutcome(refusal));
     }
 
     private static @Nullable Errors whyRefused(ShareState state, ShareState change) {
@@ -196,7 +196,7 @@ public final class ShareShard implements CoordinatorShard {
 
     /** The ways to end one operation. */
     private record Decision(ShareKey key, long nowMs, Consumer<ShareOutcome> reply) {
-        CoordinatorResult answer(ShareOutcome outcome) {
+        CoordinatorResult respond(ShareOutcome outcome) {
             return CoordinatorResult.read(() -> reply.accept(outcome), this::fail);
         }
 
