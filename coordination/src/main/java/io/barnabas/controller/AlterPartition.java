@@ -100,8 +100,8 @@ final class AlterPartition {
         return response;
     }
 
-    private static void fill(AlterPartitionResponseData.PartitionData answer, LeaderAndIsr state) {
-        answer.setLeaderId(state.leader())
+    private static void fill(AlterPartitionResponseData.PartitionData response, LeaderAndIsr state) {
+        response.setLeaderId(state.leader())
                 .setLeaderEpoch(state.leaderEpoch())
                 .setIsr(state.isr())
                 .setLeaderRecoveryState(state.leaderRecoveryState())

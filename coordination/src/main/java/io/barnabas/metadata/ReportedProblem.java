@@ -23,9 +23,9 @@ public record ReportedProblem(String kind, SortedMap<Integer, DescribedProblem> 
     /**
      * Merges the responses, which are by broker id, into one problem for each kind.
      */
-    public static List<ReportedProblem> of(SortedMap<Integer, DescribeProblemsResponseData> answers) {
+    public static List<ReportedProblem> of(SortedMap<Integer, DescribeProblemsResponseData> responses) {
         Map<String, ReportedProblem> kinds = new LinkedHashMap<>();
-        answers.forEach((id, answer) -> answer.problems().forEach(problem -> kinds.computeIfAbsent(
+        responses.forEach((id, answer) -> answer.problems().forEach(problem -> kinds.computeIfAbsent(
                         problem.title(), kind -> new ReportedProblem(kind, new TreeMap<>()))
                 .byBroker()
                 .put(id, problem)));

@@ -83,7 +83,7 @@ class EligibleReplicasTest {
                 + (known == null ? "" : " eligible=" + known.eligible() + " unverified=" + known.unverified());
     }
 
-    private List<Integer> asked() {
+    private List<Integer> requested() {
         return transcript.controller().logsToCompare(Set.of(T0), false).getOrDefault(T0, List.of());
     }
 
@@ -214,9 +214,9 @@ class EligibleReplicasTest {
         stop(3, 2, 1);
         startUnclean(1);
         startUnclean(2);
-        assertEquals(List.of(), asked());
+        assertEquals(List.of(), requested());
         startUnclean(3);
-        assertEquals(ALL, asked());
+        assertEquals(ALL, requested());
 
         report(new LogEnd(1, 4, 900), new LogEnd(2, 5, 700));
         assertFalse(now().hasLeader());
@@ -229,7 +229,7 @@ class EligibleReplicasTest {
     void shouldElectTheBestOfEnoughCandidatesWhenTheWaitForTheRestIsOver() {
         beginWithoutBroker3();
         int epoch = now().leaderEpoch();
-        assertEquals(List.of(1, 2), asked());
+        assertEquals(List.of(1, 2), requested());
         report(new LogEnd(1, 0, 50), new LogEnd(2, 0, 100));
         reportOverdue(new LogEnd(1, 0, 50));
         assertFalse(now().hasLeader());
@@ -366,7 +366,7 @@ class EligibleReplicasTest {
         transcript.on(new ControllerEvent.LogsReported(early, Set.of(T0)));
 
         assertFalse(now().hasLeader());
-        assertEquals(List.of(1, 2), asked());
+        assertEquals(List.of(1, 2), requested());
     }
 
     @Test
@@ -383,7 +383,7 @@ class EligibleReplicasTest {
         begin(6, ALL.stream().map(id -> mark(id, STATE_ZXID + id)).toList());
 
         assertEquals("leader=-1 isr=[1, 2, 3] eligible=[] unverified=[1, 2, 3]", state());
-        assertEquals(ALL, asked());
+        assertEquals(ALL, requested());
         transcript.on(new ControllerEvent.ReplicaLeaderElection(Set.of(T0), false, Map.of()));
         assertFalse(now().hasLeader(), "a preferred election is no way around the comparison");
     }
@@ -609,7 +609,7 @@ class EligibleReplicasTest {
         begin();
         stop(3, 2, 1);
         startAfterRestore(3);
-        assertEquals(List.of(), asked());
+        assertEquals(List.of(), requested());
         startClean(2);
 
         // When

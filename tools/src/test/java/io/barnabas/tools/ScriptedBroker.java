@@ -24,22 +24,22 @@ import java.util.function.UnaryOperator;
 /** Answers the requests of each connection on a thread of its own, and closes the connection after a request without an answer. */
 public final class ScriptedBroker implements AutoCloseable {
     private final ServerSocket server;
-    private final Map<ApiKeys, UnaryOperator<ApiMessage>> answers = new ConcurrentHashMap<>();
+    private final Map<ApiKeys, UnaryOperator<ApiMessage>> responses = new ConcurrentHashMap<>();
 
-    public ScriptedBroker(Map<ApiKeys, ApiMessage> answers) throws IOException {
-        this(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), answers);
+    public ScriptedBroker(Map<ApiKeys, ApiMessage> responses) throws IOException {
+        this(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), responses);
     }
 
-    public ScriptedBroker(ServerSocket server, Map<ApiKeys, ApiMessage> answers) {
+    public ScriptedBroker(ServerSocket server, Map<ApiKeys, ApiMessage> responses) {
         this.server = server;
-        answers.forEach((api, answer) -> this.answers.put(api, request -> answer));
+        responses.forEach((api, answer) -> this.responses.put(api, request -> answer));
         List<ApiVersion> versions = List.of(ApiKeys.values()).stream()
                 .map(api -> new ApiVersion()
                         .setApiKey(api.id)
                         .setMinVersion(api.oldestVersion())
                         .setMaxVersion(api.latestVersion()))
                 .toList();
-        this.answers.put(ApiKeys.API_VERSIONS, request -> new ApiVersionsResponseData().setApiKeys(versions));
+        this.responses.put(ApiKeys.API_VERSIONS, request -> new ApiVersionsResponseData().setApiKeys(versions));
         listen();
     }
 
@@ -51,7 +51,7 @@ public final class ScriptedBroker implements AutoCloseable {
 
     /** Computes the answers of an API from now on. */
     public void serve(ApiKeys api, UnaryOperator<ApiMessage> handler) {
-        answers.put(api, handler);
+        responses.put(api, handler);
     }
 
     public int port() {
@@ -86,14 +86,15 @@ public final class ScriptedBroker implements AutoCloseable {
             RequestHeader header = RequestHeader.read(reader);
             ApiMessage request = ApiMessages.newRequest(header.api());
             request.read(reader, header.apiVersion());
-            ApiMessage answer = answers.getOrDefault(header.api(), any -> null).apply(request);
-            if (answer == null) {
+            ApiMessage response =
+                    responses.getOrDefault(header.api(), any -> null).apply(request);
+            if (response == null) {
                 return;
             }
             ByteBuf buffer = Unpooled.buffer();
             MessageWriter writer = new MessageWriter(buffer);
             header.toResponseHeader().write(writer);
-            answer.write(writer, header.apiVersion());
+            response.write(writer, header.apiVersion());
             out.writeInt(buffer.readableBytes());
             out.write(buffer.array(), 0, buffer.readableBytes());
         }

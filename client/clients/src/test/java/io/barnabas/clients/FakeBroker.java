@@ -51,7 +51,7 @@ public final class FakeBroker implements AutoCloseable {
     private final Map<ApiKeys, Function<ApiMessage, ApiMessage>> handlers = new ConcurrentHashMap<>();
     private final Map<ApiKeys, VersionRange> served = new EnumMap<>(ApiKeys.class);
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
-    private final List<ApiKeys> asked = new CopyOnWriteArrayList<>();
+    private final List<ApiKeys> requested = new CopyOnWriteArrayList<>();
     private final Set<ApiKeys> toGarble = ConcurrentHashMap.newKeySet();
 
     public FakeBroker() throws IOException {
@@ -121,8 +121,8 @@ public final class FakeBroker implements AutoCloseable {
     }
 
     /** Every request in the order of arrival. */
-    public List<ApiKeys> asked() {
-        return asked;
+    public List<ApiKeys> requested() {
+        return requested;
     }
 
     private synchronized ApiMessage versions() {
@@ -136,12 +136,12 @@ public final class FakeBroker implements AutoCloseable {
 
     /** Builds this broker's Metadata response. */
     public ApiMessage metadata(ApiMessage request) {
-        List<MetadataResponseTopic> answers = new ArrayList<>();
+        List<MetadataResponseTopic> responses = new ArrayList<>();
         List<MetadataRequestData.MetadataRequestTopic> wanted = ((MetadataRequestData) request).topics();
         if (wanted == null) {
-            cluster.topics.keySet().forEach(name -> answers.add(topicMetadata(name)));
+            cluster.topics.keySet().forEach(name -> responses.add(topicMetadata(name)));
         } else {
-            wanted.forEach(topic -> answers.add(topicMetadata(topic.name())));
+            wanted.forEach(topic -> responses.add(topicMetadata(topic.name())));
         }
         List<MetadataResponseBroker> brokers = new ArrayList<>();
         for (FakeBroker broker : cluster.brokers) {
@@ -150,7 +150,7 @@ public final class FakeBroker implements AutoCloseable {
                     .setHost("127.0.0.1")
                     .setPort(broker.server.getLocalPort()));
         }
-        return new MetadataResponseData().setBrokers(brokers).setControllerId(0).setTopics(answers);
+        return new MetadataResponseData().setBrokers(brokers).setControllerId(0).setTopics(responses);
     }
 
     private MetadataResponseTopic topicMetadata(String name) {
@@ -194,7 +194,7 @@ public final class FakeBroker implements AutoCloseable {
             while (true) {
                 byte[] frame = new byte[in.readInt()];
                 in.readFully(frame);
-                if (!answer(frame, out)) {
+                if (!respond(frame, out)) {
                     return;
                 }
             }
@@ -205,7 +205,7 @@ public final class FakeBroker implements AutoCloseable {
         }
     }
 
-    private boolean answer(byte[] frame, DataOutputStream out) throws IOException {
+    private boolean respond(byte[] frame, DataOutputStream out) throws IOException {
         MessageReader reader = new MessageReader(Unpooled.wrappedBuffer(frame));
         RequestHeader header = RequestHeader.read(reader);
         ApiKeys api = header.api();
@@ -216,7 +216,7 @@ public final class FakeBroker implements AutoCloseable {
             write(header, refusal, (short) 0, out);
             return true;
         }
-        asked.add(api);
+        requested.add(api);
         ApiMessage request = ApiMessages.newRequest(api);
         request.read(reader, version);
         ApiMessage response = handlers.get(api).apply(request);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class MetadataTest {
     private final Metadata metadata = new Metadata(300_000, new Backoff(100, 1_000), true, new ClientLogger(""));
 
-    private List<String> asked() {
+    private List<String> requested() {
         return ((MetadataRequestData) metadata.request((short) 9))
                 .topics().stream().map(MetadataRequestTopic::name).toList();
     }
@@ -26,13 +26,13 @@ class MetadataTest {
         metadata.onlyWhileUsed(used::contains);
         metadata.add("old");
         metadata.add("new");
-        List<String> before = asked();
+        List<String> before = requested();
 
         // When
         used.remove("old");
 
         // Then
         assertEquals(List.of("old", "new"), before);
-        assertEquals(List.of("new"), asked());
+        assertEquals(List.of("new"), requested());
     }
 }

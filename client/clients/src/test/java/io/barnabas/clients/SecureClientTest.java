@@ -169,7 +169,7 @@ class SecureClientTest {
 
         assertEquals(
                 List.of(ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE, ApiKeys.METADATA),
-                broker.asked());
+                broker.requested());
     }
 
     @Test
@@ -282,6 +282,6 @@ class SecureClientTest {
         expected.addAll(List.of(ApiKeys.METADATA, ApiKeys.METADATA));
         expected.addAll(login);
         expected.addAll(List.of(ApiKeys.METADATA, ApiKeys.METADATA));
-        assertEquals(expected, broker.asked());
+        assertEquals(expected, broker.requested());
     }
 }

@@ -61,9 +61,9 @@ final class BrokerRequests {
     }
 
     private void onStopReplicaResponse(
-            int brokerId, long epoch, StopReplicaRequestData request, StopReplicaResponseData answer) {
+            int brokerId, long epoch, StopReplicaRequestData request, StopReplicaResponseData response) {
         Map<TopicPartition, Errors> outcome = new TreeMap<>();
-        Errors whole = Errors.forCode(answer.errorCode());
+        Errors whole = Errors.forCode(response.errorCode());
         request.topicStates().forEach(topic -> topic.partitionStates().stream()
                 .filter(p -> p.deletePartition())
                 .forEach(p -> outcome.put(new TopicPartition(topic.topicName(), p.partitionIndex()), whole)));
@@ -71,7 +71,7 @@ final class BrokerRequests {
             request.topics().forEach(topic -> topic.partitionIndexes()
                     .forEach(p -> outcome.put(new TopicPartition(topic.name(), p), whole)));
         }
-        answer.partitionErrors()
+        response.partitionErrors()
                 .forEach(error -> outcome.computeIfPresent(
                         new TopicPartition(error.topicName(), error.partitionIndex()),
                         (partition, before) -> whole == Errors.NONE ? Errors.forCode(error.errorCode()) : whole));
@@ -84,11 +84,11 @@ final class BrokerRequests {
     /**
      * Submits an event if the response shows replicas in a failed log directory (KAFKA_STORAGE_ERROR), or ones that are online again.
      */
-    private void onLeaderAndIsrResponse(int brokerId, long epoch, LeaderAndIsrResponseData answer) {
+    private void onLeaderAndIsrResponse(int brokerId, long epoch, LeaderAndIsrResponseData response) {
         Set<TopicPartition> online = new TreeSet<>();
         Set<TopicPartition> offline = new TreeSet<>();
-        answer.partitionErrors().forEach(error -> sort(error, Optional.of(error.topicName()), online, offline));
-        answer.topics().forEach(topic -> {
+        response.partitionErrors().forEach(error -> sort(error, Optional.of(error.topicName()), online, offline));
+        response.topics().forEach(topic -> {
             Optional<String> name = name(topic.topicId());
             topic.partitionErrors().forEach(error -> sort(error, name, online, offline));
         });

@@ -55,11 +55,12 @@ final class ReassignmentMessages {
             AlterPartitionReassignmentsRequestData request, Map<TopicPartition, Optional<ApiException>> verdicts) {
         AlterPartitionReassignmentsResponseData response = new AlterPartitionReassignmentsResponseData();
         request.topics().forEach(topic -> {
-            ReassignableTopicResponse answers = new ReassignableTopicResponse().setName(topic.name());
+            ReassignableTopicResponse responses = new ReassignableTopicResponse().setName(topic.name());
             topic.partitions().forEach(partition -> {
                 Optional<ApiException> refusal =
                         requireNonNull(verdicts.get(new TopicPartition(topic.name(), partition.partitionIndex())));
-                answers.partitions()
+                responses
+                        .partitions()
                         .add(new ReassignablePartitionResponse()
                                 .setPartitionIndex(partition.partitionIndex())
                                 .setErrorCode(refusal.map(ApiException::error)
@@ -68,7 +69,7 @@ final class ReassignmentMessages {
                                 .setErrorMessage(
                                         refusal.map(ApiException::getMessage).orElse(null)));
             });
-            response.responses().add(answers);
+            response.responses().add(responses);
         });
         return response;
     }

@@ -62,9 +62,9 @@ abstract class ClusterCoordinationContract {
     static final BrokerStart CLEAN = new BrokerStart(1, List.of(), List.of());
 
     final RecordingBrokers brokers = new RecordingBrokers();
-    final Set<String> answering = ConcurrentHashMap.newKeySet();
+    final Set<String> responding = ConcurrentHashMap.newKeySet();
     final Set<String> refusing = ConcurrentHashMap.newKeySet();
-    final Set<String> answered = ConcurrentHashMap.newKeySet();
+    final Set<String> responded = ConcurrentHashMap.newKeySet();
     private final List<ClusterCoordination> started = new ArrayList<>();
 
     /** A client of the test's own tree. */
@@ -114,8 +114,8 @@ abstract class ClusterCoordinationContract {
     }
 
     private CompletableFuture<BrokerProbe.Finding> probe(EndPoint endPoint) {
-        if (answering.contains(endPoint.address())) {
-            answered.add(endPoint.address());
+        if (responding.contains(endPoint.address())) {
+            responded.add(endPoint.address());
             return CompletableFuture.completedFuture(BrokerProbe.Finding.RESPONDS);
         }
         BrokerProbe.Finding otherwise =
@@ -443,7 +443,7 @@ abstract class ClusterCoordinationContract {
         ClusterCoordination first = join(connect(), new NoRegistrationMemory());
         Controller controller = startBroker(first, 0);
         Await.until("elected", controller::isActive);
-        answering.addAll(Set.of("host0:9092", "host1:9093"));
+        responding.addAll(Set.of("host0:9092", "host1:9093"));
         ClusterCoordination second = join(connect(), new NoRegistrationMemory());
         startBroker(second, 1);
         List.of(first, second)
@@ -454,11 +454,11 @@ abstract class ClusterCoordinationContract {
         Await.until("1 leads", () -> Integer.valueOf(1).equals(brokers.leader(0, "t", 0)));
 
         // A broker that has never answered is not reported.
-        Await.until("1 has answered", () -> answered.contains("host1:9093"));
+        Await.until("1 has answered", () -> responded.contains("host1:9093"));
 
         // When: a leaving broker does not object, so only its session shows that it is alive.
         second.leave();
-        answering.remove("host1:9093");
+        responding.remove("host1:9093");
         refusing.add("host1:9093");
 
         // Then
@@ -480,7 +480,7 @@ abstract class ClusterCoordinationContract {
         // Given
         ClusterCoordination holder = join(connect(), new NoRegistrationMemory());
         Await.value(holder.registerBroker(broker(0), CLEAN));
-        answering.add("host0:9092");
+        responding.add("host0:9092");
         EndPoint elsewhere = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "otherhost", 9093);
         BrokerRegistration sameId =
                 new BrokerRegistration(0, List.of(elsewhere), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH);
@@ -530,7 +530,7 @@ abstract class ClusterCoordinationContract {
         Memory memory = new Memory();
         ClusterCoordination original = join(connect(), memory);
         Await.value(original.registerBroker(broker(0), CLEAN));
-        answering.add("host0:9092");
+        responding.add("host0:9092");
         EndPoint elsewhere = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "otherhost", 9093);
         BrokerRegistration copy =
                 new BrokerRegistration(0, List.of(elsewhere), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH);

@@ -78,7 +78,7 @@ final class RecordingBrokers implements BrokerChannel {
             throw error;
         }
         if (request instanceof OffsetForLeaderEpochRequestData query) {
-            Optional.ofNullable(logEnds.get(brokerId)).ifPresent(end -> onResponse.accept(answer(end, query)));
+            Optional.ofNullable(logEnds.get(brokerId)).ifPresent(end -> onResponse.accept(responseTo(end, query)));
             return;
         }
         synchronized (this) {
@@ -107,15 +107,15 @@ final class RecordingBrokers implements BrokerChannel {
             Map<TopicPartition, Integer> known = leaders.computeIfAbsent(brokerId, id -> new ConcurrentHashMap<>());
             leaderAndIsr.topicStates().forEach(topic -> topic.partitionStates()
                     .forEach(p -> known.put(new TopicPartition(topic.topicName(), p.partitionIndex()), p.leader())));
-            onResponse.accept(answer(brokerId, leaderAndIsr));
+            onResponse.accept(responseTo(brokerId, leaderAndIsr));
         } else if (request instanceof StopReplicaRequestData) {
             onResponse.accept(new StopReplicaResponseData());
         }
     }
 
-    private static OffsetForLeaderEpochResponseData answer(LogEnd end, OffsetForLeaderEpochRequestData query) {
-        OffsetForLeaderEpochResponseData answer = new OffsetForLeaderEpochResponseData();
-        query.topics().forEach(topic -> answer.topics()
+    private static OffsetForLeaderEpochResponseData responseTo(LogEnd end, OffsetForLeaderEpochRequestData query) {
+        OffsetForLeaderEpochResponseData response = new OffsetForLeaderEpochResponseData();
+        query.topics().forEach(topic -> response.topics()
                 .add(new OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult()
                         .setTopic(topic.topic())
                         .setPartitions(topic.partitions().stream()
@@ -124,12 +124,12 @@ final class RecordingBrokers implements BrokerChannel {
                                         .setLeaderEpoch(end.lastEpoch())
                                         .setEndOffset(end.endOffset()))
                                 .toList())));
-        return answer;
+        return response;
     }
 
     /** Reports errors for the replicas in a failed directory of that broker. */
-    private LeaderAndIsrResponseData answer(int brokerId, LeaderAndIsrRequestData request) {
-        LeaderAndIsrResponseData answer = new LeaderAndIsrResponseData();
+    private LeaderAndIsrResponseData responseTo(int brokerId, LeaderAndIsrRequestData request) {
+        LeaderAndIsrResponseData response = new LeaderAndIsrResponseData();
         request.topicStates().forEach(topic -> {
             LeaderAndIsrTopicError errors = new LeaderAndIsrTopicError().setTopicId(topic.topicId());
             topic.partitionStates().forEach(p -> {
@@ -140,9 +140,9 @@ final class RecordingBrokers implements BrokerChannel {
                                 .setPartitionIndex(p.partitionIndex())
                                 .setErrorCode((lost ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE).code()));
             });
-            answer.topics().add(errors);
+            response.topics().add(errors);
         });
-        return answer;
+        return response;
     }
 
     private static int epoch(ApiMessage request) {

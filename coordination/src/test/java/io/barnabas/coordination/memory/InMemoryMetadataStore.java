@@ -44,7 +44,7 @@ public final class InMemoryMetadataStore implements MetadataStore {
     private int requestsToLose;
 
     /** A request to the server. */
-    private record Operation<T>(CompletableFuture<T> answer, Supplier<T> work, String path, Kind kind) {
+    private record Operation<T>(CompletableFuture<T> response, Supplier<T> work, String path, Kind kind) {
         @Override
         public boolean equals(Object other) {
             return this == other;
@@ -77,7 +77,7 @@ public final class InMemoryMetadataStore implements MetadataStore {
         synchronized (this) {
             lost = disconnect();
         }
-        tell(SessionStateListener::onSuspended);
+        notifyOf(SessionStateListener::onSuspended);
         lost.forEach(this::fail);
     }
 
@@ -115,7 +115,7 @@ public final class InMemoryMetadataStore implements MetadataStore {
             news = drained(unseen);
             ready = drained(waiting);
         }
-        tell(SessionStateListener::onReconnected);
+        notifyOf(SessionStateListener::onReconnected);
         news.forEach(ways.toClient()::execute);
         ready.forEach(this::send);
         return true;
@@ -150,8 +150,8 @@ public final class InMemoryMetadataStore implements MetadataStore {
             suspended = false;
             ready = drained(waiting);
         }
-        tell(SessionStateListener::onLost);
-        tell(listener -> listener.onNewSession(newSessionId));
+        notifyOf(SessionStateListener::onLost);
+        notifyOf(listener -> listener.onNewSession(newSessionId));
         ready.forEach(this::send);
         return true;
     }
@@ -214,15 +214,15 @@ public final class InMemoryMetadataStore implements MetadataStore {
 
     @Override
     public CompletableFuture<List<WriteResult>> multi(List<Write> writes) {
-        CompletableFuture<List<WriteResult>> answer = new CompletableFuture<>();
+        CompletableFuture<List<WriteResult>> result = new CompletableFuture<>();
         if (writes.isEmpty()) {
-            answer.complete(List.of());
-            return answer;
+            result.complete(List.of());
+            return result;
         }
         boolean ephemeral = writes.stream().anyMatch(w -> w instanceof Write.Create create && create.ephemeral());
         Kind kind = ephemeral ? Kind.WRITE_OF_THE_SESSION : Kind.WRITE;
-        start(new Operation<>(answer, () -> write(writes), writes.get(0).path(), kind));
-        return answer;
+        start(new Operation<>(result, () -> write(writes), writes.get(0).path(), kind));
+        return result;
     }
 
     @Override
@@ -362,7 +362,7 @@ public final class InMemoryMetadataStore implements MetadataStore {
             }
         }
         if (refused) {
-            operation.answer().completeExceptionally(lost(operation));
+            operation.response().completeExceptionally(lost(operation));
         } else {
             send(operation);
         }
@@ -399,11 +399,11 @@ public final class InMemoryMetadataStore implements MetadataStore {
                 return;
             }
         }
-        outcome.accept(operation.answer());
+        outcome.accept(operation.response());
     }
 
     private void fail(Operation<?> operation) {
-        ways.atClient().execute(() -> operation.answer().completeExceptionally(lost(operation)));
+        ways.atClient().execute(() -> operation.response().completeExceptionally(lost(operation)));
     }
 
     private static MetadataStoreException lost(Operation<?> operation) {
@@ -414,7 +414,7 @@ public final class InMemoryMetadataStore implements MetadataStore {
         return watch == null ? null : new InMemoryMetadataServer.Watcher(this, watch);
     }
 
-    private void tell(Consumer<SessionStateListener> news) {
+    private void notifyOf(Consumer<SessionStateListener> news) {
         synchronized (this) {
             undelivered.add(news);
         }

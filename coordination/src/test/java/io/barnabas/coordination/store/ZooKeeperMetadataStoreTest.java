@@ -163,7 +163,7 @@ class ZooKeeperMetadataStoreTest extends MetadataStoreContract {
     @Test
     void shouldSayThatItIsNotZooKeeper() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
-            Thread server = new Thread(() -> answerLikeAWebServer(socket));
+            Thread server = new Thread(() -> respondLikeAWebServer(socket));
             server.setDaemon(true);
             server.start();
 
@@ -173,7 +173,7 @@ class ZooKeeperMetadataStoreTest extends MetadataStoreContract {
         }
     }
 
-    private static void answerLikeAWebServer(ServerSocket socket) {
+    private static void respondLikeAWebServer(ServerSocket socket) {
         while (!socket.isClosed()) {
             try (var accepted = socket.accept()) {
                 accepted.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(UTF_8));

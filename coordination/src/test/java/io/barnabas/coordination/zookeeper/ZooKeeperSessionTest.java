@@ -32,7 +32,7 @@ class ZooKeeperSessionTest {
     private static final int LONG_TIMEOUT_MS = 60_000;
     private static final long SESSION = 7;
 
-    private final SessionEvents told = new SessionEvents();
+    private final SessionEvents notified = new SessionEvents();
     private final List<Long> resumed = Collections.synchronizedList(new ArrayList<>());
     private final AtomicInteger closedSockets = new AtomicInteger();
     private final Metrics metrics = new Metrics();
@@ -102,7 +102,7 @@ class ZooKeeperSessionTest {
                 new DefaultACLProvider(),
                 true,
                 new SessionMetrics(metrics));
-        session.addListener(told);
+        session.addListener(notified);
         return session.start();
     }
 
@@ -141,10 +141,10 @@ class ZooKeeperSessionTest {
 
         // Then
         Await.until("a new connection", () -> closedSockets.get() == 1);
-        assertEquals(List.of("suspended"), told.seen());
+        assertEquals(List.of("suspended"), notified.seen());
         assertEquals(List.of(0L), resumed);
         send(KeeperState.SaslAuthenticated);
-        assertEquals(List.of("suspended", "reconnected"), told.seen());
+        assertEquals(List.of("suspended", "reconnected"), notified.seen());
         assertEquals(
                 "2 SyncConnects, 2 SaslAuthentications, 1 Disconnects, 1 AuthFailures, 0 Expires",
                 Stream.of("SyncConnects", "SaslAuthentications", "Disconnects", "AuthFailures", "Expires")
@@ -165,12 +165,12 @@ class ZooKeeperSessionTest {
 
         // When
         send(KeeperState.AuthFailed);
-        assertEquals(List.of("suspended"), told.seen());
+        assertEquals(List.of("suspended"), notified.seen());
         Await.until("a client that resumes, a second later", () -> resumed.equals(List.of(0L, SESSION)));
         send(KeeperState.AuthFailed);
 
         // Then
-        assertEquals(List.of("suspended", "lost"), told.seen());
+        assertEquals(List.of("suspended", "lost"), notified.seen());
         Await.until("a third client", () -> resumed.size() == 3);
         assertEquals(0, resumed.get(2));
     }
@@ -186,9 +186,9 @@ class ZooKeeperSessionTest {
         first.process(new WatchedEvent(EventType.None, KeeperState.SaslAuthenticated, null));
 
         // Then: the late event of the replaced client is ignored.
-        assertEquals(List.of("suspended"), told.seen());
+        assertEquals(List.of("suspended"), notified.seen());
         send(KeeperState.Expired);
-        assertEquals(List.of("suspended", "lost"), told.seen());
+        assertEquals(List.of("suspended", "lost"), notified.seen());
         assertEquals(List.of(0L, SESSION, 0L), resumed);
     }
 

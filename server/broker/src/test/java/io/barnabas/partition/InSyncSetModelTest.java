@@ -33,7 +33,7 @@ class InSyncSetModelTest {
         private int leaderEpoch = 3;
         private int partitionEpoch = 7;
         private IsrProposal proposal;
-        private LeaderAndIsr answer;
+        private LeaderAndIsr response;
         private boolean refused;
         private long highWatermark;
         private final StringBuilder trace = new StringBuilder();
@@ -54,7 +54,7 @@ class InSyncSetModelTest {
                 case 5, 6 -> deliverFetch();
                 case 7 -> tick();
                 case 8 -> decide();
-                case 9 -> deliverAnswer();
+                case 9 -> deliverResponse();
                 case 10 -> retell();
                 default -> changeTheWorld();
             }
@@ -99,14 +99,14 @@ class InSyncSetModelTest {
             if (made != null) {
                 note("propose " + made);
                 proposal = made;
-                answer = null;
+                response = null;
                 refused = false;
             }
         }
 
         /** The controller acts on the proposal that has reached it last, if it still fits. */
         private void decide() {
-            if (proposal == null || answer != null || refused) {
+            if (proposal == null || response != null || refused) {
                 return;
             }
             if (random.nextInt(4) == 0) {
@@ -114,23 +114,23 @@ class InSyncSetModelTest {
             } else if (proposal.leaderEpoch() == leaderEpoch && proposal.partitionEpoch() == partitionEpoch) {
                 trueIsr = proposal.isr();
                 partitionEpoch++;
-                answer = new LeaderAndIsr(0, leaderEpoch, trueIsr, LeaderAndIsr.RECOVERED, partitionEpoch);
+                response = new LeaderAndIsr(0, leaderEpoch, trueIsr, LeaderAndIsr.RECOVERED, partitionEpoch);
             }
-            note("decide " + answer + " refused " + refused);
+            note("decide " + response + " refused " + refused);
         }
 
-        private void deliverAnswer() {
-            if (answer != null) {
+        private void deliverResponse() {
+            if (response != null) {
                 note("confirm");
-                partition.inSyncSet().onConfirmed(proposal, answer);
+                partition.inSyncSet().onConfirmed(proposal, response);
             } else if (refused) {
                 note("refuse");
                 partition.inSyncSet().onRefused(proposal);
             }
-            boolean answered = answer != null || refused;
+            boolean answered = response != null || refused;
             if (answered && random.nextBoolean()) {
                 proposal = null;
-                answer = null;
+                response = null;
                 refused = false;
             }
         }
@@ -138,7 +138,7 @@ class InSyncSetModelTest {
         /** Repeats the LeaderAndIsr state, as a new controller or a late request does. */
         private void retell() {
             note("retell");
-            if (answer == null || random.nextBoolean()) {
+            if (response == null || random.nextBoolean()) {
                 lead();
             }
         }

@@ -36,7 +36,7 @@ class HttpServerTest {
 
     private final List<Socket> clients = new ArrayList<>();
     private final CompletableFuture<Consumer<Response>> lateReply = new CompletableFuture<>();
-    private final HttpServer server = new HttpServer(this::answer, null, LIMITS);
+    private final HttpServer server = new HttpServer(this::respond, null, LIMITS);
     private int port;
 
     @BeforeEach
@@ -52,7 +52,7 @@ class HttpServerTest {
         server.close();
     }
 
-    private void answer(Request request, Consumer<Response> reply) {
+    private void respond(Request request, Consumer<Response> reply) {
         if (request.path().equals("/long")) {
             int[] left = {LONG_RESPONSE_PARTS};
             reply.accept(new Response(200, "text/plain", Map.of(), out -> {
@@ -302,7 +302,7 @@ class HttpServerTest {
 
     @Test
     void shouldNameTheAddressThatIsTaken() {
-        HttpServer other = new HttpServer(this::answer, null, LIMITS);
+        HttpServer other = new HttpServer(this::respond, null, LIMITS);
         try {
             IOException failure = assertThrows(IOException.class, () -> other.bind(HOST, port));
             assertTrue(failure.getMessage().contains("port " + port + " of " + HOST), failure.getMessage());

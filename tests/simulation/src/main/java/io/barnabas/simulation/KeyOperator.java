@@ -24,8 +24,8 @@ final class KeyOperator {
     private final EventQueue queue;
     private final SimDataOfficer officer;
     private final List<SimMasterKey> keys = new ArrayList<>();
-    private final Set<Integer> toAsk = new HashSet<>();
-    private final Set<Integer> asking = new HashSet<>();
+    private final Set<Integer> toQuery = new HashSet<>();
+    private final Set<Integer> querying = new HashSet<>();
     /** By broker, the last life that may still get a request which it has not answered. */
     private final Map<Integer, Integer> doubtedLives = new HashMap<>();
 
@@ -48,24 +48,24 @@ final class KeyOperator {
 
     /** Runs the rotation until all brokers have finished it. */
     void rewrap() {
-        brokers.forEach(broker -> toAsk.add(broker.id()));
-        brokers.forEach(this::askIfNeeded);
+        brokers.forEach(broker -> toQuery.add(broker.id()));
+        brokers.forEach(this::queryIfNeeded);
     }
 
     private void lookLater() {
         queue.afterMs(LOOK_MS, "status of the keys", () -> {
-            brokers.forEach(this::askIfNeeded);
+            brokers.forEach(this::queryIfNeeded);
             lookLater();
         });
     }
 
-    private void askIfNeeded(SimBroker broker) {
+    private void queryIfNeeded(SimBroker broker) {
         int id = broker.id();
         SimMasterKey key = keys.get(id);
-        if ((toAsk.contains(id) || EncryptionRules.needsOtherThan(broker, key.newest()))
+        if ((toQuery.contains(id) || EncryptionRules.needsOtherThan(broker, key.newest()))
                 && key.mistake().isEmpty()
-                && asking.add(id)) {
-            toAsk.remove(id);
+                && querying.add(id)) {
+            toQuery.remove(id);
             officer.rewrap(id, succeeded -> onEnd(id, succeeded), () -> {
                 doubtedLives.put(id, broker.lives());
                 onEnd(id, false);
@@ -74,9 +74,9 @@ final class KeyOperator {
     }
 
     private void onEnd(int broker, boolean succeeded) {
-        asking.remove(broker);
+        querying.remove(broker);
         if (!succeeded) {
-            toAsk.add(broker);
+            toQuery.add(broker);
         }
     }
 
@@ -84,7 +84,7 @@ final class KeyOperator {
     boolean make(Mistake mistake, SimBroker broker, long durationMs) {
         SimMasterKey key = keys.get(broker.id());
         if (key.mistake().isPresent()
-                || asking.contains(broker.id())
+                || querying.contains(broker.id())
                 || doubtedLives.getOrDefault(broker.id(), 0) == broker.lives()) {
             return false;
         }

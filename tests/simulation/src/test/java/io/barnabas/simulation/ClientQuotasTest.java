@@ -311,14 +311,14 @@ class ClientQuotasTest {
     /** No client exceeds its quota by more than a part of the window over which the brokers count. */
     private void expectRates(List<SimLoad> loads, int rate, String what) {
         double[] used = loads.stream().mapToDouble(SimLoad::usedBytes).toArray();
-        long[] answered = loads.stream().mapToLong(SimLoad::answered).toArray();
+        long[] answered = loads.stream().mapToLong(SimLoad::responded).toArray();
         long[] lost = loads.stream().mapToLong(SimLoad::lost).toArray();
         cluster.run(SECONDS * 1_000);
         for (int i = 0; i < used.length; i++) {
             SimLoad load = loads.get(i);
             String which = what + ", " + load;
             if (load.kind() == Kind.FIND_COORDINATOR) {
-                double percent = (load.answered() - answered[i]) * ServerEnd.WORK_NS * 100.0 / 1e9 / SECONDS;
+                double percent = (load.responded() - answered[i]) * ServerEnd.WORK_NS * 100.0 / 1e9 / SECONDS;
                 expectNear(PERCENT, percent, which);
             } else {
                 expectNear(rate, (load.usedBytes() - used[i]) / SECONDS, which);

@@ -87,10 +87,10 @@ final class ReplicaVerifier {
         readers.forEach(reader -> answers.put(reader, threads.submit(() -> reader.read(offsets))));
         Map<TopicPartition, Map<Integer, PartitionData>> replicas = new HashMap<>();
         boolean failed = false;
-        for (Map.Entry<ReplicaReader, Future<Map<TopicPartition, PartitionData>>> answer : answers.entrySet()) {
-            int broker = answer.getKey().broker().id();
+        for (Map.Entry<ReplicaReader, Future<Map<TopicPartition, PartitionData>>> response : answers.entrySet()) {
+            int broker = response.getKey().broker().id();
             try {
-                answer.getValue().get().forEach((partition, data) -> replicas.computeIfAbsent(
+                response.getValue().get().forEach((partition, data) -> replicas.computeIfAbsent(
                                 partition, each -> new HashMap<>())
                         .put(broker, data));
             } catch (ExecutionException e) {

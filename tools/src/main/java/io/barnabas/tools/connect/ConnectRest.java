@@ -58,29 +58,29 @@ final class ConnectRest {
      * @param body an object that becomes JSON, or null
      */
     Response send(String method, String path, Object body) throws IOException {
-        Response answer = sendOnce(method, path, body);
-        for (int i = 1; i < ATTEMPTS && answer.status() == HttpURLConnection.HTTP_CONFLICT; i++) {
+        Response response = sendOnce(method, path, body);
+        for (int i = 1; i < ATTEMPTS && response.status() == HttpURLConnection.HTTP_CONFLICT; i++) {
             LockSupport.parkNanos(BACKOFF_NANOS);
-            answer = sendOnce(method, path, body);
+            response = sendOnce(method, path, body);
         }
-        return answer;
+        return response;
     }
 
     /** The JSON of a successful answer. */
     JsonNode get(String path) throws IOException {
-        Response answer = send("GET", path, null);
-        if (!answer.isSuccess()) {
-            throw new TerseException(answer.message());
+        Response response = send("GET", path, null);
+        if (!response.isSuccess()) {
+            throw new TerseException(response.message());
         }
-        return answer.body();
+        return response.body();
     }
 
     private Response sendOnce(String method, String path, Object body) throws IOException {
         URL url = address.resolve(path).toURL();
-        RestClient.Response answer = body == null
+        RestClient.Response response = body == null
                 ? CLIENT.send(method, url, null, Map.of(), null)
                 : CLIENT.send(
                         method, url, null, Map.of("Content-Type", "application/json"), JSON.writeValueAsBytes(body));
-        return new Response(answer.status(), JSON.readTree(answer.body()));
+        return new Response(response.status(), JSON.readTree(response.body()));
     }
 }

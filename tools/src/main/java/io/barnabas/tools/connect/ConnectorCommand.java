@@ -117,11 +117,11 @@ public final class ConnectorCommand extends BaseCommand {
         settings.put("name", connector);
         out.println("Loading " + connector);
         String path = ConnectRest.connectorPath(connector);
-        Response answer = rest.send("PUT", path + "/config", settings);
-        if (!answer.isSuccess()) {
-            throw new TerseException(connector + " was not loaded: " + answer.message());
+        Response response = rest.send("PUT", path + "/config", settings);
+        if (!response.isSuccess()) {
+            throw new TerseException(connector + " was not loaded: " + response.message());
         }
-        if (answer.status() != HttpURLConnection.HTTP_CREATED) {
+        if (response.status() != HttpURLConnection.HTTP_CREATED) {
             // New settings alone do not restart what has failed.
             rest.send("POST", path + "/restart?includeTasks=true&onlyFailed=true", null);
         }
@@ -132,20 +132,20 @@ public final class ConnectorCommand extends BaseCommand {
     private JsonNode awaitStart(String path) throws IOException {
         long deadline = System.nanoTime() + START_LIMIT_NANOS;
         while (true) {
-            Response answer = rest.send("GET", path, null);
-            String state = state(answer.body());
-            boolean hasTasks = !answer.body().path("tasks").isEmpty();
+            Response response = rest.send("GET", path, null);
+            String state = state(response.body());
+            boolean hasTasks = !response.body().path("tasks").isEmpty();
             if (state.equals(FAILED) || state.equals(RUNNING) && hasTasks || System.nanoTime() > deadline) {
-                return answer.body();
+                return response.body();
             }
             LockSupport.parkNanos(BACKOFF_NANOS);
         }
     }
 
     private int unload(String connector) throws IOException {
-        Response answer = rest.send("DELETE", ConnectRest.connectorPath(connector), null);
-        if (!answer.isSuccess()) {
-            throw new TerseException(answer.message());
+        Response response = rest.send("DELETE", ConnectRest.connectorPath(connector), null);
+        if (!response.isSuccess()) {
+            throw new TerseException(response.message());
         }
         out.println(connector + " is [REMOVED]");
         return SUCCESS;

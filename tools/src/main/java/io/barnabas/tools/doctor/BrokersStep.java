@@ -39,18 +39,18 @@ final class BrokersStep implements Step {
 
     @Override
     public Finding examine(Examination examination) {
-        SortedMap<Integer, DescribeProblemsResponseData> answers = new TreeMap<>();
+        SortedMap<Integer, DescribeProblemsResponseData> responses = new TreeMap<>();
         List<String> lines = new ArrayList<>();
         for (MetadataResponseBroker broker : examination.metadata().brokers()) {
             try (DirectConnection connection = examination.connect(broker)) {
-                DescribeProblemsResponseData answer = connection.sendRequest(
+                DescribeProblemsResponseData response = connection.sendRequest(
                         ApiKeys.DESCRIBE_PROBLEMS,
                         new DescribeProblemsRequestData(),
                         new DescribeProblemsResponseData());
-                if (answer.errorCode() == Errors.CLUSTER_AUTHORIZATION_FAILED.code()) {
+                if (response.errorCode() == Errors.CLUSTER_AUTHORIZATION_FAILED.code()) {
                     return Finding.skipped("not looked at: it needs the permission Describe on the cluster");
                 }
-                answers.put(broker.nodeId(), answer);
+                responses.put(broker.nodeId(), response);
             } catch (IOException | SchemaException | ApiException e) {
                 // Apache's brokers do not have the API.
                 if (!(e instanceof ApiException refusal && refusal.error() == Errors.UNSUPPORTED_VERSION)) {
@@ -61,10 +61,10 @@ final class BrokersStep implements Step {
                 break;
             }
         }
-        if (answers.isEmpty() && lines.isEmpty()) {
+        if (responses.isEmpty() && lines.isEmpty()) {
             return Finding.skipped("not looked at: Apache Kafka's brokers do not report their problems");
         }
-        List<ReportedProblem> problems = ReportedProblem.of(answers);
+        List<ReportedProblem> problems = ReportedProblem.of(responses);
         String connection =
                 examination.speaking() + (commandConfig == null ? "" : " --command-config " + commandConfig);
         for (ReportedProblem problem : problems) {
@@ -72,7 +72,7 @@ final class BrokersStep implements Step {
             problem.lines(topic -> true).forEach(line -> lines.add(INDENT + line));
             problem.commands(connection).forEach(command -> lines.add(INDENT + INDENT + command));
         }
-        String text = MetadataStep.counted(answers.size(), "broker") + " reported "
+        String text = MetadataStep.counted(responses.size(), "broker") + " reported "
                 + MetadataStep.counted(problems.size(), "problem");
         if (problems.stream().anyMatch(ReportedProblem::isOutage)) {
             return new Finding(Verdict.FAIL, text + ", and reads or writes fail", lines);

@@ -34,8 +34,9 @@ final class TopicStep implements Step {
                 .setAllowAutoTopicCreation(false);
         try (DirectConnection connection =
                 examination.connect(server, examination.addresses().get(server))) {
-            MetadataResponseData answer = connection.sendRequest(ApiKeys.METADATA, request, new MetadataResponseData());
-            return judge(Errors.forCode(answer.topics().get(0).errorCode()), server, examination);
+            MetadataResponseData response =
+                    connection.sendRequest(ApiKeys.METADATA, request, new MetadataResponseData());
+            return judge(Errors.forCode(response.topics().get(0).errorCode()), server, examination);
         } catch (IOException | SchemaException | ApiException e) {
             return Finding.fail(
                     server + " did not answer a question about the topic: " + e.getMessage(),

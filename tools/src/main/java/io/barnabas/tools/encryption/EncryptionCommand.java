@@ -209,13 +209,13 @@ public final class EncryptionCommand extends AdminTool {
         Map<Integer, String> failures = new TreeMap<>();
         for (int broker : asked.keySet()) {
             try {
-                RewrapKeysResponseData answer = asked.get(broker).get();
-                newest.put(broker, answer.masterKey());
-                out.println("Broker " + broker + " wraps its keys with " + answer.masterKey() + ".");
-                if (answer.oldKeyProblem() != null) {
+                RewrapKeysResponseData response = asked.get(broker).get();
+                newest.put(broker, response.masterKey());
+                out.println("Broker " + broker + " wraps its keys with " + response.masterKey() + ".");
+                if (response.oldKeyProblem() != null) {
                     err.println("Warning: broker " + broker + " has lost its previous master key, and needs the new one"
                             + " from now on. If it has a wrong key file, do not restart it: restore the right one, and"
-                            + " run --rotate again. " + answer.oldKeyProblem());
+                            + " run --rotate again. " + response.oldKeyProblem());
                 }
             } catch (ExecutionException e) {
                 failures.put(broker, e.getCause().getMessage());

@@ -92,10 +92,10 @@ record Survey(List<Broker> brokers, List<Replica> replicas) {
         return new Survey(List.copyOf(brokers.values()), List.copyOf(replicas));
     }
 
-    private static Broker broker(int id, CompletableFuture<DescribeEncryptionResponseData> answer)
+    private static Broker broker(int id, CompletableFuture<DescribeEncryptionResponseData> response)
             throws ExecutionException, InterruptedException {
         try {
-            return new Broker(id, Kind.BARNABAS, answer.get());
+            return new Broker(id, Kind.BARNABAS, response.get());
         } catch (ExecutionException e) {
             Errors error = ((ApiException) e.getCause()).error();
             if (error != Errors.UNSUPPORTED_VERSION && !error.retriable()) {

@@ -60,7 +60,7 @@ final class UsersBroker implements AutoCloseable {
                 DataInputStream in = new DataInputStream(socket.getInputStream());
                 DataOutputStream out = new DataOutputStream(socket.getOutputStream());
                 for (int size = in.readInt(); ; size = in.readInt()) {
-                    answer(in.readNBytes(size), out);
+                    respond(in.readNBytes(size), out);
                 }
             } catch (IOException e) {
                 // The client or the test has finished.
@@ -68,7 +68,7 @@ final class UsersBroker implements AutoCloseable {
         }
     }
 
-    private void answer(byte[] frame, DataOutputStream out) throws IOException {
+    private void respond(byte[] frame, DataOutputStream out) throws IOException {
         MessageReader reader = new MessageReader(Unpooled.wrappedBuffer(frame));
         RequestHeader header = RequestHeader.read(reader);
         ApiMessage request = ApiMessages.newRequest(header.api());
@@ -76,13 +76,13 @@ final class UsersBroker implements AutoCloseable {
         ByteBuf buffer = Unpooled.buffer();
         MessageWriter writer = new MessageWriter(buffer);
         header.toResponseHeader().write(writer);
-        answer(header.api(), request).write(writer, header.apiVersion());
+        respond(header.api(), request).write(writer, header.apiVersion());
         out.writeInt(buffer.readableBytes());
         out.write(buffer.array(), buffer.arrayOffset(), buffer.readableBytes());
         out.flush();
     }
 
-    private ApiMessage answer(ApiKeys api, ApiMessage request) {
+    private ApiMessage respond(ApiKeys api, ApiMessage request) {
         return switch (api) {
             case API_VERSIONS -> versions();
             case METADATA ->

@@ -32,7 +32,7 @@ class ConnectorCommandTest {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    private final Deque<String> answers = new ArrayDeque<>();
+    private final Deque<String> responses = new ArrayDeque<>();
     private final List<String> requests = new ArrayList<>();
     private HttpServer worker;
 
@@ -43,7 +43,7 @@ class ConnectorCommandTest {
             byte[] body = exchange.getRequestBody().readAllBytes();
             requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI()
                     + (body.length == 0 ? "" : " " + new String(body, StandardCharsets.UTF_8)));
-            String[] answer = answers.remove().split(" ", 2);
+            String[] answer = responses.remove().split(" ", 2);
             byte[] json = answer[1].getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(Integer.parseInt(answer[0]), json.length == 0 ? -1 : json.length);
             exchange.getResponseBody().write(json);
@@ -61,7 +61,7 @@ class ConnectorCommandTest {
     void shouldLoadAConnectorUnderTheGivenNameAndWaitForItsTasks() throws IOException {
         // Given: the first request meets a worker that is still busy, and the tasks start a moment after the connector
         Path file = Files.writeString(folder.resolve("c.properties"), "name=other\nconnector.class=Source\n");
-        answers.addAll(List.of(
+        responses.addAll(List.of(
                 "409 {\"message\":\"rebalance\"}",
                 "201 {}",
                 "404 {\"message\":\"No status found\"}",
@@ -83,7 +83,7 @@ class ConnectorCommandTest {
     @Test
     void shouldRestartWhatHadFailedWhenAConnectorGetsNewSettings() throws IOException {
         Path file = Files.writeString(folder.resolve("c.properties"), "connector.class=Source\n");
-        answers.addAll(List.of("200 {}", "202 {}", "200 " + RUNS));
+        responses.addAll(List.of("200 {}", "202 {}", "200 " + RUNS));
 
         assertTrue(run("load", "source", file.toString()));
 
@@ -95,7 +95,7 @@ class ConnectorCommandTest {
         Path file = Files.writeString(folder.resolve("c.properties"), "connector.class=Source\n");
         String trace = "ConnectException: Tolerance\\n\\tat A.b\\nCaused by: IOException: no table\\n\\tat C.d";
         String task = "{\"state\":\"FAILED\",\"trace\":\"" + trace + "\"}";
-        answers.addAll(List.of("201 {}", "200 {\"connector\":{\"state\":\"RUNNING\"},\"tasks\":[" + task + "]}"));
+        responses.addAll(List.of("201 {}", "200 {\"connector\":{\"state\":\"RUNNING\"},\"tasks\":[" + task + "]}"));
 
         assertFalse(run("load", "source", file.toString()));
 
@@ -107,7 +107,7 @@ class ConnectorCommandTest {
     void shouldNameTheConnectorsThatExistInsteadOfAnUnknownOne() throws IOException {
         Path file = Files.writeString(folder.resolve("c.properties"), "connector.class=Nope\n");
         String plugin = "PluginDesc{klass=class a.B, name='a.B', location='x'}";
-        answers.add("400 {\"message\":\"available connectors are: " + plugin + "\"}");
+        responses.add("400 {\"message\":\"available connectors are: " + plugin + "\"}");
 
         assertFalse(run("load", "source", file.toString()));
 

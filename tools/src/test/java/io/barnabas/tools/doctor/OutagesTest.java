@@ -50,7 +50,7 @@ class OutagesTest {
                 .setResults(List.of(new DescribeConfigsResult()
                         .setResourceName(InternalTopics.GROUP_METADATA)
                         .setConfigs(List.of(new DescribeConfigsResourceResult().setValue("2"))))));
-        broker.serve(ApiKeys.LIST_OFFSETS, request -> answer(Errors.NONE));
+        broker.serve(ApiKeys.LIST_OFFSETS, request -> responseTo(Errors.NONE));
         broker.serve(ApiKeys.DESCRIBE_PROBLEMS, request -> problems);
     }
 
@@ -70,7 +70,7 @@ class OutagesTest {
         return new MetadataResponseTopic().setName(name).setPartitions(List.of(partition));
     }
 
-    private static ListOffsetsResponseData answer(Errors error) {
+    private static ListOffsetsResponseData responseTo(Errors error) {
         return new ListOffsetsResponseData()
                 .setTopics(List.of(new ListOffsetsTopicResponse()
                         .setName("t")
@@ -95,7 +95,7 @@ class OutagesTest {
 
     @Test
     void shouldFailIfALeaderAnswersWithAnError() {
-        broker.serve(ApiKeys.LIST_OFFSETS, request -> answer(Errors.NOT_LEADER_OR_FOLLOWER));
+        broker.serve(ApiKeys.LIST_OFFSETS, request -> responseTo(Errors.NOT_LEADER_OR_FOLLOWER));
 
         assertDoctor(1, "Broker 1 does not serve 1 partition (t-0). It answers NOT_LEADER_OR_FOLLOWER");
     }
@@ -109,7 +109,7 @@ class OutagesTest {
 
     @Test
     void shouldNotTakeAMissingPermissionForAnOutage() {
-        broker.serve(ApiKeys.LIST_OFFSETS, request -> answer(Errors.TOPIC_AUTHORIZATION_FAILED));
+        broker.serve(ApiKeys.LIST_OFFSETS, request -> responseTo(Errors.TOPIC_AUTHORIZATION_FAILED));
         problems.setErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED.code());
 
         assertDoctor(0, "All checks passed");
@@ -139,7 +139,7 @@ class OutagesTest {
         broker.serve(ApiKeys.LIST_OFFSETS, request -> {
             boolean outdated = own.leaderEpoch() < 1;
             own.setLeaderEpoch(1);
-            return answer(outdated ? Errors.FENCED_LEADER_EPOCH : Errors.NONE);
+            return responseTo(outdated ? Errors.FENCED_LEADER_EPOCH : Errors.NONE);
         });
 
         assertDoctor(0, "All checks passed");

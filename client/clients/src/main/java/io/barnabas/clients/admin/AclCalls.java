@@ -1,6 +1,6 @@
 package io.barnabas.clients.admin;
 
-import io.barnabas.clients.admin.AdminCall.Question;
+import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AclBinding;
 import io.barnabas.common.acl.AclBindingFilter;
@@ -45,7 +45,7 @@ final class AclCalls {
         submit.accept(new AdminCall(
                 "describeAcls",
                 Target.ANY,
-                new Question(
+                new RequestSpec(
                         ApiKeys.DESCRIBE_ACLS,
                         version -> new DescribeAclsRequestData()
                                 .setResourceTypeFilter(
@@ -116,7 +116,7 @@ final class AclCalls {
         submit.accept(new AdminCall(
                 "createAcls",
                 Target.ANY,
-                new Question(ApiKeys.CREATE_ACLS, version -> request, CreateAclsResponseData::new),
+                new RequestSpec(ApiKeys.CREATE_ACLS, version -> request, CreateAclsResponseData::new),
                 response -> {
                     List<AclCreationResult> results = ((CreateAclsResponseData) response).results();
                     for (int i = 0; i < asked.size() && i < results.size(); i++) {
@@ -145,7 +145,7 @@ final class AclCalls {
         submit.accept(new AdminCall(
                 "deleteAcls",
                 Target.ANY,
-                new Question(ApiKeys.DELETE_ACLS, version -> deletion(asked, version), DeleteAclsResponseData::new),
+                new RequestSpec(ApiKeys.DELETE_ACLS, version -> deletion(asked, version), DeleteAclsResponseData::new),
                 response -> {
                     List<DeleteAclsFilterResult> results = ((DeleteAclsResponseData) response).filterResults();
                     for (int i = 0; i < asked.size() && i < results.size(); i++) {

@@ -18,17 +18,17 @@ final class AdminCall {
      * @param response makes an empty response
      * @param versions in which it can be asked
      */
-    record Question(
+    record RequestSpec(
             ApiKeys api, ClientRequest.Body body, Supplier<? extends ApiMessage> response, VersionRange versions) {
 
-        Question(ApiKeys api, ClientRequest.Body body, Supplier<? extends ApiMessage> response) {
+        RequestSpec(ApiKeys api, ClientRequest.Body body, Supplier<? extends ApiMessage> response) {
             this(api, body, response, VersionRange.of(api));
         }
     }
 
     private final String name;
     private final Target target;
-    private final Question request;
+    private final RequestSpec request;
     private final Consumer<ApiMessage> onResponse;
     private final Consumer<ApiException> onFailure;
     private int tries;
@@ -47,7 +47,7 @@ final class AdminCall {
     AdminCall(
             String name,
             Target target,
-            Question request,
+            RequestSpec request,
             Consumer<ApiMessage> onResponse,
             Consumer<ApiException> onFailure) {
         this.name = name;
@@ -132,7 +132,7 @@ final class AdminCall {
         return target;
     }
 
-    Question request() {
+    RequestSpec request() {
         return request;
     }
 

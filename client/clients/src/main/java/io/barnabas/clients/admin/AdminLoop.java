@@ -169,13 +169,13 @@ final class AdminLoop implements Runnable {
     private void send(AdminCall call, Node node) {
         call.countTry();
         long timeoutMs = Math.min(requestTimeoutMs, Math.max(1, call.deadlineMs() - client.nowMs()));
-        AdminCall.Question question = call.request();
+        AdminCall.RequestSpec request = call.request();
         client.send(new ClientRequest(
                 node.id(),
-                question.api(),
-                question.body(),
-                question.response(),
-                question.versions(),
+                request.api(),
+                request.body(),
+                request.response(),
+                request.versions(),
                 timeoutMs,
                 response -> onResponse(call, response)));
     }

@@ -1,7 +1,7 @@
 package io.barnabas.clients.admin;
 
 import io.barnabas.clients.Negotiation;
-import io.barnabas.clients.admin.AdminCall.Question;
+import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.ApiVersionsResponseData;
@@ -49,7 +49,7 @@ final class BrokerCalls {
         return new AdminCall(
                 name,
                 new Target.Broker(broker),
-                new Question(ApiKeys.DESCRIBE_LOG_DIRS, version -> request, DescribeLogDirsResponseData::new),
+                new RequestSpec(ApiKeys.DESCRIBE_LOG_DIRS, version -> request, DescribeLogDirsResponseData::new),
                 response -> futures.complete(broker, descriptions((DescribeLogDirsResponseData) response)),
                 failure -> futures.fail(broker, failure));
     }
@@ -142,7 +142,7 @@ final class BrokerCalls {
         submit.accept(new AdminCall(
                 "unregisterBroker",
                 Target.ANY,
-                new Question(ApiKeys.UNREGISTER_BROKER, version -> request, UnregisterBrokerResponseData::new),
+                new RequestSpec(ApiKeys.UNREGISTER_BROKER, version -> request, UnregisterBrokerResponseData::new),
                 response -> {
                     UnregisterBrokerResponseData answer = (UnregisterBrokerResponseData) response;
                     Errors error = Errors.forCode(answer.errorCode());
@@ -182,8 +182,8 @@ final class BrokerCalls {
         return future;
     }
 
-    private static Question versionsRequest() {
-        return new Question(ApiKeys.API_VERSIONS, Negotiation::request, ApiVersionsResponseData::new);
+    private static RequestSpec versionsRequest() {
+        return new RequestSpec(ApiKeys.API_VERSIONS, Negotiation::request, ApiVersionsResponseData::new);
     }
 
     private static BrokerApiVersions versions(ApiVersionsResponseData response) {

@@ -1,7 +1,7 @@
 package io.barnabas.clients.admin;
 
 import io.barnabas.clients.VersionRange;
-import io.barnabas.clients.admin.AdminCall.Question;
+import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.common.message.AlterConfigsRequestData;
 import io.barnabas.common.message.AlterConfigsResponseData;
 import io.barnabas.common.message.DescribeConfigsRequestData;
@@ -54,7 +54,7 @@ final class ConfigCalls {
             submit.accept(new AdminCall(
                             "describeConfigs",
                             target,
-                            new Question(
+                            new RequestSpec(
                                     ApiKeys.DESCRIBE_CONFIGS,
                                     version -> inVersion(version, request, options),
                                     DescribeConfigsResponseData::new),
@@ -70,7 +70,7 @@ final class ConfigCalls {
         submit.accept(new AdminCall(
                 "listConfigResources",
                 usual,
-                new Question(
+                new RequestSpec(
                         ApiKeys.LIST_CONFIG_RESOURCES,
                         version -> new ListConfigResourcesRequestData().setResourceTypes(List.of(type.id())),
                         ListConfigResourcesResponseData::new,
@@ -154,7 +154,7 @@ final class ConfigCalls {
             submit.accept(new AdminCall(
                             "incrementalAlterConfigs",
                             target,
-                            new Question(
+                            new RequestSpec(
                                     ApiKeys.INCREMENTAL_ALTER_CONFIGS,
                                     version -> request,
                                     IncrementalAlterConfigsResponseData::new),
@@ -198,7 +198,7 @@ final class ConfigCalls {
             submit.accept(new AdminCall(
                             "alterConfigs",
                             target,
-                            new Question(ApiKeys.ALTER_CONFIGS, version -> request, AlterConfigsResponseData::new),
+                            new RequestSpec(ApiKeys.ALTER_CONFIGS, version -> request, AlterConfigsResponseData::new),
                             response -> {
                                 for (AlterConfigsResponseData.AlterConfigsResourceResponse result :
                                         ((AlterConfigsResponseData) response).responses()) {

@@ -1,7 +1,7 @@
 package io.barnabas.clients.admin;
 
 import io.barnabas.clients.VersionRange;
-import io.barnabas.clients.admin.AdminCall.Question;
+import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.common.Node;
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.message.FindCoordinatorRequestData;
@@ -113,7 +113,7 @@ final class CoordinatorCalls {
         return new AdminCall(
                 attempt.inquiry().name() + "(api=FIND_COORDINATOR)",
                 Target.ANY,
-                new Question(
+                new RequestSpec(
                         ApiKeys.FIND_COORDINATOR,
                         version -> lookupRequest(groups, version),
                         FindCoordinatorResponseData::new),
@@ -171,7 +171,7 @@ final class CoordinatorCalls {
         return new AdminCall(
                         inquiry.name() + "(api=" + inquiry.api().name() + ")",
                         new Target.Broker(coordinator.id()),
-                        new Question(
+                        new RequestSpec(
                                 inquiry.api(),
                                 version -> inquiry.request().in(version, groups),
                                 inquiry.response(),

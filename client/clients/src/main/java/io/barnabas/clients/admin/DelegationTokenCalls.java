@@ -1,7 +1,7 @@
 package io.barnabas.clients.admin;
 
 import io.barnabas.clients.VersionRange;
-import io.barnabas.clients.admin.AdminCall.Question;
+import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.common.message.CreateDelegationTokenRequestData;
 import io.barnabas.common.message.CreateDelegationTokenRequestData.CreatableRenewers;
 import io.barnabas.common.message.CreateDelegationTokenResponseData;
@@ -45,48 +45,52 @@ final class DelegationTokenCalls {
             request.setOwnerPrincipalType(type(options.owner())).setOwnerPrincipalName(name(options.owner()));
             versions = new VersionRange(FIRST_VERSION_WITH_OWNER, versions.max());
         }
-        Question question = new Question(
+        RequestSpec question = new RequestSpec(
                 ApiKeys.CREATE_DELEGATION_TOKEN, version -> request, CreateDelegationTokenResponseData::new, versions);
         return sendRequest(
-                "createDelegationToken", question, options.timeoutMs(), (CreateDelegationTokenResponseData answer) -> {
-                    throwIfRefused(answer.errorCode());
-                    return created(answer, options.renewers());
+                "createDelegationToken",
+                question,
+                options.timeoutMs(),
+                (CreateDelegationTokenResponseData response) -> {
+                    throwIfRefused(response.errorCode());
+                    return created(response, options.renewers());
                 });
     }
 
-    private static DelegationToken created(CreateDelegationTokenResponseData answer, List<String> renewers) {
-        String owner = principal(answer.principalType(), answer.principalName());
+    private static DelegationToken created(CreateDelegationTokenResponseData response, List<String> renewers) {
+        String owner = principal(response.principalType(), response.principalName());
         return new DelegationToken(
-                answer.tokenId(),
-                answer.hmac(),
+                response.tokenId(),
+                response.hmac(),
                 owner,
-                requester(answer.tokenRequesterPrincipalType(), answer.tokenRequesterPrincipalName(), owner),
+                requester(response.tokenRequesterPrincipalType(), response.tokenRequesterPrincipalName(), owner),
                 List.copyOf(renewers),
-                answer.issueTimestampMs(),
-                answer.expiryTimestampMs(),
-                answer.maxTimestampMs());
+                response.issueTimestampMs(),
+                response.expiryTimestampMs(),
+                response.maxTimestampMs());
     }
 
     CompletableFuture<Long> renew(byte[] hmac, long periodMs, Integer timeoutMs) {
         RenewDelegationTokenRequestData request =
                 new RenewDelegationTokenRequestData().setHmac(hmac).setRenewPeriodMs(periodMs);
-        Question question =
-                new Question(ApiKeys.RENEW_DELEGATION_TOKEN, version -> request, RenewDelegationTokenResponseData::new);
-        return sendRequest("renewDelegationToken", question, timeoutMs, (RenewDelegationTokenResponseData answer) -> {
-            throwIfRefused(answer.errorCode());
-            return answer.expiryTimestampMs();
+        RequestSpec question = new RequestSpec(
+                ApiKeys.RENEW_DELEGATION_TOKEN, version -> request, RenewDelegationTokenResponseData::new);
+        return sendRequest("renewDelegationToken", question, timeoutMs, (RenewDelegationTokenResponseData response) -> {
+            throwIfRefused(response.errorCode());
+            return response.expiryTimestampMs();
         });
     }
 
     CompletableFuture<Long> expire(byte[] hmac, long periodMs, Integer timeoutMs) {
         ExpireDelegationTokenRequestData request =
                 new ExpireDelegationTokenRequestData().setHmac(hmac).setExpiryTimePeriodMs(periodMs);
-        Question question = new Question(
+        RequestSpec question = new RequestSpec(
                 ApiKeys.EXPIRE_DELEGATION_TOKEN, version -> request, ExpireDelegationTokenResponseData::new);
-        return sendRequest("expireDelegationToken", question, timeoutMs, (ExpireDelegationTokenResponseData answer) -> {
-            throwIfRefused(answer.errorCode());
-            return answer.expiryTimestampMs();
-        });
+        return sendRequest(
+                "expireDelegationToken", question, timeoutMs, (ExpireDelegationTokenResponseData response) -> {
+                    throwIfRefused(response.errorCode());
+                    return response.expiryTimestampMs();
+                });
     }
 
     /** @param owners null for all tokens */
@@ -100,13 +104,13 @@ final class DelegationTokenCalls {
                                                 .setPrincipalType(type(owner))
                                                 .setPrincipalName(name(owner)))
                                         .toList());
-        Question question = new Question(
+        RequestSpec question = new RequestSpec(
                 ApiKeys.DESCRIBE_DELEGATION_TOKEN, version -> request, DescribeDelegationTokenResponseData::new);
         return sendRequest(
-                "describeDelegationToken", question, timeoutMs, (DescribeDelegationTokenResponseData answer) -> {
-                    throwIfRefused(answer.errorCode());
+                "describeDelegationToken", question, timeoutMs, (DescribeDelegationTokenResponseData response) -> {
+                    throwIfRefused(response.errorCode());
                     List<DelegationToken> tokens = new ArrayList<>();
-                    answer.tokens().forEach(token -> tokens.add(described(token)));
+                    response.tokens().forEach(token -> tokens.add(described(token)));
                     return tokens;
                 });
     }
@@ -128,12 +132,12 @@ final class DelegationTokenCalls {
 
     @SuppressWarnings("unchecked")
     private <R, T> CompletableFuture<T> sendRequest(
-            String name, Question question, Integer timeoutMs, Function<R, T> reading) {
+            String name, RequestSpec request, Integer timeoutMs, Function<R, T> reading) {
         CompletableFuture<T> future = new CompletableFuture<>();
         submit.accept(new AdminCall(
                         name,
                         Target.ANY,
-                        question,
+                        request,
                         answer -> future.complete(reading.apply((R) answer)),
                         future::completeExceptionally)
                 .within(timeoutMs));

@@ -4,7 +4,7 @@ import io.barnabas.clients.ClusterMetadata;
 import io.barnabas.clients.PartitionMetadata;
 import io.barnabas.clients.TopicMetadata;
 import io.barnabas.clients.VersionRange;
-import io.barnabas.clients.admin.AdminCall.Question;
+import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.common.Node;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.DescribeClusterRequestData;
@@ -63,7 +63,7 @@ final class DescribeCalls {
         return new AdminCall(
                 name,
                 Target.ANY,
-                new Question(
+                new RequestSpec(
                         ApiKeys.METADATA, version -> metadata(topics, version), MetadataResponseData::new, versions),
                 response -> future.complete(reading.read((MetadataResponseData) response)),
                 future::completeExceptionally);
@@ -172,7 +172,7 @@ final class DescribeCalls {
         submit.accept(new AdminCall(
                         "describeCluster",
                         Target.ANY,
-                        new Question(
+                        new RequestSpec(
                                 ApiKeys.DESCRIBE_CLUSTER,
                                 version -> new DescribeClusterRequestData(),
                                 DescribeClusterResponseData::new),

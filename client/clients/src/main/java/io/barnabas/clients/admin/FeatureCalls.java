@@ -1,6 +1,6 @@
 package io.barnabas.clients.admin;
 
-import io.barnabas.clients.admin.AdminCall.Question;
+import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.common.message.UpdateFeaturesRequestData;
 import io.barnabas.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
 import io.barnabas.common.message.UpdateFeaturesResponseData;
@@ -29,7 +29,7 @@ final class FeatureCalls {
         submit.accept(new AdminCall(
                 "updateFeatures",
                 Target.CONTROLLER,
-                new Question(
+                new RequestSpec(
                         ApiKeys.UPDATE_FEATURES,
                         version -> request(updates, validateOnly, version),
                         UpdateFeaturesResponseData::new),

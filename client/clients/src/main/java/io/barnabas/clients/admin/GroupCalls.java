@@ -1,7 +1,7 @@
 package io.barnabas.clients.admin;
 
 import io.barnabas.clients.VersionRange;
-import io.barnabas.clients.admin.AdminCall.Question;
+import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.clients.admin.CoordinatorCalls.Inquiry;
 import io.barnabas.common.message.DeleteGroupsRequestData;
 import io.barnabas.common.message.DeleteGroupsResponseData;
@@ -81,7 +81,7 @@ final class GroupCalls {
         AdminCall findAllBrokers = new AdminCall(
                 "findAllBrokers",
                 Target.ANY,
-                new Question(
+                new RequestSpec(
                         ApiKeys.METADATA,
                         // In version 0, an empty list means all topics. That only makes the response longer.
                         version -> new MetadataRequestData()
@@ -114,7 +114,7 @@ final class GroupCalls {
         return new AdminCall(
                 "listConsumerGroups",
                 new Target.Broker(broker),
-                new Question(
+                new RequestSpec(
                         ApiKeys.LIST_GROUPS,
                         version -> new ListGroupsRequestData()
                                 .setStatesFilter(names(options.states()))

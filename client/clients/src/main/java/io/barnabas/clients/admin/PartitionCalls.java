@@ -3,7 +3,7 @@ package io.barnabas.clients.admin;
 import io.barnabas.clients.ClusterMetadata;
 import io.barnabas.clients.PartitionMetadata;
 import io.barnabas.clients.VersionRange;
-import io.barnabas.clients.admin.AdminCall.Question;
+import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DeleteRecordsRequestData;
 import io.barnabas.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
@@ -187,7 +187,7 @@ final class PartitionCalls {
                 new AdminCall(
                         inquiry.name() + "(api=METADATA)",
                         Target.ANY,
-                        new Question(
+                        new RequestSpec(
                                 ApiKeys.METADATA,
                                 version -> request.setAllowAutoTopicCreation(version < 4),
                                 MetadataResponseData::new),
@@ -261,7 +261,7 @@ final class PartitionCalls {
         return new AdminCall(
                 inquiry.name(),
                 new Target.Broker(leader),
-                new Question(
+                new RequestSpec(
                         inquiry.api(),
                         version -> inquiry.request().apply(partitions),
                         inquiry.response(),

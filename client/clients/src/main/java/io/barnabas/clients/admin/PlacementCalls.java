@@ -1,6 +1,6 @@
 package io.barnabas.clients.admin;
 
-import io.barnabas.clients.admin.AdminCall.Question;
+import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.ElectLeadersRequestData;
 import io.barnabas.common.message.ElectLeadersResponseData;
@@ -44,7 +44,7 @@ final class PlacementCalls {
         submit.accept(new AdminCall(
                         "electLeaders",
                         Target.CONTROLLER,
-                        new Question(
+                        new RequestSpec(
                                 ApiKeys.ELECT_LEADERS,
                                 // Version 0 supports preferred leaders only.
                                 version -> request.setElectionType(version == 0 ? 0 : (byte) type.ordinal()),
@@ -96,7 +96,7 @@ final class PlacementCalls {
         submit.accept(new AdminCall(
                         "listPartitionReassignments",
                         Target.CONTROLLER,
-                        new Question(
+                        new RequestSpec(
                                 ApiKeys.LIST_PARTITION_REASSIGNMENTS,
                                 version -> request,
                                 ListPartitionReassignmentsResponseData::new),

@@ -1,6 +1,6 @@
 package io.barnabas.clients.admin;
 
-import io.barnabas.clients.admin.AdminCall.Question;
+import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.common.Node;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.concurrent.Backoff;
@@ -66,7 +66,8 @@ public final class PrivateCalls {
                 new DescribeBalancerRequestData().setPlan(maxMoves > 0).setMaxMoves(maxMoves);
         return new Search<DescribeBalancerResponseData>(
                         "The balancer",
-                        new Question(ApiKeys.DESCRIBE_BALANCER, version -> request, DescribeBalancerResponseData::new),
+                        new RequestSpec(
+                                ApiKeys.DESCRIBE_BALANCER, version -> request, DescribeBalancerResponseData::new),
                         response -> new Response(response.errorCode(), response.errorMessage(), response.balancerId()),
                         options)
                 .start();
@@ -76,7 +77,7 @@ public final class PrivateCalls {
     public CompletableFuture<AlterBalancerResponseData> alterBalancer(AlterBalancerRequestData request) {
         return new Search<AlterBalancerResponseData>(
                         "The balancer",
-                        new Question(ApiKeys.ALTER_BALANCER, version -> request, AlterBalancerResponseData::new),
+                        new RequestSpec(ApiKeys.ALTER_BALANCER, version -> request, AlterBalancerResponseData::new),
                         response -> new Response(response.errorCode(), response.errorMessage(), response.balancerId()),
                         CallOptions.DEFAULT)
                 .start();
@@ -86,7 +87,7 @@ public final class PrivateCalls {
     public CompletableFuture<Void> eraseRecords(EraseRecordsRequestData request) {
         return new Search<EraseRecordsResponseData>(
                         "Erasure",
-                        new Question(ApiKeys.ERASE_RECORDS, version -> request, EraseRecordsResponseData::new),
+                        new RequestSpec(ApiKeys.ERASE_RECORDS, version -> request, EraseRecordsResponseData::new),
                         response -> new Response(response.errorCode(), response.errorMessage()),
                         CallOptions.DEFAULT)
                 .start()
@@ -99,7 +100,7 @@ public final class PrivateCalls {
                 new EraseRecordsRequestData().setAcceptRestored(true).setTopics(topics);
         return this.<EraseRecordsResponseData>sendOnce(
                         brokerId,
-                        new Question(ApiKeys.ERASE_RECORDS, version -> request, EraseRecordsResponseData::new),
+                        new RequestSpec(ApiKeys.ERASE_RECORDS, version -> request, EraseRecordsResponseData::new),
                         response -> new Response(response.errorCode(), response.errorMessage()),
                         CallOptions.DEFAULT)
                 .thenApply(EraseRecordsResponseData::accepted);
@@ -110,7 +111,8 @@ public final class PrivateCalls {
         ApiMessage request = new DescribeErasuresRequestData().setId(id);
         return new Search<DescribeErasuresResponseData>(
                         "Erasure",
-                        new Question(ApiKeys.DESCRIBE_ERASURES, version -> request, DescribeErasuresResponseData::new),
+                        new RequestSpec(
+                                ApiKeys.DESCRIBE_ERASURES, version -> request, DescribeErasuresResponseData::new),
                         response -> new Response(response.errorCode(), response.errorMessage()),
                         options)
                 .start();
@@ -121,7 +123,7 @@ public final class PrivateCalls {
             int brokerId, PreviewErasureRequestData request) {
         return sendOnce(
                 brokerId,
-                new Question(ApiKeys.PREVIEW_ERASURE, version -> request, PreviewErasureResponseData::new),
+                new RequestSpec(ApiKeys.PREVIEW_ERASURE, version -> request, PreviewErasureResponseData::new),
                 response -> new Response(response.errorCode(), response.errorMessage()),
                 CallOptions.DEFAULT);
     }
@@ -132,7 +134,7 @@ public final class PrivateCalls {
         ApiMessage request = new DescribeEncryptionRequestData().setTopics(topics);
         return sendOnce(
                 brokerId,
-                new Question(ApiKeys.DESCRIBE_ENCRYPTION, version -> request, DescribeEncryptionResponseData::new),
+                new RequestSpec(ApiKeys.DESCRIBE_ENCRYPTION, version -> request, DescribeEncryptionResponseData::new),
                 response -> new Response(response.errorCode(), response.errorMessage()),
                 options);
     }
@@ -141,7 +143,8 @@ public final class PrivateCalls {
     public CompletableFuture<RewrapKeysResponseData> rewrapKeys(int brokerId) {
         return sendOnce(
                 brokerId,
-                new Question(ApiKeys.REWRAP_KEYS, version -> new RewrapKeysRequestData(), RewrapKeysResponseData::new),
+                new RequestSpec(
+                        ApiKeys.REWRAP_KEYS, version -> new RewrapKeysRequestData(), RewrapKeysResponseData::new),
                 response -> new Response(response.errorCode(), response.errorMessage()),
                 CallOptions.DEFAULT);
     }
@@ -170,7 +173,7 @@ public final class PrivateCalls {
     /** An error in the response or a lost connection fails the call at once, so that the caller can use another broker. */
     @SuppressWarnings("unchecked") // The question makes responses of this type.
     private <R extends ApiMessage> CompletableFuture<R> sendOnce(
-            int brokerId, Question question, Function<R, Response> reading, CallOptions options) {
+            int brokerId, RequestSpec request, Function<R, Response> reading, CallOptions options) {
         CompletableFuture<R> result = new CompletableFuture<>();
         Consumer<ApiMessage> onResponse = response -> {
             Response answer = reading.apply((R) response);
@@ -182,9 +185,9 @@ public final class PrivateCalls {
         };
         submission.submit(
                 new AdminCall(
-                                question.api().name(),
+                                request.api().name(),
                                 new Target.Broker(brokerId),
-                                question,
+                                request,
                                 onResponse,
                                 result::completeExceptionally)
                         .setLostHandler(result::completeExceptionally),
@@ -196,7 +199,7 @@ public final class PrivateCalls {
     private final class Search<R extends ApiMessage> {
         private final CompletableFuture<R> result = new CompletableFuture<>();
         private final String feature;
-        private final Question question;
+        private final RequestSpec spec;
         private final Function<R, Response> reading;
         private final long deadlineMs;
         private int tries;
@@ -204,9 +207,9 @@ public final class PrivateCalls {
         /** The brokers that may have the API. Null until a broker without it was asked. */
         private Deque<Node> untried;
 
-        Search(String feature, Question question, Function<R, Response> reading, CallOptions options) {
+        Search(String feature, RequestSpec spec, Function<R, Response> reading, CallOptions options) {
             this.feature = feature;
-            this.question = question;
+            this.spec = spec;
             this.reading = reading;
             this.deadlineMs = deadlineMs(options);
         }
@@ -218,11 +221,7 @@ public final class PrivateCalls {
 
         private AdminCall call(Target target) {
             return new AdminCall(
-                            question.api().name(),
-                            target,
-                            question,
-                            response -> onResponse(target, response),
-                            this::onFailure)
+                            spec.api().name(), target, spec, response -> onResponse(target, response), this::onFailure)
                     .setLostHandler(failure -> retry(Target.ANY, failure));
         }
 

@@ -1,7 +1,7 @@
 package io.barnabas.clients.admin;
 
 import io.barnabas.clients.VersionRange;
-import io.barnabas.clients.admin.AdminCall.Question;
+import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.clients.admin.PartitionCalls.Inquiry;
 import io.barnabas.clients.admin.PartitionCalls.Result;
 import io.barnabas.common.TopicPartition;
@@ -60,7 +60,7 @@ final class ProducerCalls {
                 new AdminCall(
                         "describeProducers",
                         new Target.Broker(broker),
-                        new Question(
+                        new RequestSpec(
                                 ApiKeys.DESCRIBE_PRODUCERS,
                                 version -> request(asked),
                                 DescribeProducersResponseData::new),

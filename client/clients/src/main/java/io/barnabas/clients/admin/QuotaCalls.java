@@ -1,6 +1,6 @@
 package io.barnabas.clients.admin;
 
-import io.barnabas.clients.admin.AdminCall.Question;
+import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.common.message.AlterClientQuotasRequestData;
 import io.barnabas.common.message.AlterClientQuotasResponseData;
 import io.barnabas.common.message.DescribeClientQuotasRequestData;
@@ -39,7 +39,8 @@ final class QuotaCalls {
         submit.accept(new AdminCall(
                 "describeClientQuotas",
                 Target.ANY,
-                new Question(ApiKeys.DESCRIBE_CLIENT_QUOTAS, version -> request, DescribeClientQuotasResponseData::new),
+                new RequestSpec(
+                        ApiKeys.DESCRIBE_CLIENT_QUOTAS, version -> request, DescribeClientQuotasResponseData::new),
                 response -> future.complete(described((DescribeClientQuotasResponseData) response)),
                 future::completeExceptionally));
         return future;
@@ -71,7 +72,7 @@ final class QuotaCalls {
         submit.accept(new AdminCall(
                 "alterClientQuotas",
                 Target.ANY,
-                new Question(ApiKeys.ALTER_CLIENT_QUOTAS, version -> request, AlterClientQuotasResponseData::new),
+                new RequestSpec(ApiKeys.ALTER_CLIENT_QUOTAS, version -> request, AlterClientQuotasResponseData::new),
                 response -> {
                     for (AlterClientQuotasResponseData.EntryData entry :
                             ((AlterClientQuotasResponseData) response).entries()) {

@@ -1,6 +1,6 @@
 package io.barnabas.clients.admin;
 
-import io.barnabas.clients.admin.AdminCall.Question;
+import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.AlterPartitionReassignmentsRequestData;
 import io.barnabas.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
@@ -62,7 +62,7 @@ final class ReassignmentCalls {
         submit.accept(new AdminCall(
                         "alterPartitionReassignments",
                         Target.CONTROLLER,
-                        new Question(
+                        new RequestSpec(
                                 ApiKeys.ALTER_PARTITION_REASSIGNMENTS,
                                 version -> request,
                                 AlterPartitionReassignmentsResponseData::new),
@@ -123,7 +123,7 @@ final class ReassignmentCalls {
             submit.accept(new AdminCall(
                             "alterReplicaLogDirs",
                             new Target.Broker(broker),
-                            new Question(
+                            new RequestSpec(
                                     ApiKeys.ALTER_REPLICA_LOG_DIRS,
                                     version -> request,
                                     AlterReplicaLogDirsResponseData::new),

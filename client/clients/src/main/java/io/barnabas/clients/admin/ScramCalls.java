@@ -1,6 +1,6 @@
 package io.barnabas.clients.admin;
 
-import io.barnabas.clients.admin.AdminCall.Question;
+import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.clients.admin.UserScramCredentialAlteration.Upsertion;
 import io.barnabas.common.message.AlterUserScramCredentialsRequestData;
 import io.barnabas.common.message.AlterUserScramCredentialsRequestData.ScramCredentialDeletion;
@@ -49,7 +49,7 @@ final class ScramCalls {
         submit.accept(new AdminCall(
                 "describeUserScramCredentials",
                 Target.ANY,
-                new Question(
+                new RequestSpec(
                         ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
                         version -> request,
                         DescribeUserScramCredentialsResponseData::new),
@@ -102,7 +102,7 @@ final class ScramCalls {
         submit.accept(new AdminCall(
                 "alterUserScramCredentials",
                 Target.CONTROLLER,
-                new Question(
+                new RequestSpec(
                         ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,
                         version -> request,
                         AlterUserScramCredentialsResponseData::new),

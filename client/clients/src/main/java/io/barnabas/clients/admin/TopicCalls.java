@@ -1,6 +1,6 @@
 package io.barnabas.clients.admin;
 
-import io.barnabas.clients.admin.AdminCall.Question;
+import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.common.message.CreatePartitionsRequestData;
 import io.barnabas.common.message.CreatePartitionsRequestData.CreatePartitionsAssignment;
 import io.barnabas.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
@@ -57,7 +57,7 @@ final class TopicCalls {
         submit.accept(new AdminCall(
                         "createTopics",
                         Target.CONTROLLER,
-                        new Question(ApiKeys.CREATE_TOPICS, version -> request, CreateTopicsResponseData::new),
+                        new RequestSpec(ApiKeys.CREATE_TOPICS, version -> request, CreateTopicsResponseData::new),
                         response -> {
                             for (CreatableTopicResult result : ((CreateTopicsResponseData) response).topics()) {
                                 settle(futures, result.name(), result.errorCode(), result.errorMessage());
@@ -96,7 +96,7 @@ final class TopicCalls {
         submit.accept(new AdminCall(
                         "deleteTopics",
                         Target.CONTROLLER,
-                        new Question(
+                        new RequestSpec(
                                 ApiKeys.DELETE_TOPICS,
                                 version -> deletion(names, version),
                                 DeleteTopicsResponseData::new),
@@ -140,7 +140,8 @@ final class TopicCalls {
         submit.accept(new AdminCall(
                         "createPartitions",
                         Target.CONTROLLER,
-                        new Question(ApiKeys.CREATE_PARTITIONS, version -> request, CreatePartitionsResponseData::new),
+                        new RequestSpec(
+                                ApiKeys.CREATE_PARTITIONS, version -> request, CreatePartitionsResponseData::new),
                         response -> {
                             for (CreatePartitionsResponseData.CreatePartitionsTopicResult result :
                                     ((CreatePartitionsResponseData) response).results()) {

@@ -1,7 +1,7 @@
 package io.barnabas.clients.admin;
 
 import io.barnabas.clients.VersionRange;
-import io.barnabas.clients.admin.AdminCall.Question;
+import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.clients.admin.CoordinatorCalls.Inquiry;
 import io.barnabas.clients.errors.ClientExceptions;
 import io.barnabas.common.TopicPartition;
@@ -155,7 +155,7 @@ final class TransactionCalls {
         AdminCall findAllBrokers = new AdminCall(
                 "listTransactions(api=METADATA)",
                 Target.ANY,
-                new Question(
+                new RequestSpec(
                         ApiKeys.METADATA,
                         version -> new MetadataRequestData()
                                 .setTopics(new ArrayList<>())
@@ -182,7 +182,7 @@ final class TransactionCalls {
         return new AdminCall(
                 "listTransactions(api=LIST_TRANSACTIONS)",
                 new Target.Broker(broker),
-                new Question(
+                new RequestSpec(
                         ApiKeys.LIST_TRANSACTIONS,
                         version -> request(options, version),
                         ListTransactionsResponseData::new,

@@ -59,7 +59,7 @@ final class CommittedOffsets {
     }
 
     /** Sends the request if the coordinator is ready. Returns whether a response will come. */
-    boolean ask(Collection<TopicPartition> partitions, Consumer<Result> done) {
+    boolean sendRequest(Collection<TopicPartition> partitions, Consumer<Result> done) {
         Node coordinator = locator.ready();
         if (coordinator == null) {
             return false;

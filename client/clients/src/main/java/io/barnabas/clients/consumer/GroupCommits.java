@@ -51,26 +51,26 @@ final class GroupCommits {
         if (partitions.isEmpty()) {
             return committed;
         }
-        CommittedOffsets.Result[] answer = new CommittedOffsets.Result[1];
+        CommittedOffsets.Result[] result = new CommittedOffsets.Result[1];
         boolean[] asked = {false};
         waiter.await(
                 "the last committed offset for partitions " + partitions + " could be determined", timeoutMs, () -> {
                     coordinator.locator().throwFailure();
-                    if (answer[0] != null && answer[0].failure() != null) {
-                        if (!answer[0].failure().error().retriable()) {
-                            throw answer[0].failure();
+                    if (result[0] != null && result[0].failure() != null) {
+                        if (!result[0].failure().error().retriable()) {
+                            throw result[0].failure();
                         }
-                        answer[0] = null;
+                        result[0] = null;
                         asked[0] = false;
                         return false;
                     }
                     if (!asked[0]) {
-                        asked[0] = coordinator.committedOffsets().ask(partitions, got -> answer[0] = got);
+                        asked[0] = coordinator.committedOffsets().sendRequest(partitions, got -> result[0] = got);
                     }
-                    return answer[0] != null && answer[0].failure() == null;
+                    return result[0] != null && result[0].failure() == null;
                 });
         partitions.forEach(
-                partition -> committed.put(partition, answer[0].offsets().get(partition)));
+                partition -> committed.put(partition, result[0].offsets().get(partition)));
         return committed;
     }
 }

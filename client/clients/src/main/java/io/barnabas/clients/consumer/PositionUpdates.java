@@ -69,20 +69,20 @@ final class PositionUpdates {
             return;
         }
         coordinator.locator().throwFailure();
-        boolean asked = coordinator.committedOffsets().ask(wanting, answer -> onCommitted(wanting, answer));
+        boolean asked = coordinator.committedOffsets().sendRequest(wanting, answer -> onCommitted(wanting, answer));
         if (asked) {
             wanting.forEach(positions::requested);
         }
     }
 
-    private void onCommitted(Set<TopicPartition> wanting, CommittedOffsets.Result answer) {
-        if (answer.failure() == null) {
+    private void onCommitted(Set<TopicPartition> wanting, CommittedOffsets.Result result) {
+        if (result.failure() == null) {
             wanting.forEach(
-                    partition -> positions.committed(partition, answer.offsets().get(partition), resetStrategy));
+                    partition -> positions.committed(partition, result.offsets().get(partition), resetStrategy));
             return;
         }
-        if (!answer.failure().error().retriable()) {
-            failure = answer.failure();
+        if (!result.failure().error().retriable()) {
+            failure = result.failure();
         }
         long allowedMs = client.nowMs() + retryBackoffMs;
         wanting.forEach(partition -> positions.requestFailed(partition, allowedMs));

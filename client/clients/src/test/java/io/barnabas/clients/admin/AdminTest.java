@@ -70,7 +70,7 @@ class AdminTest {
             assertEquals(
                     List.of("__consumer_offsets", "orders"),
                     admin.listTopics(true).get().keySet().stream().sorted().toList());
-            assertEquals(List.of(ApiKeys.API_VERSIONS, ApiKeys.METADATA), broker.asked());
+            assertEquals(List.of(ApiKeys.API_VERSIONS, ApiKeys.METADATA), broker.requested());
         }
     }
 
@@ -226,7 +226,7 @@ class AdminTest {
     @Test
     void shouldTellAServiceThatSpeaksAnotherProtocol() throws Exception {
         try (ServerSocket http = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            Thread server = new Thread(() -> answerInHttp(http));
+            Thread server = new Thread(() -> respondInHttp(http));
             server.setDaemon(true);
             server.start();
             Map<String, String> settings =
@@ -242,7 +242,7 @@ class AdminTest {
         }
     }
 
-    private static void answerInHttp(ServerSocket http) {
+    private static void respondInHttp(ServerSocket http) {
         try {
             while (true) {
                 try (Socket socket = http.accept()) {

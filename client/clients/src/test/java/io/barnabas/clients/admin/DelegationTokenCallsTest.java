@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 class DelegationTokenCallsTest {
     private static final byte[] HMAC = {77, 78, 79};
 
-    private final AtomicReference<ApiMessage> asked = new AtomicReference<>();
+    private final AtomicReference<ApiMessage> requested = new AtomicReference<>();
     private FakeBroker broker;
     private Admin admin;
 
@@ -47,9 +47,9 @@ class DelegationTokenCallsTest {
         broker.close();
     }
 
-    private void answer(ApiKeys api, ApiMessage response) {
+    private void respond(ApiKeys api, ApiMessage response) {
         broker.serve(api, request -> {
-            asked.set(request);
+            requested.set(request);
             return response;
         });
     }
@@ -57,7 +57,7 @@ class DelegationTokenCallsTest {
     @Test
     void shouldCreateATokenForAnotherUser() throws Exception {
         // Given
-        answer(
+        respond(
                 ApiKeys.CREATE_DELEGATION_TOKEN,
                 new CreateDelegationTokenResponseData()
                         .setPrincipalType("User")
@@ -76,7 +76,7 @@ class DelegationTokenCallsTest {
                 .get();
 
         // Then
-        CreateDelegationTokenRequestData request = (CreateDelegationTokenRequestData) asked.get();
+        CreateDelegationTokenRequestData request = (CreateDelegationTokenRequestData) requested.get();
         assertEquals("User", request.ownerPrincipalType());
         assertEquals("CN=a:b", request.ownerPrincipalName());
         assertEquals("bob", request.renewers().get(0).principalName());
@@ -104,14 +104,14 @@ class DelegationTokenCallsTest {
                         .setPrincipalName("bob"));
         DescribeDelegationTokenResponseData response = new DescribeDelegationTokenResponseData();
         response.tokens().add(described);
-        answer(ApiKeys.DESCRIBE_DELEGATION_TOKEN, response);
+        respond(ApiKeys.DESCRIBE_DELEGATION_TOKEN, response);
 
         // When
         List<DelegationToken> tokens = admin.describeDelegationToken(List.of("User:alice"), CallOptions.DEFAULT)
                 .get();
 
         // Then
-        DescribeDelegationTokenRequestData request = (DescribeDelegationTokenRequestData) asked.get();
+        DescribeDelegationTokenRequestData request = (DescribeDelegationTokenRequestData) requested.get();
         assertEquals("alice", request.owners().get(0).principalName());
         assertEquals("User:alice", tokens.get(0).requester());
         assertEquals(List.of("User:bob"), tokens.get(0).renewers());
@@ -123,14 +123,14 @@ class DelegationTokenCallsTest {
     @Test
     void shouldRenewAndExpireTokens() throws Exception {
         // Given
-        answer(ApiKeys.RENEW_DELEGATION_TOKEN, new RenewDelegationTokenResponseData().setExpiryTimestampMs(9));
-        answer(
+        respond(ApiKeys.RENEW_DELEGATION_TOKEN, new RenewDelegationTokenResponseData().setExpiryTimestampMs(9));
+        respond(
                 ApiKeys.EXPIRE_DELEGATION_TOKEN,
                 new ExpireDelegationTokenResponseData().setErrorCode(Errors.DELEGATION_TOKEN_EXPIRED.code()));
 
         // When / Then
         assertEquals(9, admin.renewDelegationToken(HMAC, 4, CallOptions.DEFAULT).get());
-        assertEquals(4, ((RenewDelegationTokenRequestData) asked.get()).renewPeriodMs());
+        assertEquals(4, ((RenewDelegationTokenRequestData) requested.get()).renewPeriodMs());
         ExecutionException refused =
                 assertThrows(ExecutionException.class, () -> admin.expireDelegationToken(HMAC, -1, CallOptions.DEFAULT)
                         .get());

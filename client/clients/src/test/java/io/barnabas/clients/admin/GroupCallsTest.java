@@ -205,7 +205,7 @@ class GroupCallsTest {
                     newer.members().iterator().next().assignment().topicPartitions());
             assertEquals(GroupType.CLASSIC, groups.get("old").get().type());
             assertEquals(ConsumerGroupState.DEAD, groups.get("dead").get().state());
-            assertEquals(1, Collections.frequency(broker.asked(), ApiKeys.FIND_COORDINATOR));
+            assertEquals(1, Collections.frequency(broker.requested(), ApiKeys.FIND_COORDINATOR));
         }
     }
 
@@ -268,8 +268,8 @@ class GroupCallsTest {
                 assertEquals(nothing, offsets.get());
             }
         }
-        assertEquals(1, Collections.frequency(broker.asked(), ApiKeys.FIND_COORDINATOR));
-        assertEquals(1, Collections.frequency(broker.asked(), ApiKeys.OFFSET_FETCH));
+        assertEquals(1, Collections.frequency(broker.requested(), ApiKeys.FIND_COORDINATOR));
+        assertEquals(1, Collections.frequency(broker.requested(), ApiKeys.OFFSET_FETCH));
     }
 
     @Test
@@ -325,7 +325,7 @@ class GroupCallsTest {
             assertEquals(
                     ConsumerGroupState.STABLE,
                     admin.describeConsumerGroups(List.of("g")).get("g").get().state());
-            assertEquals(2, Collections.frequency(broker.asked(), ApiKeys.FIND_COORDINATOR));
+            assertEquals(2, Collections.frequency(broker.requested(), ApiKeys.FIND_COORDINATOR));
         }
     }
 
@@ -419,7 +419,7 @@ class GroupCallsTest {
             var results = admin.alterShareGroupOffsets("g", Map.of(ORDERS_0, 1L, ORDERS_1, 2L));
             assertNull(results.get(ORDERS_0).get());
             assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED, failureOf(results.get(ORDERS_1)));
-            assertEquals(2, Collections.frequency(broker.asked(), ApiKeys.ALTER_SHARE_GROUP_OFFSETS));
+            assertEquals(2, Collections.frequency(broker.requested(), ApiKeys.ALTER_SHARE_GROUP_OFFSETS));
         }
     }
 

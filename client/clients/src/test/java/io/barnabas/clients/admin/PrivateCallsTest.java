@@ -81,7 +81,7 @@ class PrivateCallsTest {
         assertEquals(2, balancer());
         assertEquals(2, balancer());
 
-        assertEquals(1, Collections.frequency(brokers.get(1).asked(), ApiKeys.DESCRIBE_BALANCER));
+        assertEquals(1, Collections.frequency(brokers.get(1).requested(), ApiKeys.DESCRIBE_BALANCER));
     }
 
     @Test

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Timeout;
 /** Calls about the credentials and quotas of users. */
 @Timeout(30)
 class UserCallsTest {
-    private final AtomicReference<ApiMessage> asked = new AtomicReference<>();
+    private final AtomicReference<ApiMessage> requested = new AtomicReference<>();
     private FakeBroker broker;
     private Admin admin;
 
@@ -57,9 +57,9 @@ class UserCallsTest {
         broker.close();
     }
 
-    private void answer(ApiKeys api, ApiMessage response) {
+    private void respond(ApiKeys api, ApiMessage response) {
         broker.serve(api, request -> {
-            asked.set(request);
+            requested.set(request);
             return response;
         });
     }
@@ -83,7 +83,7 @@ class UserCallsTest {
     @Test
     void shouldSendSaltedPasswordsOnly() throws Exception {
         // Given
-        answer(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, altered(Errors.NONE, "alice", "bob"));
+        respond(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, altered(Errors.NONE, "alice", "bob"));
 
         // When
         Map<String, CompletableFuture<Void>> futures = admin.alterUserScramCredentials(
@@ -92,7 +92,7 @@ class UserCallsTest {
         futures.get("bob").get();
 
         // Then
-        AlterUserScramCredentialsRequestData request = (AlterUserScramCredentialsRequestData) asked.get();
+        AlterUserScramCredentialsRequestData request = (AlterUserScramCredentialsRequestData) requested.get();
         var sent = request.upsertions().get(0);
         assertArrayEquals(
                 ScramCredential.saltPassword(ScramMechanism.SCRAM_SHA_256, "pencil", sent.salt(), 4096),
@@ -104,7 +104,7 @@ class UserCallsTest {
 
     @Test
     void shouldNotSendWhatIsRefusedAnyway() {
-        answer(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, altered(Errors.NONE, "alice"));
+        respond(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, altered(Errors.NONE, "alice"));
 
         Map<String, CompletableFuture<Void>> futures = admin.alterUserScramCredentials(List.of(
                 upsertion("", 4096, "p"), upsertion("bob", 4096, ""), upsertion("carl", Integer.MAX_VALUE, "p")));
@@ -112,7 +112,7 @@ class UserCallsTest {
         assertEquals("Username must not be empty", failure(futures.get("")));
         assertEquals("Password must not be empty", failure(futures.get("bob")));
         assertEquals("Too many iterations", failure(futures.get("carl")));
-        assertNull(asked.get());
+        assertNull(requested.get());
     }
 
     private static String failure(CompletableFuture<?> future) {
@@ -123,7 +123,8 @@ class UserCallsTest {
     void shouldAskAgainWhenTheControllerHasMoved() throws Exception {
         broker.serve(
                 ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,
-                request -> altered(asked.getAndSet(request) == null ? Errors.NOT_CONTROLLER : Errors.NONE, "alice"));
+                request ->
+                        altered(requested.getAndSet(request) == null ? Errors.NOT_CONTROLLER : Errors.NONE, "alice"));
 
         admin.alterUserScramCredentials(List.of(new Deletion("alice", ScramMechanism.SCRAM_SHA_256)))
                 .get("alice")
@@ -144,14 +145,14 @@ class UserCallsTest {
                         .setUser("bob")
                         .setErrorCode(Errors.RESOURCE_NOT_FOUND.code())
                         .setErrorMessage("no bob"));
-        answer(ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, response);
+        respond(ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, response);
 
         // When
         List<UserScramCredentials> users =
                 admin.describeUserScramCredentials(List.of()).get();
 
         // Then
-        assertNull(((DescribeUserScramCredentialsRequestData) asked.get()).users());
+        assertNull(((DescribeUserScramCredentialsRequestData) requested.get()).users());
         assertEquals(
                 List.of(new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 8192)),
                 users.get(0).credentials());
@@ -161,12 +162,12 @@ class UserCallsTest {
 
     @Test
     void shouldFailIfTheWholeRequestIsRefused() {
-        answer(
+        respond(
                 ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
                 new DescribeUserScramCredentialsResponseData()
                         .setErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED.code())
                         .setErrorMessage("no"));
-        answer(
+        respond(
                 ApiKeys.DESCRIBE_CLIENT_QUOTAS,
                 new DescribeClientQuotasResponseData()
                         .setErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED.code())
@@ -189,7 +190,7 @@ class UserCallsTest {
                 .add(new DescribeClientQuotasResponseData.ValueData()
                         .setKey("producer_byte_rate")
                         .setValue(5));
-        answer(ApiKeys.DESCRIBE_CLIENT_QUOTAS, new DescribeClientQuotasResponseData().setEntries(List.of(entry)));
+        respond(ApiKeys.DESCRIBE_CLIENT_QUOTAS, new DescribeClientQuotasResponseData().setEntries(List.of(entry)));
 
         // When
         var quotas = admin.describeClientQuotas(new ClientQuotaFilter(
@@ -203,7 +204,7 @@ class UserCallsTest {
 
         // Then
         assertEquals(Map.of(entity(ClientQuotaEntity.USER, null), Map.of("producer_byte_rate", 5.0)), quotas);
-        DescribeClientQuotasRequestData request = (DescribeClientQuotasRequestData) asked.get();
+        DescribeClientQuotasRequestData request = (DescribeClientQuotasRequestData) requested.get();
         assertEquals("alice", request.components().get(0).match());
         assertEquals(0, request.components().get(0).matchType());
         assertEquals(2, request.components().get(1).matchType());
@@ -225,7 +226,7 @@ class UserCallsTest {
                 .add(new AlterClientQuotasResponseData.EntityData()
                         .setEntityType("ip")
                         .setEntityName("127.0.0.1"));
-        answer(ApiKeys.ALTER_CLIENT_QUOTAS, new AlterClientQuotasResponseData().setEntries(List.of(done)));
+        respond(ApiKeys.ALTER_CLIENT_QUOTAS, new AlterClientQuotasResponseData().setEntries(List.of(done)));
 
         // When
         var futures = admin.alterClientQuotas(
@@ -240,7 +241,7 @@ class UserCallsTest {
         futures.get(address).get();
 
         // Then
-        AlterClientQuotasRequestData request = (AlterClientQuotasRequestData) asked.get();
+        AlterClientQuotasRequestData request = (AlterClientQuotasRequestData) requested.get();
         assertEquals(1.5, request.entries().get(0).ops().get(0).value());
         assertEquals(true, request.entries().get(0).ops().get(1).remove());
         assertEquals(true, request.validateOnly());

@@ -233,8 +233,10 @@ class ConsumerTest {
         write(ORDERS_0, 0, "a");
         try (FakeBroker next = new FakeBroker(broker)) {
             next.serve(ApiKeys.FETCH, this::onFetch).serve(ApiKeys.METADATA, request -> {
-                boolean late =
-                        next.asked().stream().filter(ApiKeys.METADATA::equals).count() > 1;
+                boolean late = next.requested().stream()
+                                .filter(ApiKeys.METADATA::equals)
+                                .count()
+                        > 1;
                 if (late) {
                     next.lead();
                 }
@@ -273,8 +275,8 @@ class ConsumerTest {
             assertEquals(List.of("0@0 a"), read(consumer, 1));
             broker.forget("orders");
             long metadataRequests =
-                    broker.asked().stream().filter(ApiKeys.METADATA::equals).count();
-            while (broker.asked().stream().filter(ApiKeys.METADATA::equals).count() < metadataRequests + 2) {
+                    broker.requested().stream().filter(ApiKeys.METADATA::equals).count();
+            while (broker.requested().stream().filter(ApiKeys.METADATA::equals).count() < metadataRequests + 2) {
                 assertTrue(consumer.poll(Duration.ofMillis(20)).isEmpty());
             }
             broker.topic("orders", 2);

@@ -199,13 +199,13 @@ class GroupConsumerTest {
             assertEquals("member-1", consumer.groupMetadata().memberId());
         }
         assertEquals(List.of("assigned 2", "revoked 2"), heard);
-        assertTrue(broker.asked().contains(ApiKeys.LEAVE_GROUP));
+        assertTrue(broker.requested().contains(ApiKeys.LEAVE_GROUP));
     }
 
     @Test
     void shouldNotLeaveAsAStaticMember() {
         joined("group.instance.id", "one").close();
-        assertFalse(broker.asked().contains(ApiKeys.LEAVE_GROUP));
+        assertFalse(broker.requested().contains(ApiKeys.LEAVE_GROUP));
     }
 
     @Test
@@ -379,12 +379,12 @@ class GroupConsumerTest {
             consumer.commitSync(Map.of(ORDERS_0, new OffsetAndMetadata(9)));
             assertEquals(
                     3,
-                    broker.asked().stream()
+                    broker.requested().stream()
                             .filter(ApiKeys.OFFSET_COMMIT::equals)
                             .count());
             assertEquals(
                     2,
-                    broker.asked().stream()
+                    broker.requested().stream()
                             .filter(ApiKeys.FIND_COORDINATOR::equals)
                             .count());
         }

@@ -215,7 +215,7 @@ class ShareConsumerTest {
                 epoch = memberEpochs.take();
             } while (epoch != 0);
             assertEquals(7, memberEpochs.take());
-            assertEquals(2, Collections.frequency(broker.asked(), ApiKeys.FIND_COORDINATOR));
+            assertEquals(2, Collections.frequency(broker.requested(), ApiKeys.FIND_COORDINATOR));
         }
     }
 

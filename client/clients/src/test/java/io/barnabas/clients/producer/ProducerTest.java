@@ -249,10 +249,10 @@ class ProducerTest {
         try (Producer<String, String> producer = connect("acks", "0", "compression.type", "gzip")) {
             producer.send(new ProducerRecord<>("orders", "v")).join();
         }
-        while (broker.asked().size() < 3) {
+        while (broker.requested().size() < 3) {
             Thread.onSpinWait();
         }
-        assertEquals(List.of(ApiKeys.API_VERSIONS, ApiKeys.METADATA, ApiKeys.PRODUCE), broker.asked());
+        assertEquals(List.of(ApiKeys.API_VERSIONS, ApiKeys.METADATA, ApiKeys.PRODUCE), broker.requested());
     }
 
     @Test

@@ -44,7 +44,7 @@ final class MemoryRegistry implements AutoCloseable {
             if (failure == null) {
                 handler.handle(exchange);
             } else {
-                answer(exchange, failure, Map.of("error_code", failure, "message", "Failure " + failure));
+                respond(exchange, failure, Map.of("error_code", failure, "message", "Failure " + failure));
             }
         });
     }
@@ -58,19 +58,19 @@ final class MemoryRegistry implements AutoCloseable {
         // The last group of a GUID is the id.
         int id = Integer.parseInt(path.replaceAll(".*[/-]", ""));
         if (id > schemas.size()) {
-            answer(exchange, 404, Map.of("error_code", 40403, "message", "Schema " + id + " not found"));
+            respond(exchange, 404, Map.of("error_code", 40403, "message", "Schema " + id + " not found"));
         } else {
-            answer(exchange, 200, Map.of("schema", schemas.get(id - 1), "guid", new UUID(0, id)));
+            respond(exchange, 200, Map.of("schema", schemas.get(id - 1), "guid", new UUID(0, id)));
         }
     }
 
     private void latest(HttpExchange exchange) throws IOException {
-        answer(exchange, 200, Map.of("id", schemas.size(), "schema", schemas.get(schemas.size() - 1)));
+        respond(exchange, 200, Map.of("id", schemas.size(), "schema", schemas.get(schemas.size() - 1)));
     }
 
     private void register(HttpExchange exchange) throws IOException {
         if (!exchange.getRequestURI().getPath().endsWith("/versions")) {
-            answer(
+            respond(
                     exchange,
                     version == null ? 404 : 200,
                     version == null ? Map.of("error_code", 40401) : Map.of("version", version));
@@ -81,10 +81,10 @@ final class MemoryRegistry implements AutoCloseable {
         if (!schemas.contains(schema)) {
             schemas.add(schema);
         }
-        answer(exchange, 200, Map.of("id", schemas.indexOf(schema) + 1));
+        respond(exchange, 200, Map.of("id", schemas.indexOf(schema) + 1));
     }
 
-    private static void answer(HttpExchange exchange, int status, Map<String, ?> body) throws IOException {
+    private static void respond(HttpExchange exchange, int status, Map<String, ?> body) throws IOException {
         byte[] bytes = JSON.writeValueAsString(body).getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(status, bytes.length);
         exchange.getResponseBody().write(bytes);

@@ -40,7 +40,7 @@ class ElasticsearchSinkTaskTest {
     void shouldSendAgainOnlyDocumentsThatAreNotStored() {
         // Given a server that rejects the second document with status 429
         start(Map.of());
-        server.willAnswerItems(item(201), item(429), item(201));
+        server.willRespondWithItems(item(201), item(429), item(201));
         List<SinkRecord> records = List.of(record(0, "a"), record(1, "b"), record(2, "c"));
 
         // When Connect passes the records until they are accepted
@@ -57,7 +57,7 @@ class ElasticsearchSinkTaskTest {
     void shouldKeepTheOrderOfActionsForOneDocument() {
         // Given a server that stores the newer record of key a, but not yet the older one
         start(Map.of());
-        server.willAnswerItems(item(503), item(201), item(201));
+        server.willRespondWithItems(item(503), item(201), item(201));
         List<SinkRecord> records = List.of(record(0, "a"), record(1, "b"), record(2, "a"));
 
         // When
@@ -73,7 +73,7 @@ class ElasticsearchSinkTaskTest {
         // Given
         start(Map.of("max.retries", "2"));
         for (int i = 0; i < 4; i++) {
-            server.willAnswer(503, "{}");
+            server.willRespond(503, "{}");
         }
         List<SinkRecord> records = List.of(record(0, "a"));
 
@@ -92,7 +92,7 @@ class ElasticsearchSinkTaskTest {
     void shouldNotTryBeforeTheTimeIsOver() {
         // Given a failure 40 ms ago
         start(Map.of());
-        server.willAnswer(503, "{}");
+        server.willRespond(503, "{}");
         List<SinkRecord> records = List.of(record(0, "a"));
         assertThrows(RetriableException.class, () -> task.put(records));
         context.nanoTime -= TimeUnit.MILLISECONDS.toNanos(60);
@@ -111,7 +111,7 @@ class ElasticsearchSinkTaskTest {
     void shouldPassRefusedRecordsToConnectOnce() {
         // Given a server that refuses the first document for good and the second for now, and a record without a key
         start(Map.of("errors.tolerance", "all"));
-        server.willAnswerItems(item(400), item(429));
+        server.willRespondWithItems(item(400), item(429));
         List<SinkRecord> records = List.of(record(0, "a"), record(1, "b"), record(2, null));
 
         // When
@@ -129,7 +129,7 @@ class ElasticsearchSinkTaskTest {
     void shouldFailOnRefusedRecordWithoutDeadLetterTopic() {
         // Given
         start(Map.of());
-        server.willAnswerItems(item(400));
+        server.willRespondWithItems(item(400));
 
         // When
         ConnectException failure = assertThrows(ConnectException.class, () -> task.put(List.of(record(7, "a"))));
@@ -143,7 +143,7 @@ class ElasticsearchSinkTaskTest {
     @Test
     void shouldSkipRefusedRecordsIfConfigured() {
         start(Map.of("behavior.on.malformed.documents", "warn"));
-        server.willAnswerItems(item(400), item(201));
+        server.willRespondWithItems(item(400), item(201));
 
         task.put(List.of(record(0, "a"), record(1, "b")));
 
@@ -153,7 +153,7 @@ class ElasticsearchSinkTaskTest {
     @Test
     void shouldAcceptThatServerHasNewerVersion() {
         start(Map.of());
-        server.willAnswerItems(item(409));
+        server.willRespondWithItems(item(409));
 
         task.put(List.of(record(0, "a")));
 
@@ -163,7 +163,7 @@ class ElasticsearchSinkTaskTest {
     @Test
     void shouldTryUpdateAgainAfterConflict() {
         start(Map.of("write.method", "UPSERT"));
-        server.willAnswerItems(item(409));
+        server.willRespondWithItems(item(409));
 
         assertThrows(RetriableException.class, () -> task.put(List.of(record(0, "a"))));
     }
@@ -172,11 +172,11 @@ class ElasticsearchSinkTaskTest {
     void shouldFindTheDocumentThatMakesRequestInvalid() {
         // Given a server that refuses every request with key b as a whole
         start(Map.of("errors.tolerance", "all"));
-        server.willAnswer(413, "");
-        server.willAnswerItems(item(201));
-        server.willAnswer(413, "");
-        server.willAnswer(413, "");
-        server.willAnswerItems(item(201));
+        server.willRespond(413, "");
+        server.willRespondWithItems(item(201));
+        server.willRespond(413, "");
+        server.willRespond(413, "");
+        server.willRespondWithItems(item(201));
 
         // When
         task.put(List.of(record(0, "a"), record(1, "b"), record(2, "c")));
@@ -219,7 +219,7 @@ class ElasticsearchSinkTaskTest {
     @Test
     void shouldFailIfTheLoginIsRefused() {
         start(Map.of("connection.username", "jim", "connection.password", "secret"));
-        server.willAnswer(401, "{\"error\":{\"type\":\"security_exception\",\"reason\":\"who?\"}}");
+        server.willRespond(401, "{\"error\":{\"type\":\"security_exception\",\"reason\":\"who?\"}}");
 
         ConnectException failure = assertThrows(ConnectException.class, () -> task.put(List.of(record(0, "a"))));
 
@@ -230,7 +230,7 @@ class ElasticsearchSinkTaskTest {
     @Test
     void shouldFailIfTheServerIsSomethingElse() {
         start(Map.of());
-        server.willAnswer(200, "<html>Welcome</html>");
+        server.willRespond(200, "<html>Welcome</html>");
 
         ConnectException failure = assertThrows(ConnectException.class, () -> task.put(List.of(record(0, "a"))));
 
@@ -246,8 +246,8 @@ class ElasticsearchSinkTaskTest {
                 .field("dates", SchemaBuilder.array(org.apache.kafka.connect.data.Date.SCHEMA))
                 .build();
         Struct value = new Struct(schema).put("age", (short) 3).put("dates", List.of());
-        server.willAnswer(404, "");
-        server.willAnswer(200, "{}");
+        server.willRespond(404, "");
+        server.willRespond(200, "{}");
 
         // When
         task.put(List.of(record(0, "a", schema, value), record(1, "b", schema, value)));
@@ -267,8 +267,8 @@ class ElasticsearchSinkTaskTest {
         start(Map.of("schema.ignore", "false"));
         SchemaBuilder schema = SchemaBuilder.struct().optional();
         schema.field("next", schema);
-        server.willAnswer(404, "");
-        server.willAnswer(200, "{}");
+        server.willRespond(404, "");
+        server.willRespond(200, "{}");
 
         // When
         task.put(List.of(record(0, "a", schema, new Struct(schema))));
@@ -290,8 +290,8 @@ class ElasticsearchSinkTaskTest {
         // Given a server that refuses an action, and then a whole request
         start(Map.of("errors.tolerance", "all"));
         String answer = "{\"status\":400,\"error\":{\"type\":\"%s\",\"reason\":\"%s\"}}".formatted(type, reason);
-        server.willAnswerItems("{\"index\":" + answer + "}");
-        server.willAnswer(400, answer);
+        server.willRespondWithItems("{\"index\":" + answer + "}");
+        server.willRespond(400, answer);
 
         // When
         assertThrows(ConnectException.class, () -> task.put(List.of(record(0, "a"))));

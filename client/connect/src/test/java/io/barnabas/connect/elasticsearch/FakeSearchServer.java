@@ -15,7 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** Answers bulk requests as told, and otherwise with success. */
 final class FakeSearchServer implements AutoCloseable {
     private final HttpServer server;
-    private final Queue<Response> answers = new ArrayDeque<>();
+    private final Queue<Response> responses = new ArrayDeque<>();
     final List<Request> requests = new CopyOnWriteArrayList<>();
 
     record Request(String method, String path, String authorization, String body) {}
@@ -33,13 +33,13 @@ final class FakeSearchServer implements AutoCloseable {
     }
 
     /** Determines the next answer that has not been determined yet. */
-    void willAnswer(int status, String body) {
-        answers.add(new Response(status, body));
+    void willRespond(int status, String body) {
+        responses.add(new Response(status, body));
     }
 
-    /** Like {@link #willAnswer}, with one result for each action of a bulk request. */
-    void willAnswerItems(String... items) {
-        willAnswer(200, "{\"items\":[" + String.join(",", items) + "]}");
+    /** Like {@link #willRespond}, with one result for each action of a bulk request. */
+    void willRespondWithItems(String... items) {
+        willRespond(200, "{\"items\":[" + String.join(",", items) + "]}");
     }
 
     static String item(int status) {
@@ -56,16 +56,16 @@ final class FakeSearchServer implements AutoCloseable {
                 exchange.getRequestURI().getPath(),
                 exchange.getRequestHeaders().getFirst("Authorization"),
                 body));
-        Response answer = answers.poll();
-        if (answer == null) {
+        Response response = responses.poll();
+        if (response == null) {
             int actions = (int)
                     body.lines().filter(line -> line.contains("\"_index\"")).count();
-            answer = new Response(
+            response = new Response(
                     200, "{\"items\":[" + String.join(",", Collections.nCopies(actions, item(201))) + "]}");
         }
-        byte[] text = answer.body().getBytes(StandardCharsets.UTF_8);
+        byte[] text = response.body().getBytes(StandardCharsets.UTF_8);
         boolean hasBody = !exchange.getRequestMethod().equals("HEAD");
-        exchange.sendResponseHeaders(answer.status(), hasBody ? text.length : -1);
+        exchange.sendResponseHeaders(response.status(), hasBody ? text.length : -1);
         if (hasBody) {
             exchange.getResponseBody().write(text);
         }

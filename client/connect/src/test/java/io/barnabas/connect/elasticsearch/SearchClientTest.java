@@ -13,7 +13,7 @@ class SearchClientTest {
     void shouldGiveUpAResponseThatIsTooLarge() throws Exception {
         try (FakeSearchServer server = new FakeSearchServer()) {
             SearchClient client = new SearchClient(new ElasticsearchSinkConfig(Map.of("connection.url", server.url())));
-            server.willAnswer(200, " ".repeat(33 << 20));
+            server.willRespond(200, " ".repeat(33 << 20));
 
             UnavailableException failure =
                     assertThrows(UnavailableException.class, () -> client.send("GET", "/", "text/plain", List.of()));

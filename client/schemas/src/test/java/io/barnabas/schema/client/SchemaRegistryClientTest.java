@@ -58,7 +58,7 @@ class SchemaRegistryClientTest {
                         "GET /subjects/s/versions/latest",
                         "GET /schemas/ids/1",
                         "GET /schemas/ids/1?subject=s")
-                .forEach(request -> registry.answer(request, 200, answer));
+                .forEach(request -> registry.respond(request, 200, answer));
         SchemaRegistryClient client = client();
 
         for (Executable writer : List.<Executable>of(
@@ -74,7 +74,7 @@ class SchemaRegistryClientTest {
 
     @Test
     void shouldRegisterASchemaOnce() {
-        registry.answer("POST /subjects/a%2Fb%20c-value/versions", 200, "{\"id\":3}");
+        registry.respond("POST /subjects/a%2Fb%20c-value/versions", 200, "{\"id\":3}");
         SchemaRegistryClient client = client();
         SchemaText schema =
                 new SchemaText(SchemaType.JSON, "{}", List.of(new SchemaReference("n", "s", 2)), Map.of("n", "{}"));
@@ -91,16 +91,16 @@ class SchemaRegistryClientTest {
 
     @Test
     void shouldResolveReferencesInTheirOrder() {
-        registry.answer(
+        registry.respond(
                 "GET /schemas/ids/1",
                 200,
                 "{\"schema\":\"main\",\"references\":[{\"name\":\"a\",\"subject\":\"A\",\"version\":1},"
                         + "{\"name\":\"b\",\"subject\":\"B\",\"version\":2}]}");
-        registry.answer(
+        registry.respond(
                 "GET /subjects/A/versions/1?deleted=true",
                 200,
                 "{\"schema\":\"text a\",\"references\":[{\"name\":\"b\",\"subject\":\"B\",\"version\":2}]}");
-        registry.answer("GET /subjects/B/versions/2?deleted=true", 200, "{\"schema\":\"text b\"}");
+        registry.respond("GET /subjects/B/versions/2?deleted=true", 200, "{\"schema\":\"text b\"}");
         SchemaRegistryClient client = client();
 
         SchemaText schema = client.byId(SchemaId.of(1));
@@ -120,12 +120,12 @@ class SchemaRegistryClientTest {
     @Test
     void shouldResolveReferencesInTheContextOfTheSchemaThatHasThem() {
         UUID guid = new UUID(1, 2);
-        registry.answer("GET /schemas/guids/" + guid, 200, referring("a", "A"));
-        registry.answer("GET /schemas/guids/" + guid + "/ids", 200, "[{\"context\":\".x\",\"id\":1}]");
-        registry.answer("GET /subjects/%3A.x%3As/versions/latest", 200, referring("a", "A"));
-        registry.answer("GET /subjects/%3A.x%3AA/versions/1?deleted=true", 200, referring("b", ":.y:B"));
-        registry.answer("GET /subjects/%3A.y%3AB/versions/1?deleted=true", 200, referring("c", "C"));
-        registry.answer("GET /subjects/%3A.y%3AC/versions/1?deleted=true", 200, "{\"schema\":\"text c\"}");
+        registry.respond("GET /schemas/guids/" + guid, 200, referring("a", "A"));
+        registry.respond("GET /schemas/guids/" + guid + "/ids", 200, "[{\"context\":\".x\",\"id\":1}]");
+        registry.respond("GET /subjects/%3A.x%3As/versions/latest", 200, referring("a", "A"));
+        registry.respond("GET /subjects/%3A.x%3AA/versions/1?deleted=true", 200, referring("b", ":.y:B"));
+        registry.respond("GET /subjects/%3A.y%3AB/versions/1?deleted=true", 200, referring("c", "C"));
+        registry.respond("GET /subjects/%3A.y%3AC/versions/1?deleted=true", 200, "{\"schema\":\"text c\"}");
 
         assertEquals("text c", client().byId(SchemaId.of(guid)).resolved().get("c"));
         assertEquals("text c", client().latest(":.x:s").schema().resolved().get("c"));
@@ -136,7 +136,7 @@ class SchemaRegistryClientTest {
         Executable lookUp = () -> client().byId(SchemaId.of(new UUID(1, 2)));
 
         assertFalse(assertThrows(SchemaRegistryException.class, lookUp).isUnknownSchema());
-        registry.answer("GET /schemas/types", 200, "[\"AVRO\"]");
+        registry.respond("GET /schemas/types", 200, "[\"AVRO\"]");
         assertTrue(assertThrows(SchemaRegistryException.class, lookUp).isUnknownSchema());
     }
 
@@ -150,10 +150,10 @@ class SchemaRegistryClientTest {
 
     @Test
     void shouldWaitUntilTheRegistryAnswersAgain() {
-        registry.answer("GET /schemas/ids/1", 503, AWAY);
+        registry.respond("GET /schemas/ids/1", 503, AWAY);
 
         SchemaText schema = awaitSchema(
-                Duration.ofHours(1), () -> registry.answer("GET /schemas/ids/1", 200, "{\"schema\":\"a\"}"));
+                Duration.ofHours(1), () -> registry.respond("GET /schemas/ids/1", 200, "{\"schema\":\"a\"}"));
 
         assertEquals("a", schema.text());
         assertEquals(List.of("Away. Retrying for up to 3600 s.", "The schema registry answers again."), notices);
@@ -161,7 +161,7 @@ class SchemaRegistryClientTest {
 
     @Test
     void shouldGiveUpAtTheEndOfItsPatience() {
-        registry.answer("GET /schemas/ids/1", 503, AWAY);
+        registry.respond("GET /schemas/ids/1", 503, AWAY);
 
         assertTrue(assertThrows(SchemaRegistryException.class, () -> awaitSchema(Duration.ofMillis(300), () -> {}))
                 .isRetriable());
@@ -169,7 +169,7 @@ class SchemaRegistryClientTest {
 
     @Test
     void shouldStopWaitingAfterAnInterrupt() {
-        registry.answer("GET /schemas/ids/1", 503, AWAY);
+        registry.respond("GET /schemas/ids/1", 503, AWAY);
 
         assertThrows(
                 SchemaRegistryException.class,
@@ -181,7 +181,7 @@ class SchemaRegistryClientTest {
 
     @Test
     void shouldNotWaitAfterARefusal() {
-        registry.answer("GET /schemas/ids/1", 401, "");
+        registry.respond("GET /schemas/ids/1", 401, "");
 
         assertFalse(assertThrows(SchemaRegistryException.class, () -> awaitSchema(Duration.ofHours(1), () -> {}))
                 .isUnknownSchema());
@@ -192,7 +192,7 @@ class SchemaRegistryClientTest {
     void shouldAskTheNextAddressIfOneDoesNotAnswer() throws IOException {
         FakeRegistry stopped = new FakeRegistry();
         stopped.close();
-        registry.answer("GET /schemas/ids/1", 200, "{\"schema\":\"a\"}");
+        registry.respond("GET /schemas/ids/1", 200, "{\"schema\":\"a\"}");
 
         SchemaRegistryClient client =
                 client("schema.registry.url", "http://" + stopped.host() + ", http://" + registry.host());
@@ -209,9 +209,9 @@ class SchemaRegistryClientTest {
 
     @Test
     void shouldReportErrorsOfTheRegistry() {
-        registry.answer("GET /schemas/ids/1", 404, "{\"error_code\":40403,\"message\":\"Schema 1 not found\"}");
-        registry.answer("GET /schemas/ids/2", 200, "<html>");
-        registry.answer("GET /schemas/ids/3", 401, "");
+        registry.respond("GET /schemas/ids/1", 404, "{\"error_code\":40403,\"message\":\"Schema 1 not found\"}");
+        registry.respond("GET /schemas/ids/2", 200, "<html>");
+        registry.respond("GET /schemas/ids/3", 401, "");
         SchemaRegistryClient client = client();
 
         SchemaRegistryException unknown =
@@ -229,7 +229,7 @@ class SchemaRegistryClientTest {
 
     @Test
     void shouldLogInAsConfigured() {
-        registry.answer("GET /schemas/ids/1", 200, "{\"schema\":\"a\"}");
+        registry.respond("GET /schemas/ids/1", 200, "{\"schema\":\"a\"}");
 
         client("schema.registry.url", "http://user:p%40ss@" + registry.host()).byId(SchemaId.of(1));
         client("basic.auth.credentials.source", "USER_INFO", "basic.auth.user.info", "user:pass")
@@ -258,8 +258,8 @@ class SchemaRegistryClientTest {
     @CsvSource({"500, {\"error_code\":50003}", "429, {\"error_code\":42901}", "502, <html>", "504, <html>"})
     void shouldAskTheNextAddressAfterATemporaryError(int status, String body) throws IOException {
         try (FakeRegistry healthy = new FakeRegistry()) {
-            registry.answer("GET /schemas/ids/1", status, body);
-            healthy.answer("GET /schemas/ids/1", 200, "{\"schema\":\"a\"}");
+            registry.respond("GET /schemas/ids/1", status, body);
+            healthy.respond("GET /schemas/ids/1", 200, "{\"schema\":\"a\"}");
 
             SchemaRegistryClient both =
                     client("schema.registry.url", "http://" + registry.host() + ",http://" + healthy.host());

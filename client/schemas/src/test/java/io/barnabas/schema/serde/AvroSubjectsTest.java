@@ -35,8 +35,8 @@ class AvroSubjectsTest {
     @BeforeEach
     void setUp() throws IOException {
         registry = new FakeRegistry();
-        registry.answer("POST /subjects/s/versions", 200, "{\"id\":7}");
-        registry.answer("GET /schemas/ids/7?subject=s", 200, OPTIONAL_INT);
+        registry.respond("POST /subjects/s/versions", 200, "{\"id\":7}");
+        registry.respond("GET /schemas/ids/7?subject=s", 200, OPTIONAL_INT);
     }
 
     @AfterEach
@@ -72,7 +72,7 @@ class AvroSubjectsTest {
 
     @Test
     void shouldExplainThatTheRegistryHasNoGuids() {
-        registry.answer("GET /schemas/ids/7?subject=s", 200, "{\"schema\":\"\\\"int\\\"\"}");
+        registry.respond("GET /schemas/ids/7?subject=s", 200, "{\"schema\":\"\\\"int\\\"\"}");
 
         String message = assertThrows(SchemaRegistryException.class, () -> written(false, "value" + IN_HEADER))
                 .getMessage();
@@ -82,8 +82,8 @@ class AvroSubjectsTest {
 
     @Test
     void shouldAskForNormalization() {
-        registry.answer("POST /subjects/s/versions?normalize=true", 200, "{\"id\":8}");
-        registry.answer("POST /subjects/s?normalize=true", 200, "{\"id\":9}");
+        registry.respond("POST /subjects/s/versions?normalize=true", 200, "{\"id\":8}");
+        registry.respond("POST /subjects/s?normalize=true", 200, "{\"id\":9}");
 
         assertEquals("000000000806", written(false, "normalize.schemas=true"));
         assertEquals("000000000906", written(false, "normalize.schemas=true", LOOK_UP));
@@ -94,7 +94,7 @@ class AvroSubjectsTest {
         assertEquals("00000000070206", written(false, LOOK_UP, "use.schema.id=7", "use.latest.version=true"));
         assertEquals(List.of("GET /schemas/ids/7?subject=s"), registry.requests);
 
-        registry.answer("GET /schemas/ids/8?subject=s", 200, "{\"schema\":\"\\\"string\\\"\"}");
+        registry.respond("GET /schemas/ids/8?subject=s", 200, "{\"schema\":\"\\\"string\\\"\"}");
         String message = assertThrows(RecordFormatException.class, () -> written(false, LOOK_UP, "use.schema.id=8"))
                 .getMessage();
         assertTrue(message.startsWith("The schema 8 for subject s cannot be used"), message);
@@ -102,7 +102,7 @@ class AvroSubjectsTest {
 
     @Test
     void shouldConvertToTheLatestVersionWithTheMetadata() {
-        registry.answer("GET /subjects/s/metadata?deleted=true&key=major&value=2&key=a&value=b%26", 200, OPTIONAL_INT);
+        registry.respond("GET /subjects/s/metadata?deleted=true&key=major&value=2&key=a&value=b%26", 200, OPTIONAL_INT);
 
         assertEquals("0206", written(false, LOOK_UP, "use.latest.with.metadata=major=2, a=b&", "value" + IN_HEADER));
     }

@@ -62,13 +62,13 @@ class RegistryEncoderTest {
     }
 
     private void store(ObjectNode schema) {
-        registry.answer("GET /schemas/ids/" + schema.get("id"), 200, schema.toString());
+        registry.respond("GET /schemas/ids/" + schema.get("id"), 200, schema.toString());
     }
 
     private void setLatest(ObjectNode schema) {
         store(schema);
-        registry.answer(LATEST, 200, schema.toString());
-        registry.answer(LATEST.replace("-value", "-key"), 200, schema.toString());
+        registry.respond(LATEST, 200, schema.toString());
+        registry.respond(LATEST.replace("-value", "-key"), 200, schema.toString());
     }
 
     private Encoded encode(String example, String json) {
@@ -130,12 +130,12 @@ class RegistryEncoderTest {
 
     @Test
     void shouldFindNoSchemaOnlyIfTheRegistrySaysSo() {
-        registry.answer(LATEST, 404, "{\"error_code\": 40401}");
+        registry.respond(LATEST, 404, "{\"error_code\": 40401}");
         assertNull(encode(null, "text"));
         assertNull(encoder.check("orders", false, new byte[1]));
 
         for (int status : new int[] {401, 403, 404, 500}) {
-            registry.answer(LATEST, status, "<html>");
+            registry.respond(LATEST, status, "<html>");
             assertThrows(SchemaRegistryException.class, () -> encode(null, "text"));
             assertThrows(SchemaRegistryException.class, () -> encoder.check("orders", false, new byte[1]));
         }
@@ -150,7 +150,7 @@ class RegistryEncoderTest {
 
         assertEquals("0000000007 02", hex(encode("000000000504", "1")));
         assertEquals("0000000005 02", hex(encoder.encode("orders", true, HEX.parseHex("000000000504"), "1")));
-        registry.answer(LATEST, 404, "{\"error_code\": 40401}");
+        registry.respond(LATEST, 404, "{\"error_code\": 40401}");
         assertEquals("0000000005 02", hex(encode("000000000504", "1")));
     }
 
@@ -176,7 +176,7 @@ class RegistryEncoderTest {
                 .put("subject", "id")
                 .put("version", 1);
         setLatest(order);
-        registry.answer(
+        registry.respond(
                 "GET /subjects/id/versions/1?deleted=true",
                 200,
                 schema(1, "JSON", "{\"type\": \"integer\"}").toString());
@@ -231,7 +231,7 @@ class RegistryEncoderTest {
                     .put("subject", "id")
                     .put("version", 1);
         }
-        registry.answer(
+        registry.respond(
                 "GET /subjects/id/versions/1?deleted=true",
                 200,
                 schema(1, "JSON", text).toString());
@@ -254,13 +254,13 @@ class RegistryEncoderTest {
     void shouldAcceptOnlyCopiesThatFitAVersionOfTheSubject() {
         setLatest(schema(7, "AVRO", "\"string\""));
         String lookup = "POST /subjects/orders-value?deleted=true";
-        registry.answer(lookup, 200, "{\"version\": 1}");
+        registry.respond(lookup, 200, "{\"version\": 1}");
         byte[] copy = HEX.parseHex("00000000070261");
 
         assertEquals("\"a\"", encoder.check("orders", false, copy).json());
         assertRefused("has no schema", () -> encoder.check("orders", false, HEX.parseHex("7b7d")));
         assertThrows(RecordFormatException.class, () -> encoder.check("orders", false, HEX.parseHex("000000000708")));
-        registry.answer(lookup, 404, "{\"error_code\": 40403}");
+        registry.respond(lookup, 404, "{\"error_code\": 40403}");
         assertRefused("is not a version of", () -> encoder.check("orders", false, copy));
     }
 }

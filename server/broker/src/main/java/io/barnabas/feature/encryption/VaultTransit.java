@@ -120,9 +120,9 @@ final class VaultTransit implements MasterKey {
             throw new IOException(config.tokenFile() + " must have a token and nothing else.");
         }
         String path = config.mount() + "/" + operation;
-        RestClient.Response answer = send(path, token, Json.bytes(request));
-        Map<String, Object> body = json(answer.body());
-        if (answer.status() == HttpURLConnection.HTTP_OK) {
+        RestClient.Response response = send(path, token, Json.bytes(request));
+        Map<String, Object> body = json(response.body());
+        if (response.status() == HttpURLConnection.HTTP_OK) {
             return body.get("data") instanceof Map<?, ?> data ? data : Map.of();
         }
         String errors = "";
@@ -135,8 +135,8 @@ final class VaultTransit implements MasterKey {
                     .strip();
             errors = " (" + text.substring(0, Math.min(text.length(), MAX_ERROR_CHARS)) + ")";
         }
-        throw new IOException("Vault at " + config.url() + " answers " + path + " with the status " + answer.status()
-                + errors + ". " + advice(answer.status(), path));
+        throw new IOException("Vault at " + config.url() + " answers " + path + " with the status " + response.status()
+                + errors + ". " + advice(response.status(), path));
     }
 
     private RestClient.Response send(String path, String token, byte[] body) throws IOException {

@@ -133,14 +133,14 @@ public final class AlterPartitionManager implements InSyncReplicas {
                 response, items.stream().map(Item::proposal).toList());
         List<Item> unanswered = new ArrayList<>();
         for (Item item : items) {
-            PartitionResult answer = answers.get(item.proposal().partition());
-            if (answer == null) {
+            PartitionResult result = answers.get(item.proposal().partition());
+            if (result == null) {
                 LOG.debug(
                         "Partition {} was sent but not included in the response",
                         item.proposal().partition());
                 unanswered.add(item);
             } else {
-                item.verdict().onVerdict(answer.error(), answer.state());
+                item.verdict().onVerdict(result.error(), result.state());
             }
         }
         if (unanswered.isEmpty()) {

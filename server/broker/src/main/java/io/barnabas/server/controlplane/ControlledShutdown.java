@@ -120,14 +120,14 @@ public final class ControlledShutdown {
     /** Sends one ControlledShutdown request and waits for the response. Returns null if none arrives. */
     private ControlledShutdownResponseData sendRequest(String id) throws InterruptedException {
         long patienceMs = finder.find().isPresent() ? settings.socketTimeoutMs() : CONTROLLER_PATIENCE_MS;
-        CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
+        CompletableFuture<ApiMessage> response = new CompletableFuture<>();
         controller.send(
                 new ControlledShutdownRequestData().setBrokerId(brokerId).setBrokerEpoch(brokerEpoch.getAsLong()),
                 patienceMs,
-                answer::complete,
-                () -> answer.completeExceptionally(new TimeoutException("no answer within " + patienceMs + " ms")));
+                response::complete,
+                () -> response.completeExceptionally(new TimeoutException("no answer within " + patienceMs + " ms")));
         try {
-            return (ControlledShutdownResponseData) answer.get(2 * patienceMs, TimeUnit.MILLISECONDS);
+            return (ControlledShutdownResponseData) response.get(2 * patienceMs, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             Throwable cause = Futures.cause(e);
             LOG.warn(

@@ -112,16 +112,16 @@ final class LeaderOffsetRequests {
     }
 
     /** Passes each partition its result. Skips partitions that are missing in the response or no longer wait for it. */
-    void onResponse(ApiMessage response, Listener answers) {
+    void onResponse(ApiMessage response, Listener responses) {
         if (response instanceof OffsetForLeaderEpochResponseData epochs) {
             epochs.topics().forEach(topic -> topic.partitions().forEach(each -> {
                 FollowedPartition partition = settle(topic.topic(), each.partition());
-                deal(partition, each.errorCode(), each.leaderEpoch(), each.endOffset(), answers);
+                deal(partition, each.errorCode(), each.leaderEpoch(), each.endOffset(), responses);
             }));
         } else if (response instanceof ListOffsetsResponseData offsets) {
             offsets.topics().forEach(topic -> topic.partitions().forEach(each -> {
                 FollowedPartition partition = settle(topic.name(), each.partitionIndex());
-                deal(partition, each.errorCode(), -1, each.offset(), answers);
+                deal(partition, each.errorCode(), -1, each.offset(), responses);
             }));
         }
         requested = Map.of();

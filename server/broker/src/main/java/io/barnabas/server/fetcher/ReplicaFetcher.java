@@ -220,8 +220,8 @@ final class ReplicaFetcher {
         }
         if (!offsetRequests.isEmpty()) {
             activity = Activity.IN_FLIGHT;
-            ApiMessage question = offsetRequests.next();
-            link.send(question, offsetRequests.version(), config.replication().socketTimeoutMs(), responseHandler);
+            ApiMessage request = offsetRequests.next();
+            link.send(request, offsetRequests.version(), config.replication().socketTimeoutMs(), responseHandler);
         } else if (!session.isEmpty()) {
             activity = Activity.IN_FLIGHT;
             link.send(nextFetch(), session.version(), config.replication().socketTimeoutMs(), onFetched);
@@ -333,11 +333,11 @@ final class ReplicaFetcher {
         }
         List<PartitionData> answers = topic.partitions();
         for (int i = 0; i < answers.size(); i++) {
-            PartitionData answer = answers.get(i);
-            FollowedPartition partition = partitions.get(answer.partitionIndex());
+            PartitionData response = answers.get(i);
+            FollowedPartition partition = partitions.get(response.partitionIndex());
             // A changed partition was not in the request. The response belongs to its former role.
             if (partition != null && partition.wanted && !partition.changed && !partition.isReleased()) {
-                apply(partition, answer);
+                apply(partition, response);
             }
         }
     }
@@ -356,8 +356,8 @@ final class ReplicaFetcher {
         return topic;
     }
 
-    private void apply(FollowedPartition partition, PartitionData answer) {
-        Errors error = Errors.forCode(answer.errorCode());
+    private void apply(FollowedPartition partition, PartitionData response) {
+        Errors error = Errors.forCode(response.errorCode());
         if (error == Errors.OFFSET_OUT_OF_RANGE) {
             onOutOfRange(partition);
             return;
@@ -368,16 +368,16 @@ final class ReplicaFetcher {
         } else if (!suits(partition.owned())) {
             // Its next fetcher asks for the same records again.
             regroup.run();
-        } else if (partition.isNews(answer)) {
-            int bytes = answer.records() == null ? 0 : answer.records().sizeInBytes();
+        } else if (partition.isNews(response)) {
+            int bytes = response.records() == null ? 0 : response.records().sizeInBytes();
             meters.onRecords(bytes);
             if (bytes > 0 && throttle.isThrottled(partition.topicPartition())) {
                 throttle.record(bytes);
             }
             touch(partition);
-            partition.append(answer);
+            partition.append(response);
         } else {
-            partition.onNoNews(answer);
+            partition.onNoNews(response);
         }
     }
 

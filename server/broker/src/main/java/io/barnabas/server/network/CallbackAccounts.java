@@ -32,20 +32,20 @@ final class CallbackAccounts {
 
     /** The cached accounts of the request's client, or null if the callback must be called first. Does not block. */
     ClientAccounts known(RequestContext request) {
-        CachedResult answer = last;
+        CachedResult result = last;
         KafkaPrincipal principal = request.principal();
-        if (answer == null || !answer.principal.equals(principal) || !answer.clientId.equals(request.clientId())) {
+        if (result == null || !result.principal.equals(principal) || !result.clientId.equals(request.clientId())) {
             return null;
         }
-        if (time.nanoseconds() - answer.atNs > MAX_AGE_NS && isCalling.compareAndSet(false, true)) {
-            pool.submit(() -> call(principal, answer.clientId)).whenComplete((accounts, failure) -> {
+        if (time.nanoseconds() - result.atNs > MAX_AGE_NS && isCalling.compareAndSet(false, true)) {
+            pool.submit(() -> call(principal, result.clientId)).whenComplete((accounts, failure) -> {
                 if (failure != null) {
-                    last = new CachedResult(principal, answer.clientId, answer.accounts, time.nanoseconds());
+                    last = new CachedResult(principal, result.clientId, result.accounts, time.nanoseconds());
                 }
                 isCalling.set(false);
             });
         }
-        return answer.accounts;
+        return result.accounts;
     }
 
     /** Calls the callback and caches its result. Call it on a plugin's thread. */

@@ -422,11 +422,11 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
 
     @Override
     public void fail(Throwable cause) {
-        ApiMessage answer = errorResponse(cause);
-        if (answer == null) {
+        ApiMessage response = errorResponse(cause);
+        if (response == null) {
             end(null, describe() + " failed, and no error response is available for it");
         } else {
-            end(answer, null);
+            end(response, null);
         }
     }
 

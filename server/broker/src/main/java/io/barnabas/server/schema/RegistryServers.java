@@ -57,19 +57,19 @@ final class RegistryServers {
 
     private boolean exists(RestServer server, SchemaId id) throws IOException {
         String path = (id.guid() == null ? "/schemas/ids/" : "/schemas/guids/") + id;
-        RestClient.Response answer = server.send(client, "GET", path);
-        if (answer.status() == HttpURLConnection.HTTP_OK) {
+        RestClient.Response response = server.send(client, "GET", path);
+        if (response.status() == HttpURLConnection.HTTP_OK) {
             return true;
         }
-        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND && isSchemaNotFound(answer.body(), path)) {
+        if (response.status() == HttpURLConnection.HTTP_NOT_FOUND && isSchemaNotFound(response.body(), path)) {
             return false;
         }
-        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND && id.guid() != null) {
+        if (response.status() == HttpURLConnection.HTTP_NOT_FOUND && id.guid() != null) {
             // An older registry has no GUIDs. A request for any id fails if the address is wrong instead.
             exists(server, SchemaId.of(0));
             return false;
         }
-        throw new IOException(server.url() + path + " answers with the HTTP status " + answer.status());
+        throw new IOException(server.url() + path + " answers with the HTTP status " + response.status());
     }
 
     /**

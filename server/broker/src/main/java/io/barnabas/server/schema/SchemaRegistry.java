@@ -87,7 +87,7 @@ public final class SchemaRegistry implements SchemaIds {
     }
 
     @Override
-    public synchronized CompletableFuture<Result> ask(SchemaId id) {
+    public synchronized CompletableFuture<Result> query(SchemaId id) {
         Lookup question = lookups.get(id);
         if (question != null) {
             if (question.next == null) {
@@ -105,10 +105,10 @@ public final class SchemaRegistry implements SchemaIds {
         return new CompletableFuture<Result>().completeOnTimeout(Result.NONE, times.limit(), TimeUnit.MILLISECONDS);
     }
 
-    private CompletableFuture<Result> send(SchemaId id, CompletableFuture<Result> answer) {
-        lookups.put(id, new Lookup(answer));
+    private CompletableFuture<Result> send(SchemaId id, CompletableFuture<Result> result) {
+        lookups.put(id, new Lookup(result));
         threads.execute(() -> lookUp(id, true));
-        return answer;
+        return result;
     }
 
     private void lookUp(SchemaId id, boolean isFirstLook) {
@@ -116,18 +116,18 @@ public final class SchemaRegistry implements SchemaIds {
             onResult(id, Result.NONE);
             return;
         }
-        Result answer;
+        Result result;
         try {
-            answer = servers.exists(id) ? Result.EXISTS : Result.UNKNOWN;
+            result = servers.exists(id) ? Result.EXISTS : Result.UNKNOWN;
             noteFailing(false, null);
         } catch (IOException | RuntimeException | Error e) {
-            answer = Result.NONE;
+            result = Result.NONE;
             noteFailing(true, e instanceof IOException failure ? failure : Failures.triage(e));
         }
-        if (answer == Result.UNKNOWN && isFirstLook) {
+        if (result == Result.UNKNOWN && isFirstLook) {
             threads.schedule(() -> lookUp(id, false), times.secondLook(), TimeUnit.MILLISECONDS);
         } else {
-            onResult(id, answer);
+            onResult(id, result);
         }
     }
 
@@ -137,21 +137,21 @@ public final class SchemaRegistry implements SchemaIds {
         return question.result.isDone() && (question.next == null || question.next.isDone());
     }
 
-    private void onResult(SchemaId id, Result answer) {
-        if (answer == Result.EXISTS) {
+    private void onResult(SchemaId id, Result result) {
+        if (result == Result.EXISTS) {
             remember(id);
         }
         Lookup question;
         synchronized (this) {
             question = lookups.remove(id);
-            if (question.next != null && answer == Result.UNKNOWN) {
+            if (question.next != null && result == Result.UNKNOWN) {
                 send(id, question.next);
                 question.next = null;
             }
         }
-        question.result.complete(answer);
+        question.result.complete(result);
         if (question.next != null) {
-            question.next.complete(answer);
+            question.next.complete(result);
         }
     }
 

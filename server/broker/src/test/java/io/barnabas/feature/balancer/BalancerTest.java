@@ -42,14 +42,14 @@ class BalancerTest {
         try (Balancer balancer = balancer()) {
             balancer.start();
             setOnlyBroker(1);
-            awaitAnswer(balancer, "suggest");
+            awaitResponse(balancer, "suggest");
 
             damaged = true;
             setOnlyBroker(2);
-            awaitAnswer(balancer, "The balancer cannot run until its znode is repaired or deleted: no JSON");
+            awaitResponse(balancer, "The balancer cannot run until its znode is repaired or deleted: no JSON");
 
             damaged = false;
-            awaitAnswer(balancer, "suggest");
+            awaitResponse(balancer, "suggest");
         }
     }
 
@@ -84,7 +84,7 @@ class BalancerTest {
     }
 
     /** @param expected the mode, or the message of the error */
-    private static void awaitAnswer(Balancer balancer, String expected) {
+    private static void awaitResponse(Balancer balancer, String expected) {
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         String answer = "";
         while (!answer.equals(expected) && System.nanoTime() - deadlineNs < 0) {

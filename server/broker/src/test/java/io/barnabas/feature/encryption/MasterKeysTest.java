@@ -47,14 +47,14 @@ class MasterKeysTest {
     private final Map<String, String> settings = new HashMap<>(Map.of("zookeeper.connect", "localhost:2181"));
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private volatile int status = 200;
-    private volatile String fixedAnswer;
+    private volatile String fixedResponse;
     private HttpServer server;
     private Path tokenFile;
 
     @BeforeEach
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::respond);
         server.start();
         tokenFile = Files.writeString(folder.resolve("token"), TOKEN + "\n");
         set("vault.url", "http://127.0.0.1:" + server.getAddress().getPort());
@@ -67,7 +67,7 @@ class MasterKeysTest {
         server.stop(0);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         requests.add(exchange.getRequestURI() + " "
                 + exchange.getRequestHeaders().getFirst("X-Vault-Token") + " "
                 + exchange.getRequestHeaders().getFirst("X-Vault-Namespace"));
@@ -78,7 +78,7 @@ class MasterKeysTest {
                         "ciphertext",
                         "vault:v" + (version.equals("0") ? "7" : version) + ":" + request.get("plaintext"))
                 : Map.of("plaintext", request.get("ciphertext").toString().replace("vault:v7:", ""));
-        byte[] body = fixedAnswer == null ? Json.bytes(Map.of("data", data)) : fixedAnswer.getBytes(UTF_8);
+        byte[] body = fixedResponse == null ? Json.bytes(Map.of("data", data)) : fixedResponse.getBytes(UTF_8);
         exchange.sendResponseHeaders(status, body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
@@ -132,7 +132,7 @@ class MasterKeysTest {
         assertEquals("vault:before:v3", keys().wrap(KEY, "vault:before:v3").masterKey());
         assertEquals(List.of("/v1/transit/encrypt/before hvs.secret null"), requests);
 
-        fixedAnswer = "{\"data\":{\"ciphertext\":\"vault:v7:AAAA\"}}";
+        fixedResponse = "{\"data\":{\"ciphertext\":\"vault:v7:AAAA\"}}";
         assertFails("has wrapped with vault:kafka:v7 instead", () -> keys().wrap(KEY, "vault:kafka:v3"));
     }
 
@@ -173,7 +173,7 @@ class MasterKeysTest {
             """)
     void shouldSayWhatToCheckWithoutShowingASecret(int answerStatus, String answer, String expected) {
         status = answerStatus;
-        fixedAnswer = answer.replace("TOKEN", TOKEN).replace("KEY", KEY_TEXT);
+        fixedResponse = answer.replace("TOKEN", TOKEN).replace("KEY", KEY_TEXT);
         assertFails(expected, () -> keys().wrap(KEY));
     }
 

@@ -62,7 +62,7 @@ class DelegationTokenHandlersTest {
         return new FakeContext(api, version).from(client, SecurityProtocol.SASL_PLAINTEXT);
     }
 
-    private <T extends ApiMessage> T ask(FakeContext context, ApiMessage request) {
+    private <T extends ApiMessage> T send(FakeContext context, ApiMessage request) {
         return context.handledBy(handlers.get(context.apiKey()), request).response();
     }
 
@@ -80,7 +80,7 @@ class DelegationTokenHandlersTest {
     }
 
     private CreateDelegationTokenResponseData create(KafkaPrincipal owner, KafkaPrincipal... renewers) {
-        return ask(from(owner, ApiKeys.CREATE_DELEGATION_TOKEN, 3), creation(null, renewers));
+        return send(from(owner, ApiKeys.CREATE_DELEGATION_TOKEN, 3), creation(null, renewers));
     }
 
     private static DescribeDelegationTokenRequestData description(KafkaPrincipal... owners) {
@@ -93,7 +93,7 @@ class DelegationTokenHandlersTest {
     }
 
     private int count(FakeContext context, DescribeDelegationTokenRequestData request) {
-        DescribeDelegationTokenResponseData response = ask(context, request);
+        DescribeDelegationTokenResponseData response = send(context, request);
         assertEquals(Errors.NONE.code(), response.errorCode());
         return response.tokens().size();
     }
@@ -127,7 +127,7 @@ class DelegationTokenHandlersTest {
     @Test
     void shouldAcceptAClientWithACertificate() {
         FakeContext context = new FakeContext(ApiKeys.CREATE_DELEGATION_TOKEN, 3).from(ALICE, SecurityProtocol.SSL);
-        CreateDelegationTokenResponseData response = ask(context, creation(null));
+        CreateDelegationTokenResponseData response = send(context, creation(null));
         assertEquals(Errors.NONE.code(), response.errorCode());
     }
 
@@ -155,7 +155,7 @@ class DelegationTokenHandlersTest {
         for (int version = 0; version <= 3; version++) {
             // When
             CreateDelegationTokenResponseData created =
-                    ask(from(ALICE, ApiKeys.CREATE_DELEGATION_TOKEN, version), creation(null, BOB));
+                    send(from(ALICE, ApiKeys.CREATE_DELEGATION_TOKEN, version), creation(null, BOB));
             // Then
             assertEquals("alice", created.principalName());
             assertEquals(version == 3 ? "alice" : "", created.tokenRequesterPrincipalName());
@@ -163,18 +163,18 @@ class DelegationTokenHandlersTest {
             assertEquals(created.issueTimestampMs() + 1_000, created.expiryTimestampMs());
             assertEquals(created.issueTimestampMs() + 1_000_000, created.maxTimestampMs());
             DescribeDelegationTokenResponseData described =
-                    ask(from(ALICE, ApiKeys.DESCRIBE_DELEGATION_TOKEN, version), description(ALICE));
+                    send(from(ALICE, ApiKeys.DESCRIBE_DELEGATION_TOKEN, version), description(ALICE));
             assertArrayEquals(created.hmac(), described.tokens().get(0).hmac());
             assertEquals("bob", described.tokens().get(0).renewers().get(0).principalName());
 
             int older = Math.min(version, 2);
-            RenewDelegationTokenResponseData renewed = ask(
+            RenewDelegationTokenResponseData renewed = send(
                     from(BOB, ApiKeys.RENEW_DELEGATION_TOKEN, older),
                     new RenewDelegationTokenRequestData()
                             .setHmac(created.hmac())
                             .setRenewPeriodMs(Long.MAX_VALUE));
             assertEquals(created.maxTimestampMs(), renewed.expiryTimestampMs());
-            ExpireDelegationTokenResponseData expired = ask(
+            ExpireDelegationTokenResponseData expired = send(
                     from(ALICE, ApiKeys.EXPIRE_DELEGATION_TOKEN, older),
                     new ExpireDelegationTokenRequestData()
                             .setHmac(created.hmac())
@@ -190,8 +190,8 @@ class DelegationTokenHandlersTest {
         FakeContext allowed = from(ALICE, ApiKeys.CREATE_DELEGATION_TOKEN, 3);
         FakeContext denied = from(ALICE, ApiKeys.CREATE_DELEGATION_TOKEN, 3).denied(AclOperation.CREATE_TOKENS);
         // When
-        CreateDelegationTokenResponseData created = ask(allowed, creation(BOB));
-        CreateDelegationTokenResponseData refused = ask(denied, creation(BOB));
+        CreateDelegationTokenResponseData created = send(allowed, creation(BOB));
+        CreateDelegationTokenResponseData refused = send(denied, creation(BOB));
         // Then
         assertEquals(List.of("CREATE_TOKENS USER User:bob"), allowed.authorizations);
         assertEquals("bob", created.principalName());
@@ -206,7 +206,7 @@ class DelegationTokenHandlersTest {
     void shouldAcceptUsersOnly() {
         KafkaPrincipal group = new KafkaPrincipal("Group", "admin");
         for (CreateDelegationTokenRequestData request : List.of(creation(null, BOB, group), creation(group))) {
-            CreateDelegationTokenResponseData refused = ask(from(ALICE, ApiKeys.CREATE_DELEGATION_TOKEN, 3), request);
+            CreateDelegationTokenResponseData refused = send(from(ALICE, ApiKeys.CREATE_DELEGATION_TOKEN, 3), request);
             assertEquals(Errors.INVALID_PRINCIPAL_TYPE.code(), refused.errorCode());
         }
         assertEquals(0, tokens.all().size());

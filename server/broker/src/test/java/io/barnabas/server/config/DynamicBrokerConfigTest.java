@@ -28,7 +28,7 @@ class DynamicBrokerConfigTest {
 
     /** A part of the broker that writes down what it was told. */
     private static final class Fetchers implements BrokerReconfigurable {
-        private final List<Integer> told = new ArrayList<>();
+        private final List<Integer> notified = new ArrayList<>();
 
         @Override
         public Set<String> reconfigurableConfigs() {
@@ -37,7 +37,7 @@ class DynamicBrokerConfigTest {
 
         @Override
         public void reconfigure(KafkaConfig before, KafkaConfig after) {
-            told.add(after.get(ReplicationConfigs.NUM_REPLICA_FETCHERS));
+            notified.add(after.get(ReplicationConfigs.NUM_REPLICA_FETCHERS));
         }
     }
 
@@ -55,7 +55,7 @@ class DynamicBrokerConfigTest {
         store.change(ConfigEntity.broker(2), Map.of("num.replica.fetchers", "9"));
         store.change(ConfigEntity.topic("1"), Map.of("num.replica.fetchers", "9"));
 
-        assertEquals(List.of(2, 3, 4), fetchers.told);
+        assertEquals(List.of(2, 3, 4), fetchers.notified);
         assertEquals(4, dynamic.current().effective().get(ReplicationConfigs.NUM_REPLICA_FETCHERS));
     }
 
@@ -67,7 +67,7 @@ class DynamicBrokerConfigTest {
 
         dynamic.follow(store);
 
-        assertEquals(List.of(2), fetchers.told);
+        assertEquals(List.of(2), fetchers.notified);
     }
 
     @Test
@@ -82,7 +82,7 @@ class DynamicBrokerConfigTest {
         store.listeners.forEach(ConfigStore.ConfigChangeListener::onMissedChanges);
 
         // Then
-        assertEquals(List.of(2), fetchers.told);
+        assertEquals(List.of(2), fetchers.notified);
     }
 
     @Test
@@ -104,7 +104,7 @@ class DynamicBrokerConfigTest {
 
         store.change(ALL, Map.of("num.replica.fetchers", "2", "message.max.bytes", "many"));
 
-        assertEquals(List.of(2), fetchers.told);
+        assertEquals(List.of(2), fetchers.notified);
     }
 
     @Test

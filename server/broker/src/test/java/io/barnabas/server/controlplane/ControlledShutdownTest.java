@@ -27,17 +27,17 @@ class ControlledShutdownTest {
     private static final long LONG_MS = 60_000;
 
     private final MetadataCache cache = new MetadataCache();
-    private final List<ControlledShutdownRequestData> asked = new ArrayList<>();
+    private final List<ControlledShutdownRequestData> requested = new ArrayList<>();
     /** Null: no answer in time. */
-    private final Deque<Supplier<ControlledShutdownResponseData>> answers = new ArrayDeque<>();
+    private final Deque<Supplier<ControlledShutdownResponseData>> responses = new ArrayDeque<>();
 
     private final ControllerLink controller = (request, timeoutMs, onResponse, onTimeout) -> {
-        asked.add((ControlledShutdownRequestData) request);
-        ControlledShutdownResponseData answer = answers.remove().get();
-        if (answer == null) {
+        requested.add((ControlledShutdownRequestData) request);
+        ControlledShutdownResponseData response = responses.remove().get();
+        if (response == null) {
             onTimeout.run();
         } else {
-            onResponse.accept(answer);
+            onResponse.accept(response);
         }
     };
 
@@ -73,23 +73,23 @@ class ControlledShutdownTest {
     @Test
     void shouldAskUntilNothingIsLeftToMove() {
         alive(1, 2);
-        answers.add(ControlledShutdownTest::remaining);
-        answers.add(() -> null);
-        answers.add(ControlledShutdownResponseData::new);
+        responses.add(ControlledShutdownTest::remaining);
+        responses.add(() -> null);
+        responses.add(ControlledShutdownResponseData::new);
         run(true, 1);
-        assertEquals(3, asked.size());
-        assertEquals(1, asked.get(0).brokerId());
-        assertEquals(44, asked.get(0).brokerEpoch());
+        assertEquals(3, requested.size());
+        assertEquals(1, requested.get(0).brokerId());
+        assertEquals(44, requested.get(0).brokerEpoch());
     }
 
     @Test
     void shouldStopAfterSoManyAttempts() {
         alive(1, 2);
         for (int i = 0; i < 3; i++) {
-            answers.add(() -> new ControlledShutdownResponseData().setErrorCode(Errors.BROKER_NOT_AVAILABLE.code()));
+            responses.add(() -> new ControlledShutdownResponseData().setErrorCode(Errors.BROKER_NOT_AVAILABLE.code()));
         }
         run(true, 1);
-        assertEquals(3, asked.size());
+        assertEquals(3, requested.size());
     }
 
     @Test
@@ -98,17 +98,17 @@ class ControlledShutdownTest {
         run(false, LONG_MS);
         alive(1);
         run(true, LONG_MS);
-        assertTrue(asked.isEmpty());
+        assertTrue(requested.isEmpty());
     }
 
     @Test
     void shouldNotWaitForOthersThatStopToo() {
         alive(1, 2);
-        answers.add(() -> {
+        responses.add(() -> {
             alive(1);
             return remaining();
         });
         assertTrue(run(true, LONG_MS) < LONG_MS / 2);
-        assertEquals(1, asked.size());
+        assertEquals(1, requested.size());
     }
 }

@@ -30,7 +30,7 @@ class ControllerChannelManagerTest {
     private final Metrics metrics = new Metrics();
     private final ControllerChannelManager channel =
             new ControllerChannelManager(1, "INTERNAL", 30_000, null, links, Time.SYSTEM, metrics);
-    private final List<ApiMessage> answers = new ArrayList<>();
+    private final List<ApiMessage> responses = new ArrayList<>();
 
     private static BrokerRegistration broker(int id, long epoch) {
         return new BrokerRegistration(
@@ -46,7 +46,7 @@ class ControllerChannelManagerTest {
 
     private UpdateMetadataRequestData send(int id, int number) {
         UpdateMetadataRequestData request = new UpdateMetadataRequestData().setControllerEpoch(number);
-        channel.send(id, request, V8, answers::add);
+        channel.send(id, request, V8, responses::add);
         links.loop.run();
         return request;
     }
@@ -62,12 +62,12 @@ class ControllerChannelManagerTest {
         assertEquals("host2:9002", link.endPoint.address());
         assertEquals(1, link.sent.size(), "the second waits for the answer to the first");
 
-        UpdateMetadataResponseData answer = new UpdateMetadataResponseData();
+        UpdateMetadataResponseData response = new UpdateMetadataResponseData();
         FakeLinks.Sent sent = link.sent.poll();
         assertSame(first, sent.request());
         assertEquals(V8, sent.version());
-        sent.answer(answer);
-        assertEquals(List.of(answer), answers);
+        sent.respond(response);
+        assertEquals(List.of(response), responses);
         assertSame(second, link.sent.poll().request());
     }
 
@@ -85,8 +85,8 @@ class ControllerChannelManagerTest {
             links.loop.advance(100);
         }
         // Whatever error it is: it is the broker's answer.
-        link.sent.poll().answer(new UpdateMetadataResponseData().setErrorCode((short) 77));
-        assertEquals(1, answers.size());
+        link.sent.poll().respond(new UpdateMetadataResponseData().setErrorCode((short) 77));
+        assertEquals(1, responses.size());
         assertEquals(1, link.sent.size());
     }
 
@@ -98,10 +98,10 @@ class ControllerChannelManagerTest {
         FakeLinks.Link link = links.last();
         channel.removeBroker(2);
         assertTrue(link.closed);
-        link.sent.poll().answer(new UpdateMetadataResponseData());
+        link.sent.poll().respond(new UpdateMetadataResponseData());
         links.loop.advance(1_000);
         assertTrue(link.sent.isEmpty());
-        assertTrue(answers.isEmpty(), "whoever sent is not told any more");
+        assertTrue(responses.isEmpty(), "whoever sent is not told any more");
 
         send(2, 3);
         assertTrue(link.sent.isEmpty(), "a broker that is not there gets nothing");
@@ -123,7 +123,7 @@ class ControllerChannelManagerTest {
     void shouldNotPileUpOrdersForABrokerThatNeverAnswers() {
         channel.addBroker(broker(2, 10), overflows::incrementAndGet);
         for (int i = 0; i <= ControllerBrokerQueue.MAX_QUEUED; i++) {
-            channel.send(2, new UpdateMetadataRequestData(), V8, answers::add);
+            channel.send(2, new UpdateMetadataRequestData(), V8, responses::add);
         }
         links.loop.run();
         assertTrue(links.last().closed, "its memory of the cluster is of no use any more");
@@ -158,7 +158,7 @@ class ControllerChannelManagerTest {
         assertEquals(2, value(queueSize));
         assertEquals(3, value(metric("TotalQueueSize")));
         assertEquals(1, ((Timer) metrics.get(queueTimes)).calls().count(), "the second waits");
-        link.sent.poll().answer(new UpdateMetadataResponseData());
+        link.sent.poll().respond(new UpdateMetadataResponseData());
         assertEquals(1, value(queueSize));
         assertEquals(2, ((Timer) metrics.get(queueTimes)).calls().count());
         channel.removeBroker(2);

@@ -21,7 +21,7 @@ public final class FakeLinks implements BrokerLinks {
 
     /** A request that has left. */
     public record Sent(ApiMessage request, short version, int timeoutMs, ResponseHandler handler) {
-        public void answer(ApiMessage response) {
+        public void respond(ApiMessage response) {
             handler.onResponse(response, () -> {});
         }
 

@@ -50,7 +50,7 @@ class LinkToControllerTest {
         }
     };
     private final LinkToController controller = link(LATEST);
-    private final List<ApiMessage> answers = new ArrayList<>();
+    private final List<ApiMessage> responses = new ArrayList<>();
     private int timeOuts;
     private final List<String> verdicts = new ArrayList<>();
 
@@ -75,7 +75,7 @@ class LinkToControllerTest {
     }
 
     private void send(ApiMessage request, long timeoutMs) {
-        controller.send(request, timeoutMs, answers::add, () -> timeOuts++);
+        controller.send(request, timeoutMs, responses::add, () -> timeOuts++);
         links.loop.run();
     }
 
@@ -96,9 +96,9 @@ class LinkToControllerTest {
         assertEquals("host2:9002", links.last().endPoint.address());
         FakeLinks.Sent sent = sent();
         assertEquals(3, sent.version());
-        sent.answer(new ControlledShutdownResponseData());
+        sent.respond(new ControlledShutdownResponseData());
         links.loop.run();
-        assertEquals(1, answers.size());
+        assertEquals(1, responses.size());
         advance(10_000);
         assertEquals(0, timeOuts);
         assertEquals(0, links.loop.armed(), "no timer is left over");
@@ -108,7 +108,7 @@ class LinkToControllerTest {
     void shouldAskTheNextControllerWhenOneIsNotAnyMoreOrBreaksOff() {
         controllerIs(2);
         send(new ControlledShutdownRequestData(), 10_000);
-        sent().answer(new ControlledShutdownResponseData().setErrorCode(Errors.STALE_CONTROLLER_EPOCH.code()));
+        sent().respond(new ControlledShutdownResponseData().setErrorCode(Errors.STALE_CONTROLLER_EPOCH.code()));
         links.loop.run();
         controllerIs(3);
         advance(50);
@@ -117,9 +117,10 @@ class LinkToControllerTest {
         sent().fail(Cause.DISCONNECTED);
         links.loop.run();
         advance(50);
-        sent().answer(new ControlledShutdownResponseData().setErrorCode(Errors.BROKER_NOT_AVAILABLE.code()));
+        sent().respond(new ControlledShutdownResponseData().setErrorCode(Errors.BROKER_NOT_AVAILABLE.code()));
         links.loop.run();
-        assertEquals(Errors.BROKER_NOT_AVAILABLE.code(), ((ControlledShutdownResponseData) answers.get(0)).errorCode());
+        assertEquals(
+                Errors.BROKER_NOT_AVAILABLE.code(), ((ControlledShutdownResponseData) responses.get(0)).errorCode());
     }
 
     @Test
@@ -130,9 +131,9 @@ class LinkToControllerTest {
         assertEquals(1_000, sent.timeoutMs());
         advance(1_000);
         assertEquals(1, timeOuts);
-        sent.answer(new ControlledShutdownResponseData());
+        sent.respond(new ControlledShutdownResponseData());
         links.loop.run();
-        assertTrue(answers.isEmpty());
+        assertTrue(responses.isEmpty());
     }
 
     @Test
@@ -188,7 +189,7 @@ class LinkToControllerTest {
         propose(manager, 2, T, 1);
         links.loop.run();
         assertNull(sent(), "one at a time");
-        first.answer(answerTo(request, Errors.NONE, Errors.FENCED_LEADER_EPOCH));
+        first.respond(responseTo(request, Errors.NONE, Errors.FENCED_LEADER_EPOCH));
         links.loop.run();
         assertEquals(List.of("0 NONE [1, 2]", "1 FENCED_LEADER_EPOCH"), verdicts);
         assertEquals(
@@ -201,7 +202,7 @@ class LinkToControllerTest {
                         .partitionIndex());
     }
 
-    private static AlterPartitionResponseData answerTo(AlterPartitionRequestData request, Errors... errors) {
+    private static AlterPartitionResponseData responseTo(AlterPartitionRequestData request, Errors... errors) {
         AlterPartitionResponseData response = new AlterPartitionResponseData();
         int at = 0;
         for (var topic : request.topics()) {
@@ -236,14 +237,14 @@ class LinkToControllerTest {
         propose(manager, 1, T, 1, 3);
         links.loop.run();
         for (Errors error : List.of(Errors.STALE_BROKER_EPOCH, Errors.UNKNOWN_SERVER_ERROR)) {
-            sent().answer(new AlterPartitionResponseData().setErrorCode(error.code()));
+            sent().respond(new AlterPartitionResponseData().setErrorCode(error.code()));
             links.loop.run();
             assertNull(sent(), "not at once");
             advance(50);
         }
         FakeLinks.Sent again = sent();
         // The response omits the second partition.
-        again.answer(answerTo((AlterPartitionRequestData) again.request(), Errors.NONE));
+        again.respond(responseTo((AlterPartitionRequestData) again.request(), Errors.NONE));
         links.loop.run();
         assertEquals(List.of("0 NONE [1, 2]"), verdicts);
         // A newer proposal for the second partition arrives meanwhile.
@@ -252,7 +253,7 @@ class LinkToControllerTest {
         assertEquals("1 OPERATION_NOT_ATTEMPTED", verdicts.get(1));
         advance(50);
         FakeLinks.Sent last = sent();
-        last.answer(answerTo((AlterPartitionRequestData) last.request(), Errors.NONE));
+        last.respond(responseTo((AlterPartitionRequestData) last.request(), Errors.NONE));
         links.loop.run();
         assertEquals("1 NONE [1]", verdicts.get(2));
     }
@@ -274,7 +275,7 @@ class LinkToControllerTest {
             assertEquals(expected.version(), sent.version(), expected.protocol());
             AlterPartitionRequestData request = (AlterPartitionRequestData) sent.request();
             request.write(new MessageWriter(Unpooled.buffer()), sent.version());
-            sent.answer(answerTo(request, Errors.NONE));
+            sent.respond(responseTo(request, Errors.NONE));
             links.loop.run();
             assertEquals("0 NONE [1, 2]", verdicts.remove(0), expected.protocol());
             assertSame(0, verdicts.size());

@@ -203,7 +203,7 @@ final class FetcherFixture {
         }
 
         /** {@code topic-partition@offset}, in the order of the request. */
-        List<String> asked() {
+        List<String> requested() {
             List<String> asked = new ArrayList<>();
             fetch().topics().forEach(topic -> topic.partitions()
                     .forEach(each -> asked.add(topic.topic() + "-" + each.partition() + "@" + each.fetchOffset())));
@@ -217,7 +217,7 @@ final class FetcherFixture {
             return forgotten;
         }
 
-        void answer(ApiMessage response) {
+        void respond(ApiMessage response) {
             ResponseHandler asked = handler;
             request = null;
             asked.onResponse(response, () -> released++);

@@ -55,7 +55,7 @@ class FetcherMetricsTest {
         MemoryRecords records = Batches.of("a", "b");
 
         // When
-        broker.link().answer(response(data(0, 9, records), data(1, 0, MemoryRecords.EMPTY)));
+        broker.link().respond(response(data(0, 9, records), data(1, 0, MemoryRecords.EMPTY)));
 
         // Then
         assertEquals(Map.of(lagOf(0), 7L, lagOf(1), 0L), lags());
@@ -71,7 +71,7 @@ class FetcherMetricsTest {
         assertEquals(0, ofAll("FailedPartitionsCount"));
 
         // When / Then
-        broker.link().answer(response(error(0, Errors.FENCED_LEADER_EPOCH)));
+        broker.link().respond(response(error(0, Errors.FENCED_LEADER_EPOCH)));
         assertEquals(1, ofAll("FailedPartitionsCount"));
         broker.follow(0, 2, 1);
         assertEquals(0, ofAll("FailedPartitionsCount"));

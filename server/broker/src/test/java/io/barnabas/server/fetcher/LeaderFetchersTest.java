@@ -59,20 +59,20 @@ class LeaderFetchersTest {
         broker.follow(0, 2, 0);
         broker.follow(1, 2, 0);
         FakeLink leader = broker.link();
-        assertEquals(List.of("orders-0@0"), leader.asked());
-        leader.answer(response(data(0, 0, MemoryRecords.EMPTY)));
-        assertEquals(List.of("orders-1@0"), leader.asked());
+        assertEquals(List.of("orders-0@0"), leader.requested());
+        leader.respond(response(data(0, 0, MemoryRecords.EMPTY)));
+        assertEquals(List.of("orders-1@0"), leader.requested());
         assertEquals(5, leader.fetch().sessionId());
         assertEquals(1, leader.fetch().sessionEpoch());
 
         // When
-        leader.answer(response(data(0, 0, records(0, 0, "a", "b"))));
+        leader.respond(response(data(0, 0, records(0, 0, "a", "b"))));
 
         // Then
-        assertEquals(List.of("orders-0@2"), leader.asked());
+        assertEquals(List.of("orders-0@2"), leader.requested());
         assertEquals(2, leader.fetch().sessionEpoch());
-        leader.answer(response());
-        assertEquals(List.of(), leader.asked());
+        leader.respond(response());
+        assertEquals(List.of(), leader.requested());
         assertEquals(3, leader.fetch().sessionEpoch());
         assertEquals(3, leader.released);
     }
@@ -83,13 +83,13 @@ class LeaderFetchersTest {
         InMemoryLog slow = (InMemoryLog) broker.follow(0, 2, 0).log;
         var healthy = broker.follow(1, 2, 0);
         FakeLink shared = broker.link();
-        shared.answer(response());
+        shared.respond(response());
         ManualLoop disk = new ManualLoop();
 
         // When
         slow.slowDisk(disk);
-        shared.answer(response(data(0, 0, records(0, 0, "a")), data(1, 0, records(0, 0, "a"))));
-        shared.answer(response(data(1, 0, records(1, 0, "b"))));
+        shared.respond(response(data(0, 0, records(0, 0, "a")), data(1, 0, records(0, 0, "a"))));
+        shared.respond(response(data(1, 0, records(1, 0, "b"))));
 
         // Then
         assertEquals(2, healthy.log.logEndOffset());
@@ -97,20 +97,20 @@ class LeaderFetchersTest {
         broker.loop.run();
         FakeLink own = broker.link();
         assertEquals("broker-1-fetcher-1", own.clientId);
-        assertEquals(List.of("orders-0@0"), own.asked());
-        own.answer(response(data(0, 0, records(0, 0, "a"))));
+        assertEquals(List.of("orders-0@0"), own.requested());
+        own.respond(response(data(0, 0, records(0, 0, "a"))));
         disk.run();
         broker.loop.run();
         assertEquals(1, slow.logEndOffset());
 
         // When
         slow.slowDisk(null);
-        own.answer(response(data(0, 0, records(1, 0, "b"))));
-        shared.answer(response());
+        own.respond(response(data(0, 0, records(1, 0, "b"))));
+        shared.respond(response());
 
         // Then
         assertTrue(own.closed);
-        assertEquals(List.of("orders-0@1"), shared.asked());
+        assertEquals(List.of("orders-0@1"), shared.requested());
     }
 
     @Test
@@ -119,7 +119,7 @@ class LeaderFetchersTest {
         var replica = broker.follow(0, 2, 0);
 
         // When
-        broker.link().answer(response(data(0, 9, records(0, 0, "a", "b", "c")).setLogStartOffset(1)));
+        broker.link().respond(response(data(0, 9, records(0, 0, "a", "b", "c")).setLogStartOffset(1)));
 
         // Then
         assertEquals(3, replica.log.logEndOffset());
@@ -134,10 +134,10 @@ class LeaderFetchersTest {
     void shouldNeverTakeTheWatermarkBack() {
         // Given
         var replica = broker.follow(0, 2, 0);
-        broker.link().answer(response(data(0, 2, records(0, 0, "a", "b"))));
+        broker.link().respond(response(data(0, 2, records(0, 0, "a", "b"))));
 
         // When
-        broker.link().answer(response(data(0, 1, records(2, 0, "c"))));
+        broker.link().respond(response(data(0, 1, records(2, 0, "c"))));
 
         // Then
         assertEquals(2, replica.log.highWatermark());
@@ -148,14 +148,14 @@ class LeaderFetchersTest {
     void shouldCostAQuietPartitionNothing() {
         // Given
         var replica = broker.follow(0, 2, 0);
-        broker.link().answer(response(data(0, 1, records(0, 0, "a"))));
-        broker.link().answer(response());
+        broker.link().respond(response(data(0, 1, records(0, 0, "a"))));
+        broker.link().respond(response());
 
         // When
-        broker.link().answer(response(data(0, 1, MemoryRecords.EMPTY)));
+        broker.link().respond(response(data(0, 1, MemoryRecords.EMPTY)));
 
         // Then
-        assertEquals(List.of(), broker.link().asked());
+        assertEquals(List.of(), broker.link().requested());
         assertEquals(1, replica.watermarkMoves);
     }
 
@@ -164,17 +164,17 @@ class LeaderFetchersTest {
         // Given
         broker.follow(0, 2, 0);
         broker.follow(1, 2, 0);
-        broker.link().answer(response());
-        broker.link().answer(response());
+        broker.link().respond(response());
+        broker.link().respond(response());
 
         // When
         broker.fetchers.unfollow(orders(0));
         broker.loop.run();
-        broker.link().answer(response(data(0, 1, records(0, 0, "too late"))));
+        broker.link().respond(response(data(0, 1, records(0, 0, "too late"))));
 
         // Then
         assertEquals(List.of("orders-0"), broker.link().forgotten());
-        assertEquals(List.of(), broker.link().asked());
+        assertEquals(List.of(), broker.link().requested());
         assertEquals(0, broker.owned.get(orders(0)).log.logEndOffset());
     }
 
@@ -182,16 +182,16 @@ class LeaderFetchersTest {
     void shouldNotForgetAPartitionThatComesBackInANewEpoch() {
         // Given
         broker.follow(0, 2, 0);
-        broker.link().answer(response());
+        broker.link().respond(response());
 
         // When
         broker.follow(0, 2, 1);
-        broker.link().answer(response(data(0, 1, records(0, 0, "of the former epoch"))));
+        broker.link().respond(response(data(0, 1, records(0, 0, "of the former epoch"))));
 
         // Then
         assertEquals(0, broker.owned.get(orders(0)).log.logEndOffset());
         assertEquals(List.of(), broker.link().forgotten());
-        assertEquals(List.of("orders-0@0"), broker.link().asked());
+        assertEquals(List.of("orders-0@0"), broker.link().requested());
         assertEquals(
                 1, broker.link().fetch().topics().get(0).partitions().get(0).currentLeaderEpoch());
     }
@@ -200,7 +200,7 @@ class LeaderFetchersTest {
     void shouldReplaceATopicThatWasMadeAnew() {
         // Given
         broker.follow(0, 2, 0);
-        broker.link().answer(response());
+        broker.link().respond(response());
         Uuid another = new Uuid(2, 2);
 
         // When
@@ -209,7 +209,7 @@ class LeaderFetchersTest {
         broker.loop.run();
         FakeLink link = broker.links.get(0).closed ? broker.link() : broker.links.get(0);
         if (link.fetch().sessionEpoch() != 0) {
-            link.answer(response());
+            link.respond(response());
         }
 
         // Then
@@ -220,15 +220,15 @@ class LeaderFetchersTest {
     void shouldBeginASessionAnewWhenTheLeaderDoesNotKnowIt() {
         // Given
         broker.follow(0, 2, 0);
-        broker.link().answer(response());
+        broker.link().respond(response());
 
         // When
-        broker.link().answer(new FetchResponseData().setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code()));
+        broker.link().respond(new FetchResponseData().setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code()));
 
         // Then
         assertEquals(0, broker.link().fetch().sessionId());
         assertEquals(0, broker.link().fetch().sessionEpoch());
-        assertEquals(List.of("orders-0@0"), broker.link().asked());
+        assertEquals(List.of("orders-0@0"), broker.link().requested());
         assertEquals(2, broker.link().released);
     }
 
@@ -236,13 +236,13 @@ class LeaderFetchersTest {
     void shouldEndASessionThatIsOutOfStepAndNotHammerTheLeader() {
         // Given
         broker.follow(0, 2, 0);
-        broker.link().answer(response());
+        broker.link().respond(response());
 
         // When
-        broker.link().answer(new FetchResponseData().setErrorCode(Errors.INVALID_FETCH_SESSION_EPOCH.code()));
+        broker.link().respond(new FetchResponseData().setErrorCode(Errors.INVALID_FETCH_SESSION_EPOCH.code()));
         assertEquals(5, broker.link().fetch().sessionId());
         assertEquals(0, broker.link().fetch().sessionEpoch());
-        broker.link().answer(new FetchResponseData().setErrorCode(Errors.INVALID_FETCH_SESSION_EPOCH.code()));
+        broker.link().respond(new FetchResponseData().setErrorCode(Errors.INVALID_FETCH_SESSION_EPOCH.code()));
 
         // Then
         assertNull(broker.link().request, "the second time it pauses");
@@ -256,12 +256,12 @@ class LeaderFetchersTest {
         broker.follow(0, 2, 0);
 
         // When
-        broker.link().answer(response(data(0, 0, MemoryRecords.EMPTY)).setSessionId(0));
+        broker.link().respond(response(data(0, 0, MemoryRecords.EMPTY)).setSessionId(0));
 
         // Then
         assertEquals(0, broker.link().fetch().sessionId());
         assertEquals(0, broker.link().fetch().sessionEpoch());
-        assertEquals(List.of("orders-0@0"), broker.link().asked());
+        assertEquals(List.of("orders-0@0"), broker.link().requested());
     }
 
     @Test
@@ -272,7 +272,7 @@ class LeaderFetchersTest {
         assertEquals(12, broker.link().version);
 
         // When
-        broker.link().answer(response(data(0, 1, records(0, 0, "a"))));
+        broker.link().respond(response(data(0, 1, records(0, 0, "a"))));
 
         // Then
         assertEquals(1, broker.owned.get(orders(0)).log.logEndOffset());
@@ -283,17 +283,17 @@ class LeaderFetchersTest {
         // Given
         broker.follow(0, 2, 0);
         broker.follow(1, 2, 0);
-        broker.link().answer(response());
+        broker.link().respond(response());
 
         // When
-        broker.link().answer(response(error(0, Errors.NOT_LEADER_OR_FOLLOWER), data(1, 1, records(0, 0, "a"))));
+        broker.link().respond(response(error(0, Errors.NOT_LEADER_OR_FOLLOWER), data(1, 1, records(0, 0, "a"))));
 
         // Then
-        assertEquals(List.of("orders-1@1"), broker.link().asked());
+        assertEquals(List.of("orders-1@1"), broker.link().requested());
         assertEquals(List.of("orders-0"), broker.link().forgotten());
         broker.loop.advance(ReplicaFetcher.FIRST_BACKOFF_MS);
-        broker.link().answer(response());
-        assertEquals(List.of("orders-0@0"), broker.link().asked());
+        broker.link().respond(response());
+        assertEquals(List.of("orders-0@0"), broker.link().requested());
     }
 
     @Test
@@ -304,7 +304,7 @@ class LeaderFetchersTest {
 
         // When / Then
         for (int i = 0; i < 12; i++) {
-            broker.link().answer(response(error(0, Errors.UNKNOWN_TOPIC_OR_PARTITION)));
+            broker.link().respond(response(error(0, Errors.UNKNOWN_TOPIC_OR_PARTITION)));
             assertNull(broker.link().request);
             broker.loop.advance(waitMs - 1);
             assertNull(broker.link().request);
@@ -320,13 +320,13 @@ class LeaderFetchersTest {
         broker.follow(0, 2, 0);
 
         // When
-        broker.link().answer(response(error(0, Errors.FENCED_LEADER_EPOCH)));
+        broker.link().respond(response(error(0, Errors.FENCED_LEADER_EPOCH)));
         broker.loop.advance(60_000);
 
         // Then
         assertNull(broker.link().request);
         broker.follow(0, 2, 1);
-        assertEquals(List.of("orders-0@0"), broker.link().asked());
+        assertEquals(List.of("orders-0@0"), broker.link().requested());
     }
 
     @Test
@@ -334,14 +334,14 @@ class LeaderFetchersTest {
         // Given
         var replica = broker.follow(0, 2, 0);
         broker.follow(1, 2, 0);
-        broker.link().answer(response());
+        broker.link().respond(response());
         ((InMemoryLog) replica.log).failAppends(new ApiException(Errors.CORRUPT_MESSAGE, "crc"));
 
         // When
-        broker.link().answer(response(data(0, 1, records(0, 0, "a")), data(1, 1, records(0, 0, "a"))));
+        broker.link().respond(response(data(0, 1, records(0, 0, "a")), data(1, 1, records(0, 0, "a"))));
 
         // Then
-        assertEquals(List.of("orders-1@1"), broker.link().asked());
+        assertEquals(List.of("orders-1@1"), broker.link().requested());
         assertEquals(2, broker.link().released);
     }
 
@@ -352,7 +352,7 @@ class LeaderFetchersTest {
         ((InMemoryLog) replica.log).failAppends(new ApiException(Errors.KAFKA_STORAGE_ERROR, "disk"));
 
         // When
-        broker.link().answer(response(data(0, 1, records(0, 0, "a"))));
+        broker.link().respond(response(data(0, 1, records(0, 0, "a"))));
         broker.loop.advance(60_000);
 
         // Then
@@ -363,7 +363,7 @@ class LeaderFetchersTest {
     void shouldPauseAfterALostConnectionAndCloseTheFormerSession() {
         // Given
         broker.follow(0, 2, 0);
-        broker.link().answer(response(data(0, 1, records(0, 0, "a"))));
+        broker.link().respond(response(data(0, 1, records(0, 0, "a"))));
 
         // When
         long waitMs = ReplicaFetcher.FIRST_BACKOFF_MS;
@@ -379,7 +379,7 @@ class LeaderFetchersTest {
         // Then
         assertEquals(5, broker.link().fetch().sessionId());
         assertEquals(0, broker.link().fetch().sessionEpoch());
-        assertEquals(List.of("orders-0@1"), broker.link().asked());
+        assertEquals(List.of("orders-0@1"), broker.link().requested());
     }
 
     @Test
@@ -423,11 +423,11 @@ class LeaderFetchersTest {
 
         // When
         broker.follow(0, 3, 1);
-        former.answer(response(data(0, 1, records(0, 0, "from the former leader"))));
+        former.respond(response(data(0, 1, records(0, 0, "from the former leader"))));
 
         // Then
         assertEquals(3, broker.link().brokerId);
-        assertEquals(List.of("orders-0@0"), broker.link().asked());
+        assertEquals(List.of("orders-0@0"), broker.link().requested());
         assertEquals(0, broker.owned.get(orders(0)).log.logEndOffset());
         assertEquals(1, former.released);
     }
@@ -439,7 +439,7 @@ class LeaderFetchersTest {
         replica.partition.makeLeader(new LeaderAndIsrState(0, 1, 1, 1, List.of(1), List.of(1, 2)), replica.log);
 
         // When: the fetchers have not been told yet
-        broker.link().answer(response(data(0, 1, records(0, 0, "too late"))));
+        broker.link().respond(response(data(0, 1, records(0, 0, "too late"))));
 
         // Then
         assertEquals(0, replica.log.logEndOffset());
@@ -459,14 +459,14 @@ class LeaderFetchersTest {
         broker.loop.run();
 
         // Then
-        assertEquals(List.of("orders-0@0"), broker.link().asked());
+        assertEquals(List.of("orders-0@0"), broker.link().requested());
     }
 
     @Test
     void shouldGoToTheLeadersNewAddress() {
         // Given
         broker.follow(0, 2, 0);
-        broker.link().answer(response(data(0, 1, records(0, 0, "a"))));
+        broker.link().respond(response(data(0, 1, records(0, 0, "a"))));
         FakeLink former = broker.link();
 
         // When
@@ -477,7 +477,7 @@ class LeaderFetchersTest {
         // Then
         assertTrue(former.closed);
         assertEquals(9999, broker.link().endPoint.port());
-        assertEquals(List.of("orders-0@1"), broker.link().asked());
+        assertEquals(List.of("orders-0@1"), broker.link().requested());
         assertEquals(0, broker.link().fetch().sessionEpoch());
     }
 
@@ -508,7 +508,7 @@ class LeaderFetchersTest {
         assertEquals(3, broker.links.size());
         for (FakeLink link : broker.links) {
             int fetcher = Integer.parseInt(link.clientId.substring(link.clientId.length() - 1));
-            link.asked().forEach(asked -> {
+            link.requested().forEach(asked -> {
                 int partition = Integer.parseInt(asked.substring(7, 8));
                 assertEquals(Math.abs(31 * "orders".hashCode() + partition) % 3, fetcher);
             });
@@ -522,7 +522,7 @@ class LeaderFetchersTest {
 
         // When
         replica.execute(() -> {
-            broker.link().answer(response(data(0, 1, records(0, 0, "a"))));
+            broker.link().respond(response(data(0, 1, records(0, 0, "a"))));
             assertNull(broker.link().request);
             assertEquals(0, broker.link().released);
         });
@@ -530,7 +530,7 @@ class LeaderFetchersTest {
 
         // Then
         assertEquals(1, broker.link().released);
-        assertEquals(List.of("orders-0@1"), broker.link().asked());
+        assertEquals(List.of("orders-0@1"), broker.link().requested());
     }
 
     @Test
@@ -539,18 +539,18 @@ class LeaderFetchersTest {
         Throttle throttle = new Throttle();
         broker = new FetcherFixture(FetcherFixture.NEWEST, 1, throttle);
         broker.follow(0, 2, 0);
-        broker.link().answer(response(data(0, 10, records(0, 0, "a"))));
+        broker.link().respond(response(data(0, 10, records(0, 0, "a"))));
         assertTrue(throttle.bytes > 0);
 
         // When
         throttle.exceeded = true;
-        broker.link().answer(response(data(0, 10, records(1, 0, "b"))));
+        broker.link().respond(response(data(0, 10, records(1, 0, "b"))));
 
         // Then
         assertNull(broker.link().request);
         throttle.exceeded = false;
         broker.loop.advance(BACKOFF_MS);
-        assertEquals(List.of("orders-0@2"), broker.link().asked());
+        assertEquals(List.of("orders-0@2"), broker.link().requested());
     }
 
     @Test

@@ -148,11 +148,11 @@ final class ReplicatedLog {
                 return false;
             }
         }
-        broker.link().answer(leader.answer(broker.link().request, maxBytes));
+        broker.link().respond(leader.responseTo(broker.link().request, maxBytes));
         return true;
     }
 
-    private ApiMessage answer(ApiMessage request, int maxBytes) {
+    private ApiMessage responseTo(ApiMessage request, int maxBytes) {
         if (request instanceof FetchRequestData fetch) {
             PartitionData data = fetched(fetch.topics().get(0).partitions().get(0), maxBytes);
             FetchResponseData response = FetcherFixture.response(data).setSessionId(0);
@@ -241,20 +241,20 @@ final class ReplicatedLog {
         manager.close();
     }
 
-    private record Position(FetchRequestData.FetchPartition asked) implements ReadPosition {
+    private record Position(FetchRequestData.FetchPartition requested) implements ReadPosition {
         @Override
         public long fetchOffset() {
-            return asked.fetchOffset();
+            return requested.fetchOffset();
         }
 
         @Override
         public int currentLeaderEpoch() {
-            return asked.currentLeaderEpoch();
+            return requested.currentLeaderEpoch();
         }
 
         @Override
         public int lastFetchedEpoch() {
-            return asked.lastFetchedEpoch();
+            return requested.lastFetchedEpoch();
         }
 
         @Override

@@ -35,11 +35,11 @@ class TruncationTest {
         Owned replica = withTwoEpochs();
 
         // When: the leader's epoch 0 went on to offset 7, and epoch 2 is unknown to it
-        broker.link().answer(response(diverging(0, 0, 7)));
+        broker.link().respond(response(diverging(0, 0, 7)));
 
         // Then
         assertEquals(2, replica.log.logEndOffset());
-        assertEquals(List.of("orders-0@2"), broker.link().asked());
+        assertEquals(List.of("orders-0@2"), broker.link().requested());
         assertEquals(0, lastFetchedEpoch());
     }
 
@@ -50,7 +50,7 @@ class TruncationTest {
         int before = replica.fetchChanges;
 
         // When
-        broker.link().answer(response(diverging(0, 0, 7)));
+        broker.link().respond(response(diverging(0, 0, 7)));
 
         // Then
         assertEquals(before + 1, replica.fetchChanges);
@@ -62,7 +62,7 @@ class TruncationTest {
         Owned replica = withTwoEpochs();
 
         // When
-        broker.link().answer(response(diverging(0, 2, 3)));
+        broker.link().respond(response(diverging(0, 2, 3)));
 
         // Then
         assertEquals(3, replica.log.logEndOffset());
@@ -75,12 +75,12 @@ class TruncationTest {
         Owned replica = withTwoEpochs();
 
         // When: an epoch between the two that this log does not have
-        broker.link().answer(response(diverging(0, 1, 9)));
+        broker.link().respond(response(diverging(0, 1, 9)));
 
         // Then
         assertEquals(2, replica.log.logEndOffset());
         assertEquals(0, lastFetchedEpoch());
-        broker.link().answer(response(diverging(0, 0, 1)));
+        broker.link().respond(response(diverging(0, 0, 1)));
         assertEquals(1, replica.log.logEndOffset());
     }
 
@@ -100,7 +100,7 @@ class TruncationTest {
         broker.follow(0, 2, 3);
 
         // Then
-        assertEquals(List.of("orders-0@1"), broker.link().asked());
+        assertEquals(List.of("orders-0@1"), broker.link().requested());
     }
 
     /** KIP-101 and KIP-279, inter.broker.protocol.version before 2.7. */
@@ -114,14 +114,14 @@ class TruncationTest {
         broker.follow(0, 2, 3);
 
         // Then
-        assertEquals(2, askedEpoch());
+        assertEquals(2, requestedEpoch());
         assertEquals(3, broker.link().version);
-        broker.link().answer(epochEnd(Errors.NONE, 1, 9));
+        broker.link().respond(epochEnd(Errors.NONE, 1, 9));
         assertEquals(2, replica.log.logEndOffset());
-        assertEquals(0, askedEpoch());
-        broker.link().answer(epochEnd(Errors.NONE, 0, 1));
+        assertEquals(0, requestedEpoch());
+        broker.link().respond(epochEnd(Errors.NONE, 0, 1));
         assertEquals(1, replica.log.logEndOffset());
-        assertEquals(List.of("orders-0@1"), broker.link().asked());
+        assertEquals(List.of("orders-0@1"), broker.link().requested());
         assertEquals(1, broker.link().fetch().replicaId());
         assertEquals(11, broker.link().version);
         assertEquals(-1, lastFetchedEpoch());
@@ -136,11 +136,11 @@ class TruncationTest {
         broker.follow(0, 2, 3);
 
         // When
-        broker.link().answer(epochEnd(Errors.NONE, -1, -1));
+        broker.link().respond(epochEnd(Errors.NONE, -1, -1));
 
         // Then
         assertEquals(3, replica.log.logEndOffset());
-        assertEquals(List.of("orders-0@3"), broker.link().asked());
+        assertEquals(List.of("orders-0@3"), broker.link().requested());
     }
 
     @Test
@@ -151,14 +151,14 @@ class TruncationTest {
         broker.follow(0, 2, 3);
 
         // When / Then
-        broker.link().answer(epochEnd(Errors.UNKNOWN_LEADER_EPOCH, -1, -1));
+        broker.link().respond(epochEnd(Errors.UNKNOWN_LEADER_EPOCH, -1, -1));
         assertNull(broker.link().request);
         broker.loop.advance(ReplicaFetcher.FIRST_BACKOFF_MS);
-        assertEquals(2, askedEpoch());
+        assertEquals(2, requestedEpoch());
         broker.link().fail(Cause.DISCONNECTED);
         broker.loop.advance(ReplicaFetcher.FIRST_BACKOFF_MS);
-        assertEquals(2, askedEpoch());
-        broker.link().answer(epochEnd(Errors.FENCED_LEADER_EPOCH, -1, -1));
+        assertEquals(2, requestedEpoch());
+        broker.link().respond(epochEnd(Errors.FENCED_LEADER_EPOCH, -1, -1));
         broker.loop.advance(60_000);
         assertNull(broker.link().request);
     }
@@ -169,13 +169,13 @@ class TruncationTest {
         Owned replica = withTwoEpochs();
 
         // When
-        broker.link().answer(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
-        assertEquals(-1, askedTimestamp());
-        broker.link().answer(offset(3));
+        broker.link().respond(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
+        assertEquals(-1, requestedTimestamp());
+        broker.link().respond(offset(3));
 
         // Then
         assertEquals(3, replica.log.logEndOffset());
-        assertEquals(List.of("orders-0@3"), broker.link().asked());
+        assertEquals(List.of("orders-0@3"), broker.link().requested());
     }
 
     @Test
@@ -184,16 +184,16 @@ class TruncationTest {
         Owned replica = withTwoEpochs();
 
         // When
-        broker.link().answer(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
-        broker.link().answer(offset(100));
-        assertEquals(-2, askedTimestamp());
-        broker.link().answer(offset(40));
+        broker.link().respond(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
+        broker.link().respond(offset(100));
+        assertEquals(-2, requestedTimestamp());
+        broker.link().respond(offset(40));
 
         // Then
         assertEquals(40, replica.log.logStartOffset());
         assertEquals(40, replica.log.logEndOffset());
         assertEquals(40, replica.log.highWatermark());
-        assertEquals(List.of("orders-0@40"), broker.link().asked());
+        assertEquals(List.of("orders-0@40"), broker.link().requested());
     }
 
     @Test
@@ -202,13 +202,13 @@ class TruncationTest {
         Owned replica = withTwoEpochs();
 
         // When
-        broker.link().answer(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
-        broker.link().answer(offset(100));
-        broker.link().answer(offset(2));
+        broker.link().respond(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
+        broker.link().respond(offset(100));
+        broker.link().respond(offset(2));
 
         // Then
         assertEquals(4, replica.log.logEndOffset());
-        assertEquals(List.of("orders-0@4"), broker.link().asked());
+        assertEquals(List.of("orders-0@4"), broker.link().requested());
     }
 
     /** A leader answers like this if the follower's log has a leader epoch above its own. */
@@ -216,19 +216,19 @@ class TruncationTest {
     void shouldPauseLongerEachTimeThatSeekingHasNotHelped() {
         // Given
         withTwoEpochs();
-        broker.link().answer(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
+        broker.link().respond(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
 
         for (long pauseMs = ReplicaFetcher.FIRST_BACKOFF_MS; pauseMs < FetcherFixture.BACKOFF_MS; pauseMs *= 2) {
             // When
-            broker.link().answer(offset(100));
-            broker.link().answer(offset(0));
-            broker.link().answer(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
+            broker.link().respond(offset(100));
+            broker.link().respond(offset(0));
+            broker.link().respond(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
 
             // Then
             broker.loop.advance(pauseMs - 1);
             assertNull(broker.link().request);
             broker.loop.advance(1);
-            assertEquals(-1, askedTimestamp());
+            assertEquals(-1, requestedTimestamp());
         }
     }
 
@@ -237,13 +237,13 @@ class TruncationTest {
     void shouldBeginWhereTheBatchDoesThatTheLeadersLogStartsIn() {
         // Given
         Owned replica = broker.follow(0, 2, 0);
-        broker.link().answer(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
-        broker.link().answer(offset(100));
-        broker.link().answer(offset(42));
+        broker.link().respond(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
+        broker.link().respond(offset(100));
+        broker.link().respond(offset(42));
 
         // When
         MemoryRecords whole = records(40, 0, "a", "b", "c", "d");
-        broker.link().answer(response(data(0, 44, whole).setLogStartOffset(42)));
+        broker.link().respond(response(data(0, 44, whole).setLogStartOffset(42)));
 
         // Then
         assertEquals(44, replica.log.logEndOffset());
@@ -271,7 +271,7 @@ class TruncationTest {
         return broker.link().fetch().topics().get(0).partitions().get(0).lastFetchedEpoch();
     }
 
-    private int askedEpoch() {
+    private int requestedEpoch() {
         return ((OffsetForLeaderEpochRequestData) broker.link().request)
                 .topics()
                 .get(0)
@@ -280,7 +280,7 @@ class TruncationTest {
                 .leaderEpoch();
     }
 
-    private long askedTimestamp() {
+    private long requestedTimestamp() {
         return ((ListOffsetsRequestData) broker.link().request)
                 .topics()
                 .get(0)

@@ -44,14 +44,14 @@ class ErasedFetchTest extends ShareDeliveryFixture {
             ProduceRequestData request =
                     new ProduceRequestData().setAcks((short) -1).setTimeoutMs(FOREVER_MS);
             request.topicData().add(topic);
-            ask(ApiKeys.PRODUCE, 9, request);
+            send(ApiKeys.PRODUCE, 9, request);
         }
         UnifiedLog log = broker.logManager.getLog(new TopicPartition("t", 0)).orElseThrow();
         KeyHashes keys = KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], List.of("x".getBytes(UTF_8)));
         new SegmentRewriter(Double.MAX_VALUE, Time.SYSTEM).erase(log, keys, 6, () -> false, count -> {});
     }
 
-    private FakeContext ask(ApiKeys api, int version, ApiMessage request) {
+    private FakeContext send(ApiKeys api, int version, ApiMessage request) {
         return new FakeContext(api, version)
                 .handledBy(broker.handlers.forId(api.id), request)
                 .awaited();
@@ -65,7 +65,7 @@ class ErasedFetchTest extends ShareDeliveryFixture {
                         .setPartitionMaxBytes(100_000));
         FetchRequestData request = new FetchRequestData().setMinBytes(10_000).setMaxWaitMs(maxWaitMs);
         request.topics().add(topic);
-        FetchResponseData response = ask(ApiKeys.FETCH, version, request).response();
+        FetchResponseData response = send(ApiKeys.FETCH, version, request).response();
         var partition = response.responses().get(0).partitions().get(0);
         assertEquals(0, partition.errorCode());
         return partition.records();
@@ -96,7 +96,7 @@ class ErasedFetchTest extends ShareDeliveryFixture {
         KeyHashes keys = KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], List.of("b".getBytes(UTF_8)));
 
         // When
-        PreviewErasureResponseData preview = ask(
+        PreviewErasureResponseData preview = send(
                         ApiKeys.PREVIEW_ERASURE,
                         0,
                         new PreviewErasureRequestData()

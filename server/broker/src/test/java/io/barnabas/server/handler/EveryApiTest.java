@@ -183,7 +183,7 @@ class EveryApiTest {
     private static ApiMessage succeeded(ApiMessage request, int version) {
         ApiMessage[] response = {null};
         SocketServerTest.await(() -> {
-            response[0] = answer(request, (short) version, Authorizer.ALLOW_ALL);
+            response[0] = responseTo(request, (short) version, Authorizer.ALLOW_ALL);
             return errors(response[0], (short) version).equals(Set.of(Errors.NONE));
         });
         return response[0];
@@ -216,7 +216,7 @@ class EveryApiTest {
                 new MessageReader(Unpooled.wrappedBuffer(new FilledRequests(api, version, topicId).encode())), version);
 
         // When
-        Set<Errors> errors = errors(answer(request, version, NOBODY), version);
+        Set<Errors> errors = errors(responseTo(request, version, NOBODY), version);
 
         // Then
         assertTrue(errors.stream().anyMatch(error -> error.name().endsWith("AUTHORIZATION_FAILED")), errors::toString);
@@ -299,7 +299,7 @@ class EveryApiTest {
             ApiMessage request = ApiMessages.newRequest(api);
             request.read(reader, version);
             long counted = reader.heapBytes() + handler(api).responseHeapBytes(request);
-            ApiMessage response = answer(request, version, user);
+            ApiMessage response = responseTo(request, version, user);
             long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
             Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
             long retained = heapOf(request, seen) + heapOf(response, seen);
@@ -314,7 +314,7 @@ class EveryApiTest {
         }
     }
 
-    private static ApiMessage answer(ApiMessage request, short version, Authorizer user) {
+    private static ApiMessage responseTo(ApiMessage request, short version, Authorizer user) {
         ApiKeys api = ApiKeys.forId(request.apiKey());
         FakeContext context = new FakeContext(api, version)
                 .from(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, "alice"), SecurityProtocol.SASL_PLAINTEXT)

@@ -67,7 +67,7 @@ public class FakeContext implements RequestContext {
     public boolean released;
     public long connectionNumber;
 
-    private final CountDownLatch answered = new CountDownLatch(1);
+    private final CountDownLatch responded = new CountDownLatch(1);
 
     public FakeContext(ApiKeys api, int version) {
         this.api = api;
@@ -124,7 +124,7 @@ public class FakeContext implements RequestContext {
     /** Waits for the response. It comes from another thread if that thread is running the partition's events. */
     public FakeContext awaited() {
         try {
-            assertTrue(answered.await(10, TimeUnit.SECONDS), "no answer");
+            assertTrue(responded.await(10, TimeUnit.SECONDS), "no answer");
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
@@ -221,7 +221,7 @@ public class FakeContext implements RequestContext {
     @Override
     public void respond(ApiMessage message) {
         response = message;
-        answered.countDown();
+        responded.countDown();
     }
 
     @Override
@@ -232,13 +232,13 @@ public class FakeContext implements RequestContext {
     @Override
     public void fail(Throwable cause) {
         failure = cause;
-        answered.countDown();
+        responded.countDown();
     }
 
     @Override
     public void closeConnection(String reason) {
         closeReason = reason;
-        answered.countDown();
+        responded.countDown();
     }
 
     @Override

@@ -63,7 +63,7 @@ class HandlersTest {
         broker.close();
     }
 
-    private FakeContext ask(ApiKeys api, int version, ApiMessage request) {
+    private FakeContext send(ApiKeys api, int version, ApiMessage request) {
         return new FakeContext(api, version).handledBy(broker.handlers.forId(api.id), request);
     }
 
@@ -76,37 +76,37 @@ class HandlersTest {
 
         // When / Then
         MetadataResponseData byId =
-                ask(ApiKeys.METADATA, 12, metadata(null, id)).response();
+                send(ApiKeys.METADATA, 12, metadata(null, id)).response();
         assertEquals("orders", byId.topics().get(0).name());
         assertEquals(2, byId.topics().get(0).partitions().size());
         assertEquals(TestBroker.CLUSTER_ID, byId.clusterId());
-        MetadataResponseData all = ask(ApiKeys.METADATA, 9, new MetadataRequestData().setTopics(null))
+        MetadataResponseData all = send(ApiKeys.METADATA, 9, new MetadataRequestData().setTopics(null))
                 .response();
         assertEquals(1, all.topics().size());
         MetadataResponseData none =
-                ask(ApiKeys.METADATA, 9, new MetadataRequestData()).response();
+                send(ApiKeys.METADATA, 9, new MetadataRequestData()).response();
         assertEquals(0, none.topics().size());
         MetadataResponseData oldest =
-                ask(ApiKeys.METADATA, 0, new MetadataRequestData()).response();
+                send(ApiKeys.METADATA, 0, new MetadataRequestData()).response();
         assertEquals(1, oldest.topics().size());
         MetadataResponseData unknown =
-                ask(ApiKeys.METADATA, 12, metadata(null, new Uuid(8, 8))).response();
+                send(ApiKeys.METADATA, 12, metadata(null, new Uuid(8, 8))).response();
         assertEquals(Errors.UNKNOWN_TOPIC_ID.code(), unknown.topics().get(0).errorCode());
         assertNull(unknown.topics().get(0).name());
         assertEquals(
                 Errors.INVALID_REQUEST,
-                ask(ApiKeys.METADATA, 10, metadata(null, id)).failure());
+                send(ApiKeys.METADATA, 10, metadata(null, id)).failure());
     }
 
     @Test
     void shouldNotCreateTopicsWhenThatIsSwitchedOff() {
         MetadataResponseData response =
-                ask(ApiKeys.METADATA, 9, metadata("nobody", Uuid.ZERO_UUID)).response();
+                send(ApiKeys.METADATA, 9, metadata("nobody", Uuid.ZERO_UUID)).response();
         assertEquals(
                 Errors.UNKNOWN_TOPIC_OR_PARTITION.code(),
                 response.topics().get(0).errorCode());
         MetadataResponseData invalid =
-                ask(ApiKeys.METADATA, 9, metadata("a b", Uuid.ZERO_UUID)).response();
+                send(ApiKeys.METADATA, 9, metadata("a b", Uuid.ZERO_UUID)).response();
         assertEquals(
                 Errors.INVALID_TOPIC_EXCEPTION.code(), invalid.topics().get(0).errorCode());
     }
@@ -170,7 +170,7 @@ class HandlersTest {
         broker.cluster.create("orders", 1);
 
         // When
-        MetadataResponseData response = ask(
+        MetadataResponseData response = send(
                         ApiKeys.METADATA,
                         9,
                         metadata("orders", Uuid.ZERO_UUID)
@@ -207,10 +207,10 @@ class HandlersTest {
 
     @Test
     void shouldDescribeBrokersButNoControllersOfAnotherKind() {
-        DescribeClusterResponseData cluster = ask(ApiKeys.DESCRIBE_CLUSTER, 1, new DescribeClusterRequestData())
+        DescribeClusterResponseData cluster = send(ApiKeys.DESCRIBE_CLUSTER, 1, new DescribeClusterRequestData())
                 .response();
         assertEquals(1, cluster.brokers().size());
-        DescribeClusterResponseData controllers = ask(
+        DescribeClusterResponseData controllers = send(
                         ApiKeys.DESCRIBE_CLUSTER, 1, new DescribeClusterRequestData().setEndpointType((byte) 2))
                 .response();
         assertEquals(Errors.MISMATCHED_ENDPOINT_TYPE.code(), controllers.errorCode());
@@ -266,7 +266,7 @@ class HandlersTest {
                         .setNumPartitions(1)
                         .setReplicationFactor((short) 1));
         CreateTopicsResponseData response =
-                ask(ApiKeys.CREATE_TOPICS, 7, request).response();
+                send(ApiKeys.CREATE_TOPICS, 7, request).response();
         assertEquals(Errors.INVALID_REQUEST.code(), response.topics().get(0).errorCode());
     }
 
@@ -284,7 +284,7 @@ class HandlersTest {
 
         // When
         CreateTopicsResponseData response =
-                ask(ApiKeys.CREATE_TOPICS, 7, request).response();
+                send(ApiKeys.CREATE_TOPICS, 7, request).response();
 
         // Then
         assertEquals(3, response.topics().size());
@@ -306,7 +306,7 @@ class HandlersTest {
                 new DeleteTopicsRequestData().setTopicNames(List.of("orders")).setTimeoutMs(60_000);
 
         // When
-        FakeContext context = ask(ApiKeys.DELETE_TOPICS, 5, deletion);
+        FakeContext context = send(ApiKeys.DELETE_TOPICS, 5, deletion);
         MetadataWaits waits = new MetadataWaits(broker.metadataCache, timer);
         assertTrue(waits.await(image -> image.topic("orders") == null, 60_000).join());
 
@@ -330,7 +330,7 @@ class HandlersTest {
 
         // When
         DeleteTopicsResponseData deleted =
-                ask(ApiKeys.DELETE_TOPICS, 6, deletion).awaited().response();
+                send(ApiKeys.DELETE_TOPICS, 6, deletion).awaited().response();
 
         // Then
         assertEquals(2, deleted.responses().size());
@@ -352,7 +352,7 @@ class HandlersTest {
 
         // When
         CreatePartitionsResponseData grown =
-                ask(ApiKeys.CREATE_PARTITIONS, 3, growth).awaited().response();
+                send(ApiKeys.CREATE_PARTITIONS, 3, growth).awaited().response();
 
         // Then
         assertEquals(
@@ -375,7 +375,7 @@ class HandlersTest {
                         .setTopicId(new Uuid(9, 9)));
         deletion.topics().add(new DeleteTopicsRequestData.DeleteTopicState().setName("nobody"));
         DeleteTopicsResponseData deleted =
-                ask(ApiKeys.DELETE_TOPICS, 6, deletion).response();
+                send(ApiKeys.DELETE_TOPICS, 6, deletion).response();
         assertEquals(Errors.UNKNOWN_TOPIC_ID.code(), deleted.responses().get(0).errorCode());
         assertEquals(
                 Errors.UNKNOWN_TOPIC_OR_PARTITION.code(),
@@ -387,7 +387,7 @@ class HandlersTest {
                         .setCount(2)
                         .setAssignments(null));
         CreatePartitionsResponseData grown =
-                ask(ApiKeys.CREATE_PARTITIONS, 3, growth).response();
+                send(ApiKeys.CREATE_PARTITIONS, 3, growth).response();
         assertEquals("Topic already has 2 partitions.", grown.results().get(0).errorMessage());
     }
 
@@ -398,12 +398,12 @@ class HandlersTest {
 
         // When / Then
         InitProducerIdResponseData first =
-                ask(ApiKeys.INIT_PRODUCER_ID, 5, idempotent).response();
+                send(ApiKeys.INIT_PRODUCER_ID, 5, idempotent).response();
         InitProducerIdResponseData second =
-                ask(ApiKeys.INIT_PRODUCER_ID, 5, idempotent).response();
+                send(ApiKeys.INIT_PRODUCER_ID, 5, idempotent).response();
         assertEquals(first.producerId() + 1, second.producerId());
         assertEquals(0, first.producerEpoch());
-        InitProducerIdResponseData refused = ask(
+        InitProducerIdResponseData refused = send(
                         ApiKeys.INIT_PRODUCER_ID, 5, new InitProducerIdRequestData().setTransactionalId("mine"))
                 .response();
         assertEquals(Errors.NOT_COORDINATOR.code(), refused.errorCode());
@@ -460,7 +460,7 @@ class HandlersTest {
                         .setConfigurationKeys(null));
         request.resources().add(request.resources().get(0));
         DescribeConfigsResponseData response =
-                ask(ApiKeys.DESCRIBE_CONFIGS, 4, request).response();
+                send(ApiKeys.DESCRIBE_CONFIGS, 4, request).response();
         assertEquals(1, response.results().size(), "a resource that is named twice is answered once");
         return response.results().get(0);
     }
@@ -472,7 +472,7 @@ class HandlersTest {
                         .setResourceType((byte) type)
                         .setResourceName(name));
         IncrementalAlterConfigsResponseData response =
-                ask(ApiKeys.INCREMENTAL_ALTER_CONFIGS, 1, request).response();
+                send(ApiKeys.INCREMENTAL_ALTER_CONFIGS, 1, request).response();
         return response.responses().get(0);
     }
 }

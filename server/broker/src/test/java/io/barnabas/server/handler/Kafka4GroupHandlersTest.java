@@ -57,10 +57,10 @@ class Kafka4GroupHandlersTest {
     @AfterEach
     void stop() {
         broker.close();
-        assertEquals(Set.of(), NamedClient.ASKED_IN_CALLBACKS);
+        assertEquals(Set.of(), NamedClient.CALLED_IN_CALLBACKS);
     }
 
-    private ApiMessage ask(String client, ApiMessage request) {
+    private ApiMessage send(String client, ApiMessage request) {
         ApiKeys api = ApiKeys.forId(request.apiKey());
         RequestHandler<ApiMessage> handler = broker.handlers.forId(api.id);
         FakeContext context = new FakeContext(api, handler.maxVersion())
@@ -73,7 +73,7 @@ class Kafka4GroupHandlersTest {
     }
 
     private ConsumerGroupHeartbeatResponseData join(String client, List<String> topics, String regex) {
-        return (ConsumerGroupHeartbeatResponseData) ask(client, joinRequest(topics, regex));
+        return (ConsumerGroupHeartbeatResponseData) send(client, joinRequest(topics, regex));
     }
 
     private static ConsumerGroupHeartbeatRequestData joinRequest(List<String> topics, String regex) {
@@ -95,7 +95,7 @@ class Kafka4GroupHandlersTest {
 
     private ConsumerGroupDescribeResponseData.DescribedGroup describe(String client) {
         return ((ConsumerGroupDescribeResponseData)
-                        ask(client, new ConsumerGroupDescribeRequestData().setGroupIds(List.of("g"))))
+                        send(client, new ConsumerGroupDescribeRequestData().setGroupIds(List.of("g"))))
                 .groups()
                 .get(0);
     }
@@ -135,7 +135,7 @@ class Kafka4GroupHandlersTest {
     }
 
     private Errors joinShare(String client, String topic) {
-        return firstError(ask(
+        return firstError(send(
                 client,
                 new ShareGroupHeartbeatRequestData()
                         .setGroupId("g")
@@ -155,9 +155,9 @@ class Kafka4GroupHandlersTest {
         assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED, joinShare("group_Read topic_All", "hidden"));
         ShareGroupDescribeRequestData describe = new ShareGroupDescribeRequestData().setGroupIds(List.of("g"));
         SocketServerTest.await(() -> joinShare("group_Read topic_Describe", "t") == Errors.NONE
-                && firstError(ask("group_Describe", describe)) == Errors.TOPIC_AUTHORIZATION_FAILED);
-        assertEquals(Errors.GROUP_AUTHORIZATION_FAILED, firstError(ask("topic_All", describe)));
-        assertEquals(Errors.NONE, firstError(ask("group_Describe topic_Describe", describe)));
+                && firstError(send("group_Describe", describe)) == Errors.TOPIC_AUTHORIZATION_FAILED);
+        assertEquals(Errors.GROUP_AUTHORIZATION_FAILED, firstError(send("topic_All", describe)));
+        assertEquals(Errors.NONE, firstError(send("group_Describe topic_Describe", describe)));
     }
 
     @Test
@@ -176,16 +176,16 @@ class Kafka4GroupHandlersTest {
                         .setTopicName("t")));
 
         // Then
-        assertEquals(Errors.GROUP_AUTHORIZATION_FAILED, firstError(ask("group_Describe topic_All", alter)));
-        assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED, firstError(ask("group_Read topic_Describe", alter)));
+        assertEquals(Errors.GROUP_AUTHORIZATION_FAILED, firstError(send("group_Describe topic_All", alter)));
+        assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED, firstError(send("group_Read topic_Describe", alter)));
         assertEquals(List.of(), startOffsets("group_All topic_All"));
-        assertEquals(Errors.NONE, firstError(ask("group_Read topic_Read", alter)));
-        assertEquals(Errors.GROUP_AUTHORIZATION_FAILED, firstError(ask("group_Read topic_All", delete)));
-        assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED, firstError(ask("group_Delete topic_Describe", delete)));
+        assertEquals(Errors.NONE, firstError(send("group_Read topic_Read", alter)));
+        assertEquals(Errors.GROUP_AUTHORIZATION_FAILED, firstError(send("group_Read topic_All", delete)));
+        assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED, firstError(send("group_Delete topic_Describe", delete)));
         assertEquals(List.of(), startOffsets("topic_All"));
         assertEquals(List.of(), startOffsets("group_All"));
         assertEquals(List.of(7L), startOffsets("group_Describe topic_Describe"));
-        assertEquals(Errors.NONE, firstError(ask("group_Delete topic_Read", delete)));
+        assertEquals(Errors.NONE, firstError(send("group_Delete topic_Read", delete)));
         assertEquals(List.of(), startOffsets("group_All topic_All"));
     }
 
@@ -194,7 +194,7 @@ class Kafka4GroupHandlersTest {
                 .setGroups(List.of(new DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup()
                         .setGroupId("g")
                         .setTopics(null)));
-        return ((DescribeShareGroupOffsetsResponseData) ask(client, request))
+        return ((DescribeShareGroupOffsetsResponseData) send(client, request))
                 .groups().get(0).topics().stream()
                         .flatMap(topic -> topic.partitions().stream())
                         .map(partition -> partition.startOffset())

@@ -69,7 +69,7 @@ final class NamedClient implements Authorizer {
     private static final Pattern CALLBACKS = Pattern.compile("CompletableFuture|\\.coordinator\\.|java.lang.Thread");
 
     /** The stacks of questions that were asked outside of a handler and of {@link RequestContext#authorizing}. */
-    static final Set<String> ASKED_IN_CALLBACKS = ConcurrentHashMap.newKeySet();
+    static final Set<String> CALLED_IN_CALLBACKS = ConcurrentHashMap.newKeySet();
 
     private final List<Permission> permissions = new ArrayList<>();
 
@@ -109,18 +109,18 @@ final class NamedClient implements Authorizer {
 
     @Override
     public boolean authorizeByResourceType(AuthorizableRequest request, AclOperation operation, ResourceType type) {
-        noteIfAskedInACallback();
+        noteIfCalledInACallback();
         return permissions.stream().anyMatch(permission -> permission.type() == type && permission.covers(operation));
     }
 
     /** Callbacks of futures and of coordinators run on threads that a third-party authorizer must not block. */
-    private static void noteIfAskedInACallback() {
+    private static void noteIfCalledInACallback() {
         List<StackFrame> callers = StackWalker.getInstance()
                 .walk(frames -> frames.takeWhile(frame -> !ENTRIES.contains(frame.getMethodName()))
                         .toList());
         if (callers.stream()
                 .anyMatch(frame -> CALLBACKS.matcher(frame.getClassName()).find())) {
-            ASKED_IN_CALLBACKS.add(callers.toString());
+            CALLED_IN_CALLBACKS.add(callers.toString());
         }
     }
 

@@ -136,7 +136,7 @@ class OutdatedRolesTest {
         JoinGroupResponseData refusal = waiting.awaited().response();
         assertEquals(Errors.NOT_COORDINATOR.code(), refusal.errorCode());
         assertEquals(Errors.NOT_COORDINATOR.code(), fetchOffset().errorCode());
-        ask(role(OFFSETS, 0, 0).setBrokerEpoch(60));
+        sendRequest(role(OFFSETS, 0, 0).setBrokerEpoch(60));
         awaitOffset(10);
     }
 
@@ -147,14 +147,14 @@ class OutdatedRolesTest {
             broker.linksInUse = links;
             broker.cluster.create(TRANSACTIONS, 1);
             InitProducerIdResponseData producer = initProducer();
-            ask(new WriteTxnMarkersRequestData()
+            sendRequest(new WriteTxnMarkersRequestData()
                     .setMarkers(List.of(new WritableTxnMarker()
                             .setProducerId(producer.producerId())
                             .setCoordinatorEpoch(1)
                             .setTopics(List.of(new WritableTxnMarkerTopic()
                                     .setName("orders")
                                     .setPartitionIndexes(List.of(0)))))));
-            ask(role(TRANSACTIONS, 0, 2));
+            sendRequest(role(TRANSACTIONS, 0, 2));
 
             // When: a new producer makes it abort an open transaction
             producer = initProducer();
@@ -176,7 +176,8 @@ class OutdatedRolesTest {
     private InitProducerIdResponseData initProducer() {
         var request =
                 new InitProducerIdRequestData().setTransactionalId("payments").setTransactionTimeoutMs(60_000);
-        return await(() -> this.<InitProducerIdResponseData>ask(request), response -> response.errorCode() == 0);
+        return await(
+                () -> this.<InitProducerIdResponseData>sendRequest(request), response -> response.errorCode() == 0);
     }
 
     private static LeaderAndIsrRequestData role(String topic, int leader, int leaderEpoch) {
@@ -204,7 +205,8 @@ class OutdatedRolesTest {
     /** Returns the id of the only member of generation 1. */
     private String join() {
         JoinGroupResponseData joined = send(CURRENT, joinRequest(), 3).awaited().response();
-        ask(new SyncGroupRequestData().setGroupId("g").setGenerationId(1).setMemberId(joined.memberId()));
+        sendRequest(
+                new SyncGroupRequestData().setGroupId("g").setGenerationId(1).setMemberId(joined.memberId()));
         return joined.memberId();
     }
 
@@ -242,7 +244,7 @@ class OutdatedRolesTest {
         return answer;
     }
 
-    private <T extends ApiMessage> T ask(ApiMessage request) {
+    private <T extends ApiMessage> T sendRequest(ApiMessage request) {
         return send(CURRENT, request).awaited().response();
     }
 

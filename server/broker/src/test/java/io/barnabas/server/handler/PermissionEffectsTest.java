@@ -54,7 +54,7 @@ class PermissionEffectsTest {
         broker.close();
     }
 
-    private FakeContext ask(String client, ApiKeys api, int version, ApiMessage request) {
+    private FakeContext send(String client, ApiKeys api, int version, ApiMessage request) {
         return new FakeContext(api, version)
                 .authorizedBy(new NamedClient(client))
                 .handledBy(broker.handlers.forId(api.id), request);
@@ -67,7 +67,7 @@ class PermissionEffectsTest {
         broker.cluster.create("hidden", 1);
 
         // When
-        FakeContext context = ask("topic_Write", ApiKeys.PRODUCE, 9, produce("t", "hidden"));
+        FakeContext context = send("topic_Write", ApiKeys.PRODUCE, 9, produce("t", "hidden"));
 
         // Then
         assertEquals(1, logEndOffset("t"));
@@ -101,9 +101,9 @@ class PermissionEffectsTest {
 
         // When
         FetchResponseData refused =
-                ask("topic_Read", ApiKeys.FETCH, 12, request).response();
+                send("topic_Read", ApiKeys.FETCH, 12, request).response();
         FetchResponseData follower =
-                ask("cluster_ClusterAction", ApiKeys.FETCH, 12, request).response();
+                send("cluster_ClusterAction", ApiKeys.FETCH, 12, request).response();
 
         // Then
         assertEquals(List.of("t TOPIC_AUTHORIZATION_FAILED"), errors(refused));
@@ -117,15 +117,15 @@ class PermissionEffectsTest {
         broker.cluster.create("t", 1);
         broker.cluster.create("gone", 1);
         FetchResponseData first =
-                ask("topic_Read", ApiKeys.FETCH, 12, fetch("t", "gone")).response();
+                send("topic_Read", ApiKeys.FETCH, 12, fetch("t", "gone")).response();
         assertEquals(List.of("t NONE", "gone NONE"), errors(first));
 
         // When
         FetchRequestData next =
                 new FetchRequestData().setSessionId(first.sessionId()).setSessionEpoch(1);
-        FetchResponseData revoked = ask("topic_Write", ApiKeys.FETCH, 12, next).response();
+        FetchResponseData revoked = send("topic_Write", ApiKeys.FETCH, 12, next).response();
         FetchResponseData granted =
-                ask("topic_Read", ApiKeys.FETCH, 12, next.setSessionEpoch(2)).response();
+                send("topic_Read", ApiKeys.FETCH, 12, next.setSessionEpoch(2)).response();
 
         // Then
         assertEquals(List.of("t TOPIC_AUTHORIZATION_FAILED", "gone TOPIC_AUTHORIZATION_FAILED"), errors(revoked));
@@ -173,19 +173,19 @@ class PermissionEffectsTest {
         MetadataRequestData request =
                 new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName(topic)));
         MetadataResponseData response =
-                ask(client, ApiKeys.METADATA, 9, request).awaited().response();
+                send(client, ApiKeys.METADATA, 9, request).awaited().response();
         return Errors.forCode(response.topics().get(0).errorCode());
     }
 
     @Test
     void shouldNotCreateTheTopicOfCoordinatorsForAClientWithoutPermission() {
-        ask(
+        send(
                 "topic_All",
                 ApiKeys.FIND_COORDINATOR,
                 4,
                 new FindCoordinatorRequestData().setCoordinatorKeys(List.of("g")));
         assertNull(broker.metadataCache.image().topic("__consumer_offsets"));
-        ask(
+        send(
                         "group_Read",
                         ApiKeys.FIND_COORDINATOR,
                         4,
@@ -203,7 +203,7 @@ class PermissionEffectsTest {
 
         // When
         DeleteTopicsResponseData response =
-                ask("topic_All", ApiKeys.DELETE_TOPICS, 6, request).response();
+                send("topic_All", ApiKeys.DELETE_TOPICS, 6, request).response();
 
         // Then
         assertNull(response.responses().get(0).name());

@@ -48,7 +48,7 @@ public final class PermissionMatrix {
             "both_GroupDescribe_TopicDescribe");
 
     private final RecordedRequests requests;
-    private final RecordedResponses answers;
+    private final RecordedResponses responses;
 
     /** Sends a request in the name of a client. */
     @FunctionalInterface
@@ -62,7 +62,7 @@ public final class PermissionMatrix {
         Map<String, Uuid> ids = new LinkedHashMap<>(topicIds);
         ids.put("unknown-id", new Uuid(8, 8));
         this.requests = new RecordedRequests(ids);
-        this.answers = new RecordedResponses(ids);
+        this.responses = new RecordedResponses(ids);
     }
 
     /** The permissions of a client, for a broker with an authorizer. */
@@ -71,14 +71,14 @@ public final class PermissionMatrix {
     }
 
     /** Asks everything. Returns the answers in the notation of the recording, by request, version and client. */
-    public Map<String, String> ask(Sender sender) throws IOException, ReflectiveOperationException {
+    public Map<String, String> sendRequest(Sender sender) throws IOException, ReflectiveOperationException {
         Map<String, String> all = new LinkedHashMap<>();
         for (RecordedApi recorded : RecordedApi.readAll()) {
             for (short version = recorded.first(); version <= recorded.last(); version++) {
                 ByteBuf request = requests.encode(recorded.api(), recorded.variant(), recorded.versions(), version);
                 for (String client : CLIENTS) {
                     ByteBuffer response = sender.send(client, recorded.api(), version, request.copy());
-                    all.put(name(recorded, version, client), answers.describe(recorded.api(), response, version));
+                    all.put(name(recorded, version, client), responses.describe(recorded.api(), response, version));
                 }
             }
         }
@@ -91,7 +91,7 @@ public final class PermissionMatrix {
         for (RecordedApi recorded : RecordedApi.readAll()) {
             for (short version = recorded.first(); version <= recorded.last(); version++) {
                 for (String client : CLIENTS) {
-                    all.put(name(recorded, version, client), recorded.answerTo(client));
+                    all.put(name(recorded, version, client), recorded.responseTo(client));
                 }
             }
         }

@@ -97,14 +97,15 @@ class PermissionMatrixTest {
         short transactions;
         do {
             assertTrue(System.nanoTime() < deadlineNs, "not loaded in time");
-            groups = ((ListGroupsResponseData) ask(ApiKeys.LIST_GROUPS, new ListGroupsRequestData())).errorCode();
+            groups = ((ListGroupsResponseData) sendRequest(ApiKeys.LIST_GROUPS, new ListGroupsRequestData()))
+                    .errorCode();
             transactions = ((ListTransactionsResponseData)
-                            ask(ApiKeys.LIST_TRANSACTIONS, new ListTransactionsRequestData()))
+                            sendRequest(ApiKeys.LIST_TRANSACTIONS, new ListTransactionsRequestData()))
                     .errorCode();
         } while (groups != Errors.NONE.code() || transactions != Errors.NONE.code());
     }
 
-    private static ApiMessage ask(ApiKeys api, ApiMessage request) {
+    private static ApiMessage sendRequest(ApiKeys api, ApiMessage request) {
         return new FakeContext(api, 0)
                 .handledBy(broker.handlers.forId(api.id), request)
                 .awaited()
@@ -118,10 +119,11 @@ class PermissionMatrixTest {
 
     @Test
     void shouldRequireThePermissionsThatApacheRequires() throws Exception {
-        List<String> differences = PermissionMatrix.differences(PermissionMatrix.recorded(), matrix.ask(this::send));
+        List<String> differences =
+                PermissionMatrix.differences(PermissionMatrix.recorded(), matrix.sendRequest(this::send));
         assertTrue(
                 differences.isEmpty(), () -> differences.size() + " differences:\n" + String.join("\n", differences));
-        assertEquals(Set.of(), NamedClient.ASKED_IN_CALLBACKS);
+        assertEquals(Set.of(), NamedClient.CALLED_IN_CALLBACKS);
     }
 
     private ByteBuffer send(String client, ApiKeys api, short version, ByteBuf request) {
@@ -155,7 +157,7 @@ class PermissionMatrixTest {
         "ALTER_BALANCER, cluster_Alter, NOT_CONTROLLER"
     })
     void shouldGuardTheBalancer(ApiKeys api, String client, Errors expected) {
-        FakeContext context = askAs(client, api, ApiMessages.newRequest(api));
+        FakeContext context = sendAs(client, api, ApiMessages.newRequest(api));
 
         assertEquals(expected, ((ApiException) context.failure).error());
     }
@@ -184,7 +186,7 @@ class PermissionMatrixTest {
                     default -> ApiMessages.newRequest(api);
                 };
 
-        FakeContext context = askAs(client, api, request);
+        FakeContext context = sendAs(client, api, request);
 
         assertEquals(expected, context.failure == null ? Errors.NONE : ((ApiException) context.failure).error());
     }
@@ -199,7 +201,7 @@ class PermissionMatrixTest {
                 new EraseRecordsRequestData().setId(id).setAbandon(true))) {
             long before = broker.erasureServer.requests();
 
-            askAs(
+            sendAs(
                     client,
                     request instanceof EraseRecordsRequestData ? ApiKeys.ERASE_RECORDS : ApiKeys.DESCRIBE_ERASURES,
                     request);
@@ -214,10 +216,10 @@ class PermissionMatrixTest {
         ApiMessage request =
                 new EraseRecordsRequestData().setAcceptRestored(true).setTopics(List.of("t"));
 
-        assertEquals(refused, askAs(client, ApiKeys.ERASE_RECORDS, request).failure != null);
+        assertEquals(refused, sendAs(client, ApiKeys.ERASE_RECORDS, request).failure != null);
     }
 
-    private static FakeContext askAs(String client, ApiKeys api, ApiMessage request) {
+    private static FakeContext sendAs(String client, ApiKeys api, ApiMessage request) {
         return new FakeContext(api, 0)
                 .authorizedBy(new NamedClient(client))
                 .handledBy(broker.handlers.forId(api.id), request)

@@ -16,9 +16,10 @@ import java.util.regex.Pattern;
  *
  * @param variant the API's name and what is special about the request
  * @param versions the versions as the recording writes them, for example {@code v0-3}
- * @param answers by client; "others" are all that are not named
+ * @param responses by client; "others" are all that are not named
  */
-record RecordedApi(ApiKeys api, String variant, String versions, short first, short last, Map<String, String> answers) {
+record RecordedApi(
+        ApiKeys api, String variant, String versions, short first, short last, Map<String, String> responses) {
     private static final Pattern HEADER = Pattern.compile("(([A-Z_]+)[a-z ]*) (v(\\d+)(?:-(\\d+))?)");
 
     /** The whole recording, in its order. */
@@ -39,7 +40,7 @@ record RecordedApi(ApiKeys api, String variant, String versions, short first, sh
                 } else if (line.startsWith("  ")) {
                     int colon = line.indexOf(':');
                     for (String client : line.substring(2, colon).split(" ")) {
-                        recorded.get(recorded.size() - 1).answers.put(client, line.substring(colon + 2));
+                        recorded.get(recorded.size() - 1).responses.put(client, line.substring(colon + 2));
                     }
                 }
             }
@@ -47,8 +48,8 @@ record RecordedApi(ApiKeys api, String variant, String versions, short first, sh
         return recorded;
     }
 
-    String answerTo(String client) {
-        String answer = answers.getOrDefault(client, answers.get("others"));
-        return answer == null ? answers.get("everybody") : answer;
+    String responseTo(String client) {
+        String answer = responses.getOrDefault(client, responses.get("others"));
+        return answer == null ? responses.get("everybody") : answer;
     }
 }

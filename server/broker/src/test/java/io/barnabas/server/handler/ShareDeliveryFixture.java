@@ -167,7 +167,7 @@ abstract class ShareDeliveryFixture {
     void stop() {
         broker.close();
         loop.shutdownNow();
-        assertEquals(Set.of(), NamedClient.ASKED_IN_CALLBACKS);
+        assertEquals(Set.of(), NamedClient.CALLED_IN_CALLBACKS);
     }
 
     ShareClient client(String memberId) {
@@ -195,11 +195,11 @@ abstract class ShareDeliveryFixture {
         PartitionProduceData data =
                 new PartitionProduceData().setIndex(partition).setRecords(batch.build());
         request.topicData().add(new TopicProduceData().setName("t").setPartitionData(List.of(data)));
-        ProduceResponseData response = ask(request, 9).response();
+        ProduceResponseData response = sendRequest(request, 9).response();
         assertEquals(0, response.responses().get(0).partitionResponses().get(0).errorCode());
     }
 
-    FakeContext ask(ApiMessage request, int version) {
+    FakeContext sendRequest(ApiMessage request, int version) {
         return new FakeContext(ApiKeys.forId(request.apiKey()), version)
                 .handledBy(broker.handlers.forId(request.apiKey()), request)
                 .awaited();
@@ -220,7 +220,7 @@ abstract class ShareDeliveryFixture {
                 .setProducerId(producerId)
                 .setTransactionResult(commit)
                 .setTopics(List.of(new WritableTxnMarkerTopic().setName("t").setPartitionIndexes(List.of(0))));
-        ask(new WriteTxnMarkersRequestData().setMarkers(List.of(marker)), 1);
+        sendRequest(new WriteTxnMarkersRequestData().setMarkers(List.of(marker)), 1);
     }
 
     void elect(int leader, int epoch) {

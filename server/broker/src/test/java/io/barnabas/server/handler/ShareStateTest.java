@@ -132,7 +132,7 @@ class ShareStateTest {
             public void send(ApiMessage request, short version, int timeoutMs, ResponseHandler handler) {
                 sent.add(request);
                 loop.execute(() -> {
-                    ApiMessage response = answer(clientId, request, version);
+                    ApiMessage response = responseTo(clientId, request, version);
                     if (losesResponse.test(request)) {
                         handler.onFailure(new LinkException(LinkException.Cause.DISCONNECTED, "lost"));
                     } else {
@@ -146,7 +146,7 @@ class ShareStateTest {
         };
     }
 
-    private ApiMessage answer(String clientId, ApiMessage request, short version) {
+    private ApiMessage responseTo(String clientId, ApiMessage request, short version) {
         ApiKeys api = ApiKeys.forId(request.apiKey());
         if (api == ApiKeys.API_VERSIONS) {
             ApiVersionsResponseData versions = new ApiVersionsResponseData();

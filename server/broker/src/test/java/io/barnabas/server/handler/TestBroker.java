@@ -117,8 +117,8 @@ public final class TestBroker implements AutoCloseable {
         }
 
         @Override
-        public CompletableFuture<Result> ask(SchemaId id) {
-            return schemaIdsInUse.ask(id);
+        public CompletableFuture<Result> query(SchemaId id) {
+            return schemaIdsInUse.query(id);
         }
     };
     private final TransactionVerifier verifier = (transactionalId, producerId, epoch, partitions, done) ->

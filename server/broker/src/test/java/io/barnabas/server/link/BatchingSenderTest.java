@@ -90,7 +90,7 @@ class BatchingSenderTest {
 
     private void respondWithVersion(int version) {
         ApiVersion api = new ApiVersion().setApiKey(ApiKeys.DELETE_GROUPS.id).setMaxVersion((short) version);
-        oldest().answer(new ApiVersionsResponseData().setApiKeys(List.of(api)));
+        oldest().respond(new ApiVersionsResponseData().setApiKeys(List.of(api)));
     }
 
     @Test
@@ -100,7 +100,7 @@ class BatchingSenderTest {
         assertFalse(add("e1"));
         assertEquals(List.of("a1", "b1"), inFlight());
 
-        oldest().answer(new DeleteGroupsResponseData());
+        oldest().respond(new DeleteGroupsResponseData());
 
         assertEquals(List.of("b1", "c1 c2"), inFlight());
         assertEquals(List.of("[a1] done"), outcomes);

@@ -89,23 +89,23 @@ class BrokerClientTest {
         }
     }
 
-    private ListGroupsResponseData ask(int brokerId) {
+    private ListGroupsResponseData sendRequest(int brokerId) {
         return BrokerClient.await(
                 client.send(brokerId, new ListGroupsRequestData(), 4, (ListGroupsResponseData response) -> response));
     }
 
     @Test
     void shouldUseTheNewestVersionThatBothBrokersKnow() {
-        ask(BROKER);
+        sendRequest(BROKER);
         assertEquals(3, lastVersion);
         knownVersion = 9;
-        ask(BROKER + 10);
+        sendRequest(BROKER + 10);
         assertEquals(4, lastVersion);
     }
 
     @Test
     void shouldWaitAsLongAsItsOwnerAllows() {
-        ask(BROKER);
+        sendRequest(BROKER);
         assertEquals(5_000, lastTimeoutMs);
         BrokerClient.await(client(25_000).send(BROKER, new ListGroupsRequestData(), 4, r -> r));
         assertEquals(25_000, lastTimeoutMs);
@@ -113,37 +113,37 @@ class BrokerClientTest {
 
     @Test
     void shouldNotAskABrokerThatIsNotRunning() {
-        assertNull(ask(NO_BROKER));
+        assertNull(sendRequest(NO_BROKER));
     }
 
     @Test
     void shouldConnectAgainAfterTheConnectionBroke() {
         failure = LinkException.Cause.DISCONNECTED;
-        assertNull(ask(BROKER));
+        assertNull(sendRequest(BROKER));
         failure = null;
-        assertNotNull(ask(BROKER));
+        assertNotNull(sendRequest(BROKER));
     }
 
     @Test
     void shouldFollowABrokerToItsNewAddress() {
-        ask(BROKER);
+        sendRequest(BROKER);
         port++;
         knownVersion = 2;
 
-        assertNotNull(ask(BROKER));
+        assertNotNull(sendRequest(BROKER));
         assertTrue(links.get(0).closed);
         assertEquals(2, lastVersion);
     }
 
     @Test
     void shouldReadTheVersionsAgainAfterABrokerWasAway() {
-        ask(BROKER);
+        sendRequest(BROKER);
         registered = false;
-        assertNull(ask(BROKER));
+        assertNull(sendRequest(BROKER));
         knownVersion = 4;
         registered = true;
 
-        assertNotNull(ask(BROKER));
+        assertNotNull(sendRequest(BROKER));
         assertEquals(4, lastVersion);
         assertTrue(links.get(0).closed);
     }
@@ -162,16 +162,16 @@ class BrokerClientTest {
     void shouldNotWaitForASilentBrokerAgainAndAgain() {
         // Given
         failure = LinkException.Cause.TIMED_OUT;
-        assertNull(ask(BROKER));
+        assertNull(sendRequest(BROKER));
         failure = null;
 
         // When
-        assertNull(ask(BROKER));
-        assertNull(ask(BROKER));
+        assertNull(sendRequest(BROKER));
+        assertNull(sendRequest(BROKER));
 
         // Then
         assertEquals(1, links.size());
         loop.getQueue().forEach(Runnable::run);
-        assertNotNull(ask(BROKER));
+        assertNotNull(sendRequest(BROKER));
     }
 }

@@ -32,7 +32,7 @@ class ApiVersionsTest {
                 TestClient client = broker.connect()) {
             for (short version = 0; version <= 4; version++) {
                 // When
-                var response = ask(client, version, "apache-kafka-java", "3.9.1");
+                var response = send(client, version, "apache-kafka-java", "3.9.1");
                 // Then
                 assertEquals(0, response.errorCode());
                 assertEquals(ApiKeys.zkBrokerApis().size(), response.apiKeys().size());
@@ -60,7 +60,7 @@ class ApiVersionsTest {
                 try (TestSocketServer broker = TestSocketServer.start();
                         TestClient client = broker.connect()) {
                     // When
-                    var response = ask(client, (short) 3, name ? wrong : "x", name ? "1" : wrong);
+                    var response = send(client, (short) 3, name ? wrong : "x", name ? "1" : wrong);
                     // Then
                     assertEquals(Errors.INVALID_REQUEST.code(), response.errorCode(), wrong);
                     assertTrue(response.apiKeys().isEmpty());
@@ -83,7 +83,7 @@ class ApiVersionsTest {
         }
     }
 
-    private static org.apache.kafka.common.message.ApiVersionsResponseData ask(
+    private static org.apache.kafka.common.message.ApiVersionsResponseData send(
             TestClient client, short version, String name, String softwareVersion) {
         client.send(request(version, name, softwareVersion));
         ByteBuffer response = ByteBuffer.wrap(client.receive());

@@ -14,7 +14,7 @@ import java.util.Map;
 final class AttackedBroker implements AutoCloseable {
     static final int MAX_REQUEST_BYTES = 100 * 1024 * 1024;
     /** Generous: an answer takes milliseconds. */
-    private static final long MAX_ANSWER_MS = 2_500;
+    private static final long MAX_RESPONSE_MS = 2_500;
 
     final MemoryWatch memory;
     private final SecurityProtocol protocol;
@@ -63,9 +63,9 @@ final class AttackedBroker implements AutoCloseable {
 
     /** Fails if the producer had to wait, or if the hostile clients hold much memory. */
     void assertHarmless(String attack) {
-        producer.assertServed(MAX_ANSWER_MS);
+        producer.assertServed(MAX_RESPONSE_MS);
         memory.assertBounded(attack + " over " + protocol, connectionCount());
-        producer.assertServed(MAX_ANSWER_MS);
+        producer.assertServed(MAX_RESPONSE_MS);
     }
 
     @Override

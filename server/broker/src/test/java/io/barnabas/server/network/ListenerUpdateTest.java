@@ -44,14 +44,14 @@ class ListenerUpdateTest {
     @Test
     void shouldServeANewListener() {
         try (TestClient present = broker.connect()) {
-            present.askForMetadata(1);
+            present.requestMetadata(1);
 
             broker.server.updateListeners(List.of(PLAINTEXT, INTERNAL, endpoint("EXTRA", 0)));
 
             try (TestClient client = connect("EXTRA")) {
-                client.askForMetadata(1);
+                client.requestMetadata(1);
             }
-            present.askForMetadata(2);
+            present.requestMetadata(2);
         }
     }
 
@@ -61,7 +61,7 @@ class ListenerUpdateTest {
                 TestClient busy = connect("INTERNAL");
                 TestClient other = broker.connect()) {
             // Given
-            idle.askForMetadata(1);
+            idle.requestMetadata(1);
             busy.send(TestClient.produce(1, 100));
             RequestContext request = produced.poll(10, TimeUnit.SECONDS);
 
@@ -73,7 +73,7 @@ class ListenerUpdateTest {
             request.respond(new ProduceResponseData());
             busy.receive(ApiKeys.PRODUCE, TestClient.PRODUCE_VERSION, 1, new ProduceResponseData());
             assertTrue(busy.isClosedByServer());
-            other.askForMetadata(1);
+            other.requestMetadata(1);
             assertThrows(IllegalArgumentException.class, () -> broker.server.boundPort("INTERNAL"));
         }
     }
@@ -86,7 +86,7 @@ class ListenerUpdateTest {
 
         assertEquals(port, broker.server.boundPort("EXTRA"));
         try (TestClient client = connect("EXTRA")) {
-            client.askForMetadata(1);
+            client.requestMetadata(1);
         }
     }
 
@@ -95,7 +95,7 @@ class ListenerUpdateTest {
         int port = broker.server.boundPort("INTERNAL");
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 TestClient present = connect("INTERNAL")) {
-            present.askForMetadata(1);
+            present.requestMetadata(1);
             List<ListenerEndpoint> wanted =
                     List.of(PLAINTEXT, endpoint("FIRST", port), endpoint("SECOND", taken.getLocalPort()));
 
@@ -106,9 +106,9 @@ class ListenerUpdateTest {
             assertTrue(refused.getMessage().contains(":" + taken.getLocalPort() + ": " + reason));
             assertEquals(port, broker.server.boundPort("INTERNAL"));
             assertThrows(IllegalArgumentException.class, () -> broker.server.boundPort("FIRST"));
-            present.askForMetadata(2);
+            present.requestMetadata(2);
             try (TestClient client = connect("INTERNAL")) {
-                client.askForMetadata(1);
+                client.requestMetadata(1);
             }
         }
     }

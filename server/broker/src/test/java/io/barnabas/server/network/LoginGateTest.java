@@ -220,7 +220,7 @@ class LoginGateTest {
             client.send(TestClient.frame("\0alice\0right".getBytes(StandardCharsets.UTF_8)));
             // Then
             assertEquals(0, client.receive().length);
-            client.askForMetadata(2);
+            client.requestMetadata(2);
         }
     }
 
@@ -246,7 +246,7 @@ class LoginGateTest {
                     client.send(TestClient.frame(alice.evaluateChallenge(client.receive())));
                 }
                 // Then
-                client.askForMetadata(2);
+                client.requestMetadata(2);
                 assertEquals(1, served.get());
             }
         }

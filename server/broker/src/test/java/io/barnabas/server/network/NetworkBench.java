@@ -17,7 +17,7 @@ import java.util.function.ToLongFunction;
  * requests in flight on each connection, seconds. The handler looks at every request and answers at once.
  */
 public final class NetworkBench {
-    private static final ProduceResponseData ANSWER = new ProduceResponseData()
+    private static final ProduceResponseData RESPONSE = new ProduceResponseData()
             .setResponses(List.of(new ProduceResponseData.TopicProduceResponse()
                     .setName("orders")
                     .setPartitionResponses(List.of(new ProduceResponseData.PartitionProduceResponse()))));
@@ -80,7 +80,7 @@ public final class NetworkBench {
 
     private void handle(RequestContext context, ApiMessage message) {
         context.releaseRequest();
-        context.respond(ANSWER);
+        context.respond(RESPONSE);
     }
 
     private void produce(long[] counts, int index) {

@@ -59,8 +59,8 @@ class PluginRequestsTest {
     private final List<Integer> executed = new CopyOnWriteArrayList<>();
     private final BlockingQueue<ObservedRequest> observed = new LinkedBlockingQueue<>();
     private final Semaphore waiting = new Semaphore(0);
-    private final CompletableFuture<Boolean> answer = new CompletableFuture<>();
-    private volatile int questions = 1;
+    private final CompletableFuture<Boolean> response = new CompletableFuture<>();
+    private volatile int requests = 1;
     private BiConsumer<RequestContext, ApiMessage> produce = TestSocketServer::acknowledge;
 
     private final TestSocketServer server = new TestSocketServer.Builder()
@@ -105,7 +105,7 @@ class PluginRequestsTest {
             .start();
 
     private void execute(RequestContext context) {
-        for (int i = 0; i < questions; i++) {
+        for (int i = 0; i < requests; i++) {
             context.authorize(AclOperation.WRITE, ResourceType.TOPIC, "orders");
         }
         executed.add(context.correlationId());
@@ -113,7 +113,7 @@ class PluginRequestsTest {
 
     @AfterEach
     void stop() {
-        answer.complete(true);
+        response.complete(true);
         server.close();
         host.close();
     }
@@ -122,7 +122,7 @@ class PluginRequestsTest {
     private void hang(TestClient client, int correlationId) throws InterruptedException {
         decisions.put(correlationId, () -> {
             waiting.release();
-            return answer.join();
+            return response.join();
         });
         client.send(TestClient.produce(correlationId, 10));
         assertTrue(waiting.tryAcquire(20, TimeUnit.SECONDS));
@@ -151,7 +151,7 @@ class PluginRequestsTest {
             // The observer is called after the response is sent, so another connection could overtake it.
             observed.take();
             time.pass(1_500, TimeUnit.MILLISECONDS);
-            answer.complete(true);
+            response.complete(true);
 
             // Then
             receive(slow, 1);
@@ -235,7 +235,7 @@ class PluginRequestsTest {
             time.pass(2, TimeUnit.SECONDS);
             return true;
         });
-        questions = 2;
+        requests = 2;
 
         // When
         try (TestClient client = server.connect()) {
@@ -251,7 +251,7 @@ class PluginRequestsTest {
     void shouldCheckOneClaimOfASenderAtATime() throws Exception {
         // Given
         List<String> threads = new CopyOnWriteArrayList<>();
-        decisions.put(1, () -> threads.add("first") && answer.join());
+        decisions.put(1, () -> threads.add("first") && response.join());
         decisions.put(2, () -> threads.add(Thread.currentThread().getName()));
         try (TestClient first = server.connectAsBroker();
                 TestClient second = server.connectAsBroker()) {
@@ -285,7 +285,7 @@ class PluginRequestsTest {
                 time.pass(TIMEOUT_MS / 100, TimeUnit.MILLISECONDS);
                 return server.connectionCount() == 0;
             });
-            answer.complete(true);
+            response.complete(true);
 
             // Then
             SocketServerTest.await(() -> observed.size() == 3);

@@ -190,14 +190,14 @@ class RequestHeapTest {
         server = new TestSocketServer.Builder().maxMemory(512 << 10, 64 << 20).start();
         for (int i = 0; i < 21; i++) {
             clients.add(server.connect());
-            clients.get(i).askForMetadata(1);
+            clients.get(i).requestMetadata(1);
         }
 
         // When
         TestClient waiting = server.connect();
         clients.add(waiting);
         waiting.send(TestClient.metadata(7));
-        clients.get(0).askForMetadata(2);
+        clients.get(0).requestMetadata(2);
 
         // Then
         assertEquals(21, server.connectionCount());
@@ -309,9 +309,9 @@ class RequestHeapTest {
 
         // Then
         assertTrue(second.isClosedByServer());
-        anonymous().askForMetadata(1);
+        anonymous().requestMetadata(1);
         first.receive();
-        first.askForMetadata(2);
+        first.requestMetadata(2);
     }
 
     @Test
@@ -325,6 +325,6 @@ class RequestHeapTest {
             time.pass(1, TimeUnit.SECONDS);
             return server.connectionCount() == 0;
         });
-        alice().askForMetadata(1);
+        alice().requestMetadata(1);
     }
 }

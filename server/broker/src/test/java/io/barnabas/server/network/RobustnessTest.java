@@ -98,7 +98,7 @@ class RobustnessTest {
             if (i % 4 != 0) {
                 client.send(whole, 0, 1 + i * 5 % (whole.length - 1));
             } else if (protocol == SecurityProtocol.PLAINTEXT) {
-                client.askForMetadata(i);
+                client.requestMetadata(i);
             }
         }
         // Then

@@ -72,7 +72,7 @@ class SecuredLinksTest {
     }
 
     /** Returns "answered", or the reason of the failure. */
-    private static String ask(BrokerLink link) throws Exception {
+    private static String send(BrokerLink link) throws Exception {
         CompletableFuture<String> outcome = new CompletableFuture<>();
         link.send(new MetadataRequestData(), TestClient.METADATA_VERSION, 10_000, new ResponseHandler() {
             @Override
@@ -115,7 +115,7 @@ class SecuredLinksTest {
                         .start();
                 NettyBrokerLinks links = links(security)) {
             // When
-            String outcome = ask(open(links, SecurityProtocol.SSL, peer));
+            String outcome = send(open(links, SecurityProtocol.SSL, peer));
             // Then
             assertTrue(outcome.contains(expected), outcome);
         }
@@ -139,11 +139,11 @@ class SecuredLinksTest {
                 NettyBrokerLinks links = links(security)) {
             // When
             BrokerLink link = open(links, SecurityProtocol.SASL_PLAINTEXT, peer);
-            assertEquals("answered", ask(link));
+            assertEquals("answered", send(link));
             // Then
             String first = logins.take();
             assertEquals(first, logins.take());
-            assertEquals("answered", ask(link));
+            assertEquals("answered", send(link));
             assertTrue(logins.isEmpty());
         }
     }
@@ -159,11 +159,11 @@ class SecuredLinksTest {
                         .start();
                 NettyBrokerLinks links = links(security)) {
             BrokerLink link = open(links, SecurityProtocol.SASL_PLAINTEXT, peer);
-            assertEquals("answered", ask(link));
+            assertEquals("answered", send(link));
             // When
             time.pass(61, TimeUnit.SECONDS);
             // Then
-            String outcome = ask(link);
+            String outcome = send(link);
             assertTrue(outcome.contains("closed the connection"), outcome);
         }
     }

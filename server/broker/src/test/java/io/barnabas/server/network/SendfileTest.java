@@ -97,7 +97,7 @@ class SendfileTest {
             }
             SocketServerTest.await(() -> served.get() > 0);
             for (int i = 0; i < 50; i++) {
-                other.askForMetadata(i);
+                other.requestMetadata(i);
             }
             // Then
             assertEquals(1, served.get());
@@ -130,7 +130,7 @@ class SendfileTest {
                 client.send(TestClient.frame(ApiKeys.FETCH, VERSION, 1, new FetchRequestData()));
                 // Then
                 assertTrue(client.isClosedByServer());
-                other.askForMetadata(1);
+                other.requestMetadata(1);
                 assertTrue(file.isOpen());
             }
         }
@@ -171,7 +171,7 @@ class SendfileTest {
             }
             SocketServerTest.await(() -> served.get() > 0);
             for (int i = 0; i < 50; i++) {
-                other.askForMetadata(i);
+                other.requestMetadata(i);
             }
             // Then
             assertEquals(1, served.get());

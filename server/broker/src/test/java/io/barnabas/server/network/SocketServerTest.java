@@ -52,7 +52,7 @@ public class SocketServerTest {
                             new TestSocketServer.Builder().transport(transport).start();
                     TestClient client = broker.connect()) {
                 // When
-                MetadataResponseData response = client.askForMetadata(42);
+                MetadataResponseData response = client.requestMetadata(42);
                 // Then
                 assertEquals(TestSocketServer.CLUSTER_ID, response.clusterId(), transport.name());
                 assertEquals(0, response.throttleTimeMs());
@@ -77,15 +77,15 @@ public class SocketServerTest {
         try (TestSocketServer broker = builder.start();
                 TestClient blocker = broker.connect();
                 TestClient second = broker.connect()) {
-            CompletableFuture<?> blocked = CompletableFuture.runAsync(() -> blocker.askForMetadata(1));
+            CompletableFuture<?> blocked = CompletableFuture.runAsync(() -> blocker.requestMetadata(1));
             busy.join();
 
             // When
             try (TestClient older = broker.connect();
                     TestClient newer = broker.connect()) {
-                newer.askForMetadata(2);
+                newer.requestMetadata(2);
                 released.complete(null);
-                older.askForMetadata(3);
+                older.requestMetadata(3);
             }
             blocked.join();
 
@@ -202,7 +202,7 @@ public class SocketServerTest {
             }
             // When
             for (int i = 0; i < 20; i++) {
-                other.askForMetadata(i);
+                other.requestMetadata(i);
             }
             await(() -> held.size() >= Connection.MAX_IN_FLIGHT);
             // Then
@@ -246,7 +246,7 @@ public class SocketServerTest {
                         .start();
                 TestClient client = broker.connect()) {
             // When
-            MetadataResponseData response = client.askForMetadata(1);
+            MetadataResponseData response = client.requestMetadata(1);
             // Then
             assertTrue(response.brokers().isEmpty());
             assertEquals(null, response.clusterId());
@@ -319,7 +319,7 @@ public class SocketServerTest {
                         .connectionLimits(new ConnectionLimits(100, 100, Map.of(), 500))
                         .start();
                 TestClient client = broker.connect()) {
-            client.askForMetadata(1);
+            client.requestMetadata(1);
             // When, Then
             assertTrue(client.isClosedByServer());
             await(() -> broker.connectionCount() == 0);
@@ -334,18 +334,18 @@ public class SocketServerTest {
                         .start();
                 TestClient first = broker.connect();
                 TestClient second = broker.connect()) {
-            first.askForMetadata(1);
-            second.askForMetadata(1);
+            first.requestMetadata(1);
+            second.requestMetadata(1);
             // When
             try (TestClient third = broker.connect()) {
                 // Then
                 assertTrue(third.isClosedByServer());
             }
-            first.askForMetadata(2);
+            first.requestMetadata(2);
             second.close();
             await(() -> broker.connectionCount() == 1);
             try (TestClient fourth = broker.connect()) {
-                fourth.askForMetadata(1);
+                fourth.requestMetadata(1);
             }
         }
     }
@@ -357,11 +357,11 @@ public class SocketServerTest {
                         .connectionLimits(new ConnectionLimits(1, 100, Map.of(), 60_000))
                         .start();
                 TestClient first = broker.connect()) {
-            first.askForMetadata(1);
+            first.requestMetadata(1);
             // When
             try (TestClient second = broker.connect()) {
                 second.send(TestClient.metadata(7));
-                first.askForMetadata(2);
+                first.requestMetadata(2);
                 assertEquals(1, broker.connectionCount());
                 first.close();
                 // Then
@@ -379,14 +379,14 @@ public class SocketServerTest {
                         new TestSocketServer.Builder().connectionLimits(limits).start();
                 TestClient idle = broker.connect();
                 TestClient busy = broker.connect()) {
-            idle.askForMetadata(1);
-            busy.askForMetadata(1);
+            idle.requestMetadata(1);
+            busy.requestMetadata(1);
             // When
             try (TestClient other = broker.connectAsBroker()) {
-                other.askForMetadata(1);
+                other.requestMetadata(1);
                 // Then
                 await(() -> broker.connectionCount() == 2);
-                other.askForMetadata(2);
+                other.requestMetadata(2);
             }
         }
     }
@@ -406,11 +406,11 @@ public class SocketServerTest {
                         new TestSocketServer.Builder().connectionLimits(limits).start();
                 TestClient first = broker.connect();
                 TestClient other = broker.connectAsBroker()) {
-            first.askForMetadata(1);
+            first.requestMetadata(1);
             // When
             try (TestClient second = broker.connect()) {
                 second.send(TestClient.metadata(7));
-                other.askForMetadata(1);
+                other.requestMetadata(1);
                 // Then
                 assertEquals(2, broker.connectionCount());
                 first.close();

@@ -147,7 +147,7 @@ final class TestClient implements AutoCloseable {
         return response;
     }
 
-    MetadataResponseData askForMetadata(int correlationId) {
+    MetadataResponseData requestMetadata(int correlationId) {
         send(metadata(correlationId));
         return receive(ApiKeys.METADATA, METADATA_VERSION, correlationId, new MetadataResponseData());
     }

@@ -252,7 +252,7 @@ class ThrottlingTest {
             // Then
             assertEquals(0, versions.throttleTimeMs());
             assertEquals(0, login.errorCode());
-            assertTrue(client.askForMetadata(4).throttleTimeMs() > 0);
+            assertTrue(client.requestMetadata(4).throttleTimeMs() > 0);
         }
     }
 
@@ -268,7 +268,7 @@ class ThrottlingTest {
                         .start();
                 TestClient client = broker.connect()) {
             // When
-            client.askForMetadata(1);
+            client.requestMetadata(1);
 
             // Then
             assertSame(RequestQuota.UNLIMITED, seen.take());
@@ -284,7 +284,7 @@ class ThrottlingTest {
                 Integer.MAX_VALUE, Integer.MAX_VALUE, Map.of(), -1, Integer.MAX_VALUE, Map.of(), "INTERNAL");
         try (TestSocketServer broker = broker().connectionLimits(limits).start();
                 TestClient first = broker.connect()) {
-            first.askForMetadata(1);
+            first.requestMetadata(1);
 
             // When
             long beganNs = System.nanoTime();
@@ -294,9 +294,9 @@ class ThrottlingTest {
                 assertTrue(second.isClosedByServer());
                 long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs);
                 assertTrue(waitedMs >= 50, "closed after " + waitedMs + " ms");
-                ofBroker.askForMetadata(1);
+                ofBroker.requestMetadata(1);
             }
-            first.askForMetadata(2);
+            first.requestMetadata(2);
         }
     }
 }

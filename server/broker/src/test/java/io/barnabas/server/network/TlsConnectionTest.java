@@ -74,7 +74,7 @@ class TlsConnectionTest {
             // When
             try (TestClient client = new TestClient(
                     usesTls ? TlsContext.forClient(tls()).newClientSocket(socket, "localhost") : socket)) {
-                client.askForMetadata(0);
+                client.requestMetadata(0);
                 for (int i = 1; i <= requests; i++) {
                     client.send(TestClient.produce(i, 100));
                 }

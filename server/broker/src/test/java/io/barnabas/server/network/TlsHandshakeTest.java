@@ -75,7 +75,7 @@ class TlsHandshakeTest {
                         .start();
                 BatchingSocket socket = new BatchingSocket(broker.port());
                 TestClient client = TestSecurity.connect(SecurityProtocol.SSL, new TestClient(socket))) {
-            client.askForMetadata(0);
+            client.requestMetadata(0);
             socket.collecting = true;
             for (int i = 0; i <= ClientSslHandler.MAX_EMPTY_RECORDS; i++) {
                 ((SSLSocket) client.socket).startHandshake();
@@ -96,12 +96,12 @@ class TlsHandshakeTest {
                 TestClient client = TestSecurity.connect(SecurityProtocol.SSL, broker.connect())) {
             SSLSocket socket = (SSLSocket) client.socket;
             socket.setEnabledProtocols(new String[] {version});
-            client.askForMetadata(1);
+            client.requestMetadata(1);
             try {
                 for (int i = 0; i < handshakes; i++) {
                     socket.startHandshake();
                 }
-                client.askForMetadata(2);
+                client.requestMetadata(2);
                 return false;
             } catch (IOException | RuntimeException closed) {
                 return client.isClosedByServer();

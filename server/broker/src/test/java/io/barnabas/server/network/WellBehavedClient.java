@@ -17,7 +17,7 @@ final class WellBehavedClient implements AutoCloseable, Runnable {
     private final TestClient client;
     private final Thread thread;
     private volatile boolean stopped;
-    private volatile int answers;
+    private volatile int responses;
     private volatile long slowestNs;
     private volatile RuntimeException failure;
 
@@ -26,7 +26,7 @@ final class WellBehavedClient implements AutoCloseable, Runnable {
         this.client = client;
         this.thread = new Thread(this, "well-behaved-client");
         thread.start();
-        SocketServerTest.await(() -> answers > 10);
+        SocketServerTest.await(() -> responses > 10);
         slowestNs = 0;
     }
 
@@ -43,7 +43,7 @@ final class WellBehavedClient implements AutoCloseable, Runnable {
                 return;
             }
             slowestNs = Math.max(slowestNs, runningNs() - start);
-            answers++;
+            responses++;
             LockSupport.parkNanos(PAUSE_NS);
         }
     }
@@ -58,8 +58,8 @@ final class WellBehavedClient implements AutoCloseable, Runnable {
 
     /** Fails unless it is being answered now, and was all the time. */
     void assertServed(long maxMs) {
-        int before = answers;
-        SocketServerTest.await(() -> answers > before + 10 || failure != null);
+        int before = responses;
+        SocketServerTest.await(() -> responses > before + 10 || failure != null);
         assertTrue(failure == null, () -> "the well-behaved client failed: " + failure);
         assertTrue(slowestNs / 1_000_000 < maxMs, () -> "slowest answer took " + slowestNs / 1_000_000 + " ms");
     }

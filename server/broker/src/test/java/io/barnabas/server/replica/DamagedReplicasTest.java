@@ -90,7 +90,7 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
         }
     }
 
-    private PartitionLog tell(int leader, Integer... isr) {
+    private PartitionLog sendState(int leader, Integer... isr) {
         Partition partition = new Partition(TP, 0, 1, () -> 0, broker -> true);
         HostedPartition hosted = new HostedPartition(
                 partition,
@@ -108,61 +108,61 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
         // Given
         int[] requests = {0};
         manager.setFreeSpaceListener(() -> requests[0]++);
-        tell(0, 0, 1);
+        sendState(0, 0, 1);
 
         // When
-        assertThrows(ApiException.class, () -> tell(0, 0, 1));
-        assertThrows(ApiException.class, () -> tell(1, 0, 1));
+        assertThrows(ApiException.class, () -> sendState(0, 0, 1));
+        assertThrows(ApiException.class, () -> sendState(1, 0, 1));
         for (int second = 0; second < 8; second++) {
             manager.checkFreeSpace();
         }
 
         // Then
         assertEquals(4, requests[0]);
-        assertEquals(0, tell(-1, 0, 1).logStartOffset());
+        assertEquals(0, sendState(-1, 0, 1).logStartOffset());
     }
 
     @Test
     void shouldBeCopiedAnewAndNotLeadBeforeThatIsDone() throws IOException {
         // Given the leader's answer
-        tell(1, 1);
+        sendState(1, 1);
 
         // When
-        assertEquals(0, tell(1, 1).logEndOffset());
+        assertEquals(0, sendState(1, 1).logEndOffset());
         manager.close();
         start();
 
         // Then
         assertEquals(1, manager.strays().all().size());
         assertTrue(manager.atStart().stream().anyMatch(dir -> dir.intact().contains(TP)), "the stop was clean");
-        assertThrows(ApiException.class, () -> tell(0, 0));
-        PartitionLog copy = tell(1, 1);
+        assertThrows(ApiException.class, () -> sendState(0, 0));
+        PartitionLog copy = sendState(1, 1);
         appendThree(copy);
-        assertSame(copy, tell(0, 0));
+        assertSame(copy, sendState(0, 0));
     }
 
     @Test
     void shouldNotLeadWithANewLogThatCouldNotBeCreatedAtOnce() throws IOException {
         // Given: a file is in the way in the directory that gets the new log
-        tell(1, 1);
+        sendState(1, 1);
         manager.preferLogDir(TP, manager.logDir(otherDirectory().toString()).orElseThrow());
         Files.createFile(otherDirectory().resolve("orders-0"));
-        assertThrows(ApiException.class, () -> tell(1, 1));
+        assertThrows(ApiException.class, () -> sendState(1, 1));
 
         // When
         manager.getOrCreateLog(TP, Optional.empty(), true);
 
         // Then
-        assertThrows(ApiException.class, () -> tell(0, 0));
+        assertThrows(ApiException.class, () -> sendState(0, 0));
     }
 
     @Test
     void shouldNotStopCleanlyWhileANewLogLacksItsMark() throws IOException {
         // Given
-        tell(1, 1);
+        sendState(1, 1);
         manager.preferLogDir(TP, manager.logDir(otherDirectory().toString()).orElseThrow());
         Path obstacle = Files.createFile(otherDirectory().resolve("orders-0"));
-        assertThrows(ApiException.class, () -> tell(1, 1));
+        assertThrows(ApiException.class, () -> sendState(1, 1));
         Files.delete(obstacle);
         manager.getOrCreateLog(TP, Optional.empty(), true);
 
@@ -177,15 +177,15 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
     @Test
     void shouldNotLeadWithAnIncompleteLogThatHasMovedToAnotherDirectory() {
         // Given
-        tell(1, 1);
-        PartitionLog copy = tell(1, 1);
+        sendState(1, 1);
+        PartitionLog copy = sendState(1, 1);
 
         // When
         assertTrue(
                 logs.beginMove(copy, otherDirectory().toString(), moved -> {}).maybeFinish());
 
         // Then
-        assertThrows(ApiException.class, () -> tell(0, 0));
+        assertThrows(ApiException.class, () -> sendState(0, 0));
     }
 
     private Path otherDirectory() {
@@ -196,11 +196,11 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
     void shouldFollowWithItsGapIfTheLeaderIsDamagedToo() {
         // Given
         otherIsWhole = false;
-        tell(1, 1);
+        sendState(1, 1);
 
         // When / Then: outside the ISR, and in it
-        assertEquals(3, tell(1, 1).logEndOffset());
-        assertEquals(3, tell(1, 0, 1).logEndOffset());
+        assertEquals(3, sendState(1, 1).logEndOffset());
+        assertEquals(3, sendState(1, 0, 1).logEndOffset());
         assertEquals(List.of(), manager.strays().all());
     }
 
@@ -208,12 +208,12 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
     void shouldMoveTheLogStartBesideAReplicaThatLacksItToo() {
         // Given
         otherIsWhole = false;
-        tell(0, 0, 1);
+        sendState(0, 0, 1);
         nowMs += DamagedReplicas.GRACE_MS;
 
         // When / Then: the old answer does not count
-        assertEquals(0, tell(0, 0, 1).logStartOffset());
-        assertEquals(1, tell(0, 0, 1).logStartOffset());
+        assertEquals(0, sendState(0, 0, 1).logStartOffset());
+        assertEquals(1, sendState(0, 0, 1).logStartOffset());
     }
 
     @Test
@@ -221,22 +221,22 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
         // Given
         otherIsWhole = false;
         otherHasStart = true;
-        tell(0, 0, 1);
+        sendState(0, 0, 1);
 
         // When / Then
-        assertThrows(ApiException.class, () -> tell(0, 0, 1));
-        assertEquals(3, tell(1, 0, 1).logEndOffset());
+        assertThrows(ApiException.class, () -> sendState(0, 0, 1));
+        assertEquals(3, sendState(1, 0, 1).logEndOffset());
     }
 
     @Test
     void shouldMoveTheLogStartOnlyWhenNoOtherReplicaHasJoinedInTime() {
         // Given
-        assertEquals(0, tell(0, 0).logStartOffset());
+        assertEquals(0, sendState(0, 0).logStartOffset());
 
         // When
         nowMs += DamagedReplicas.GRACE_MS;
 
         // Then
-        assertEquals(1, tell(0, 0).logStartOffset());
+        assertEquals(1, sendState(0, 0).logStartOffset());
     }
 }

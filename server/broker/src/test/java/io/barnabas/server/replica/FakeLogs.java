@@ -30,7 +30,7 @@ final class FakeLogs implements PartitionLogs {
     final Map<TopicPartition, Uuid> topicIds = new HashMap<>();
     final List<TopicPartition> setAside = new ArrayList<>();
     int checkpoints;
-    boolean askedForRoles;
+    boolean rolesRequested;
     LastBatch lastBatch;
 
     /** The number of deleted logs at each flush. */
@@ -82,7 +82,7 @@ final class FakeLogs implements PartitionLogs {
 
     @Override
     public void requestRoles() {
-        askedForRoles = true;
+        rolesRequested = true;
     }
 
     @Override

@@ -11,18 +11,19 @@ final class FakePeers implements ReplicaFetchers, InSyncReplicas {
     record Proposed(Proposal proposal, Verdict verdict) {}
 
     /** {@code follow orders-0 of 1 in epoch 3}, {@code unfollow orders-0}. */
-    final List<String> told = new ArrayList<>();
+    final List<String> notified = new ArrayList<>();
 
     final List<Proposed> proposals = new ArrayList<>();
 
     @Override
     public void follow(OwnedPartition partition, Uuid topicId, int leaderId, int leaderEpoch) {
-        told.add("follow " + partition.partition().topicPartition() + " of " + leaderId + " in epoch " + leaderEpoch);
+        notified.add(
+                "follow " + partition.partition().topicPartition() + " of " + leaderId + " in epoch " + leaderEpoch);
     }
 
     @Override
     public void unfollow(TopicPartition partition) {
-        told.add("unfollow " + partition);
+        notified.add("unfollow " + partition);
     }
 
     @Override

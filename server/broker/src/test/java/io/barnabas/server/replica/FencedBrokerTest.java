@@ -30,7 +30,7 @@ class FencedBrokerTest {
         broker.manager.fence(50, Runnable::run);
     }
 
-    private Errors tell(LeaderAndIsrRequestData request, long brokerEpoch) {
+    private Errors sendState(LeaderAndIsrRequestData request, long brokerEpoch) {
         return Errors.forCode(broker.manager
                 .becomeLeaderOrFollower(request.setBrokerEpoch(brokerEpoch), (short) 7)
                 .errorCode());
@@ -96,8 +96,8 @@ class FencedBrokerTest {
         fence();
 
         // When
-        assertEquals(Errors.STALE_BROKER_EPOCH, tell(sameRole(1), 50));
-        assertEquals(Errors.NONE, tell(sameRole(0), 60));
+        assertEquals(Errors.STALE_BROKER_EPOCH, sendState(sameRole(1), 50));
+        assertEquals(Errors.NONE, sendState(sameRole(0), 60));
 
         // Then
         assertEquals(SERVED, broker.produce(1, 0).errors());
@@ -109,11 +109,11 @@ class FencedBrokerTest {
         // Given
         LeaderAndIsrRequestData newer = sameRole(0);
         newer.topicStates().get(0).partitionStates().get(0).setPartitionEpoch(3);
-        tell(newer, 50);
+        sendState(newer, 50);
         fence();
 
         // When
-        tell(sameRole(0), 60);
+        sendState(sameRole(0), 60);
 
         // Then
         assertEquals(SERVED, broker.produce(1, 0).errors());
@@ -124,7 +124,7 @@ class FencedBrokerTest {
         // Given
         TopicPartition loading = new TopicPartition("orders", 2);
         broker.logs.loading.add(loading);
-        tell(sameRole(2), 50);
+        sendState(sameRole(2), 50);
         fence();
 
         // When

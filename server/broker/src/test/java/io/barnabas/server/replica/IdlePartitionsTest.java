@@ -52,10 +52,10 @@ class IdlePartitionsTest {
             consumer.send();
             var produce = broker.produce(-1, 0);
             broker.loop.run();
-            assertEquals(List.of("0@" + i), follower.answers());
+            assertEquals(List.of("0@" + i), follower.responses());
             follower.catchUp();
             assertEquals(1, produce.completed);
-            assertEquals(List.of("0@" + i), consumer.answers());
+            assertEquals(List.of("0@" + i), consumer.responses());
             consumer.catchUp();
         }
 
@@ -203,7 +203,7 @@ class IdlePartitionsTest {
         follower.fetch();
 
         // Then
-        assertEquals(1, follower.told.get(0).highWatermark());
+        assertEquals(1, follower.notified.get(0).highWatermark());
     }
 
     @Test
@@ -235,7 +235,7 @@ class IdlePartitionsTest {
         broker.loop.run();
 
         // Then
-        assertEquals(List.of("0@1"), consumer.answers());
+        assertEquals(List.of("0@1"), consumer.responses());
     }
 
     @Test
@@ -248,13 +248,13 @@ class IdlePartitionsTest {
         consumer.send();
         stop(0);
         broker.loop.run();
-        assertEquals(List.of("0 UNKNOWN_TOPIC_OR_PARTITION"), consumer.answers());
+        assertEquals(List.of("0 UNKNOWN_TOPIC_OR_PARTITION"), consumer.responses());
         assertEquals(List.of("0 UNKNOWN_TOPIC_OR_PARTITION"), consumer.fetch());
         lead(ALONE, ALONE, 0);
         consumer.catchUp().send();
         broker.produce(1, 0);
         broker.loop.run();
-        assertEquals(List.of("0@1"), consumer.answers());
+        assertEquals(List.of("0@1"), consumer.responses());
     }
 
     @Test
@@ -281,10 +281,10 @@ class IdlePartitionsTest {
         // When / Then
         broker.manager.deleteRecords(new TopicPartition("orders", 0), 1, 0, broker.loop, (low, error) -> {});
         fetchers.forEach(
-                fetcher -> assertEquals(1, fetcher.catchUp().told.get(0).logStartOffset()));
+                fetcher -> assertEquals(1, fetcher.catchUp().notified.get(0).logStartOffset()));
         broker.log(0).expireBelow(2);
         fetchers.forEach(
-                fetcher -> assertEquals(2, fetcher.catchUp().told.get(0).logStartOffset()));
+                fetcher -> assertEquals(2, fetcher.catchUp().notified.get(0).logStartOffset()));
     }
 
     @Test
@@ -379,7 +379,7 @@ class IdlePartitionsTest {
         broker.loop.run();
 
         // Then
-        assertEquals(List.of("0 TOPIC_AUTHORIZATION_FAILED"), consumer.answers());
+        assertEquals(List.of("0 TOPIC_AUTHORIZATION_FAILED"), consumer.responses());
     }
 
     @Test
@@ -389,13 +389,13 @@ class IdlePartitionsTest {
         lead(BOTH, BOTH, 0);
         SessionFetcher consumer = new SessionFetcher(broker, sessions, -1, 0);
         consumer.rack = "rack-1";
-        assertEquals(-1, consumer.catchUp().told.get(0).preferredReadReplica());
+        assertEquals(-1, consumer.catchUp().notified.get(0).preferredReadReplica());
 
         // When
         follower(0);
 
         // Then
-        assertEquals(1, consumer.catchUp().told.get(0).preferredReadReplica());
+        assertEquals(1, consumer.catchUp().notified.get(0).preferredReadReplica());
     }
 
     @Test
@@ -419,7 +419,7 @@ class IdlePartitionsTest {
         assertNull(waiting.response);
         broker.produce(1, 1);
         broker.loop.run();
-        assertEquals(List.of("1@1"), waiting.answers());
+        assertEquals(List.of("1@1"), waiting.responses());
         assertEquals(0, broker.manager.waitingRequests("orders", 1));
     }
 

@@ -21,7 +21,7 @@ class LateBatchTest {
     private static final long PRODUCER = 7;
 
     private final ReplicaFixture broker = new ReplicaFixture();
-    private Errors coordinatorAnswer = Errors.NONE;
+    private Errors coordinatorResponse = Errors.NONE;
 
     LateBatchTest() {
         broker.lead(List.of(0), 0);
@@ -33,7 +33,7 @@ class LateBatchTest {
     void shouldRefuseItInTheSameTurnAsTheMarker() {
         // Given
         broker.endsTurns = true;
-        coordinatorAnswer = Errors.INVALID_TXN_STATE;
+        coordinatorResponse = Errors.INVALID_TXN_STATE;
 
         // When
         var other = broker.produce(1, 0);
@@ -51,7 +51,7 @@ class LateBatchTest {
     void shouldTellAFencedProducerThatItIsFenced() {
         // Given
         broker.endsTurns = true;
-        coordinatorAnswer = Errors.INVALID_PRODUCER_EPOCH;
+        coordinatorResponse = Errors.INVALID_PRODUCER_EPOCH;
 
         // When
         broker.produce(1, 0);
@@ -92,7 +92,7 @@ class LateBatchTest {
         produce.add("orders", 0, batch(sequence));
         if (verifies) {
             TransactionVerifier verifier =
-                    (id, producer, epoch, partitions, done) -> done.accept(Map.of(ORDERS, coordinatorAnswer));
+                    (id, producer, epoch, partitions, done) -> done.accept(Map.of(ORDERS, coordinatorResponse));
             produce.verifyTransactions(new TransactionCheck("payments", verifier, false));
         }
         broker.manager.appendRecords(produce);

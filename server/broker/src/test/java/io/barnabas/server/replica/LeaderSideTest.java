@@ -82,7 +82,7 @@ class LeaderSideTest {
         broker.loop.run();
         assertEquals(0, produce.completed);
         assertEquals(1, broker.peers.proposals.size(), "one proposal at a time");
-        answer(0, Errors.NONE, List.of(0), 9);
+        respond(0, Errors.NONE, List.of(0), 9);
         broker.loop.run();
 
         // Then
@@ -101,7 +101,7 @@ class LeaderSideTest {
         // When
         broker.nowMs += 30_001;
         broker.maybeShrinkIsrs();
-        answer(0, Errors.NONE, List.of(0), 9);
+        respond(0, Errors.NONE, List.of(0), 9);
         broker.loop.run();
 
         // Then
@@ -120,13 +120,13 @@ class LeaderSideTest {
         fetch(1, 66, 0);
 
         // When
-        answer(0, Errors.INELIGIBLE_REPLICA, null, 0);
+        respond(0, Errors.INELIGIBLE_REPLICA, null, 0);
         broker.nowMs += 500;
         fetch(1, 66, 0);
 
         // Then
         assertEquals(2, broker.peers.proposals.size());
-        answer(1, Errors.NONE, List.of(0, 1), 9);
+        respond(1, Errors.NONE, List.of(0, 1), 9);
         assertEquals(List.of(0, 1), leader().isr());
         assertEquals(9, leader().partitionEpoch());
     }
@@ -146,12 +146,12 @@ class LeaderSideTest {
             broker.nowMs += 500;
             fetch(1, 66, 0);
             int last = broker.peers.proposals.size() - 1;
-            answer(last, error, null, 0);
+            respond(last, error, null, 0);
             broker.nowMs += 500;
             fetch(1, 66, 0);
             assertEquals(last + 1, broker.peers.proposals.size(), error + ": nothing more until there is news");
             assertTrue(leader().pending() != null);
-            tell(List.of(0), List.of(0, 1), 3, 10 + last);
+            sendState(List.of(0), List.of(0, 1), 3, 10 + last);
         }
     }
 
@@ -164,7 +164,7 @@ class LeaderSideTest {
         fetch(1, 66, 0);
 
         // When
-        answer(0, Errors.UNKNOWN_SERVER_ERROR, null, 0);
+        respond(0, Errors.UNKNOWN_SERVER_ERROR, null, 0);
         assertEquals(1, broker.peers.proposals.size());
         broker.loop.advance(500);
 
@@ -184,7 +184,7 @@ class LeaderSideTest {
 
         // When
         broker.manager.becomeLeaderOrFollower(request(1, List.of(0, 1), List.of(0, 1), 4, 9), (short) 7);
-        answer(0, Errors.NONE, List.of(0, 1), 9);
+        respond(0, Errors.NONE, List.of(0, 1), 9);
 
         // Then
         assertEquals(4, broker.manager.partition("orders", 0).state().leaderEpoch());
@@ -281,15 +281,15 @@ class LeaderSideTest {
         assertEquals("0 shrinks, 0 expands, 0 failures", isrChanges(), "not before the answer");
 
         // When / Then
-        answer(0, Errors.NONE, List.of(0), 9);
+        respond(0, Errors.NONE, List.of(0), 9);
         assertEquals("1 shrinks, 0 expands, 0 failures", isrChanges());
         assertEquals(1, value("UnderReplicatedPartitions"));
         fetch(1, 66, 0);
-        answer(1, Errors.INELIGIBLE_REPLICA, null, 0);
+        respond(1, Errors.INELIGIBLE_REPLICA, null, 0);
         assertEquals("1 shrinks, 0 expands, 1 failures", isrChanges());
         broker.nowMs += 500;
         fetch(1, 66, 0);
-        answer(2, Errors.NONE, List.of(0, 1), 10);
+        respond(2, Errors.NONE, List.of(0, 1), 10);
         assertEquals("1 shrinks, 1 expands, 1 failures", isrChanges());
         assertEquals(0, value("UnderReplicatedPartitions"));
         assertEquals(1, value("LeaderCount"));
@@ -362,7 +362,7 @@ class LeaderSideTest {
         return position;
     }
 
-    private void answer(int index, Errors error, List<Integer> isr, int partitionEpoch) {
+    private void respond(int index, Errors error, List<Integer> isr, int partitionEpoch) {
         var state = error == Errors.NONE ? new LeaderAndIsr(0, 3, isr, (byte) 0, partitionEpoch) : null;
         broker.peers.proposals.get(index).verdict().onVerdict(error, state);
     }
@@ -372,10 +372,10 @@ class LeaderSideTest {
     }
 
     private void lead(List<Integer> isr, List<Integer> replicas) {
-        tell(isr, replicas, 3, 8);
+        sendState(isr, replicas, 3, 8);
     }
 
-    private void tell(List<Integer> isr, List<Integer> replicas, int leaderEpoch, int partitionEpoch) {
+    private void sendState(List<Integer> isr, List<Integer> replicas, int leaderEpoch, int partitionEpoch) {
         broker.manager.becomeLeaderOrFollower(request(0, isr, replicas, leaderEpoch, partitionEpoch), (short) 7);
     }
 

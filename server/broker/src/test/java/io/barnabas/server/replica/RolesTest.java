@@ -20,9 +20,9 @@ class RolesTest {
     @Test
     void shouldHaveTheFetchersFollowWhoeverLeads() {
         // When
-        tell(1, 0, List.of(0, 1), 0);
-        tell(2, 1, List.of(0, 1), 0);
-        tell(2, 1, List.of(0, 1), 0);
+        sendState(1, 0, List.of(0, 1), 0);
+        sendState(2, 1, List.of(0, 1), 0);
+        sendState(2, 1, List.of(0, 1), 0);
 
         // Then: also when told twice
         assertEquals(
@@ -30,16 +30,16 @@ class RolesTest {
                         "follow orders-0 of 1 in epoch 0",
                         "follow orders-0 of 2 in epoch 1",
                         "follow orders-0 of 2 in epoch 1"),
-                broker.peers.told);
+                broker.peers.notified);
     }
 
     @Test
     void shouldFollowNobodyWhileNobodyLeadsAndWhenItLeadsItself() {
         // When
-        tell(1, 0, List.of(0, 1), 0);
-        tell(-1, 1, List.of(0, 1), 0);
-        tell(1, 2, List.of(0, 1), 0);
-        tell(0, 3, List.of(0, 1), 0);
+        sendState(1, 0, List.of(0, 1), 0);
+        sendState(-1, 1, List.of(0, 1), 0);
+        sendState(1, 2, List.of(0, 1), 0);
+        sendState(0, 3, List.of(0, 1), 0);
 
         // Then
         assertEquals(
@@ -48,35 +48,35 @@ class RolesTest {
                         "unfollow orders-0",
                         "follow orders-0 of 1 in epoch 2",
                         "unfollow orders-0"),
-                broker.peers.told);
+                broker.peers.notified);
     }
 
     @Test
     void shouldNotFollowWithADirectoryThatFailedAndSaySoEachTimeItIsTold() {
         // Given
-        tell(1, 0, List.of(0, 1), 0);
+        sendState(1, 0, List.of(0, 1), 0);
 
         // When
         broker.manager.onLogDirFailure("/all");
         broker.logs.broken.add(new TopicPartition("orders", 0));
-        Errors answer = tell(1, 0, List.of(0, 1), 0);
+        Errors answer = sendState(1, 0, List.of(0, 1), 0);
 
         // Then
         assertEquals(Errors.KAFKA_STORAGE_ERROR, answer);
         assertEquals(
                 List.of("follow orders-0 of 1 in epoch 0", "unfollow orders-0", "unfollow orders-0"),
-                broker.peers.told);
+                broker.peers.notified);
     }
 
     @Test
     void shouldDoubtItsRecordsOnlyAfterAnElectionThatHasNotHeardAllCandidates() {
         // Given: an ordinary change of the leader
-        tell(0, 0, List.of(0, 1), 0);
-        tell(1, 1, List.of(0, 1), 0);
+        sendState(0, 0, List.of(0, 1), 0);
+        sendState(1, 1, List.of(0, 1), 0);
         assertFalse(broker.log(0).isTailInDoubt());
 
         // When
-        tell(1, 2 + LeaderAndIsr.DOUBTFUL_EPOCH_GAP, List.of(0, 1), 0);
+        sendState(1, 2 + LeaderAndIsr.DOUBTFUL_EPOCH_GAP, List.of(0, 1), 0);
 
         // Then
         assertTrue(broker.log(0).isTailInDoubt());
@@ -90,8 +90,8 @@ class RolesTest {
         int epoch = RestoredEpochs.ofComparison(0);
 
         // When
-        tell(-1, epoch, List.of(0), 0);
-        tell(-1, epoch, List.of(0), 1);
+        sendState(-1, epoch, List.of(0), 0);
+        sendState(-1, epoch, List.of(0), 1);
 
         // Then
         assertEquals(
@@ -103,20 +103,20 @@ class RolesTest {
     @Test
     void shouldReportNoForkForAFollowerThatHasOnlyCaughtUpWithOlderRecords() {
         // Given: it has fetched a batch that was written before it started
-        tell(1, 5, List.of(0, 1), 0);
+        sendState(1, 5, List.of(0, 1), 0);
         MemoryRecords old = Batches.of("value");
         old.batches().forEach(batch -> batch.setPartitionLeaderEpoch(4));
         broker.log(0).appendAsFollower(old);
         int epoch = RestoredEpochs.ofComparison(5);
 
         // When
-        tell(-1, epoch, List.of(0, 1), 0);
+        sendState(-1, epoch, List.of(0, 1), 0);
 
         // Then: it must not win against the logs that went on after the backup
         assertEquals(4, broker.manager.partition("orders", 0).logEnd(epoch).epoch());
     }
 
-    private Errors tell(int leader, int leaderEpoch, List<Integer> isr, int partition) {
+    private Errors sendState(int leader, int leaderEpoch, List<Integer> isr, int partition) {
         var response = broker.manager.becomeLeaderOrFollower(
                 ReplicaFixture.leaderAndIsr(1, leader, leaderEpoch, isr, partition), (short) 7);
         return Errors.forCode(response.topics().get(0).partitionErrors().get(0).errorCode());

@@ -27,7 +27,7 @@ final class SessionFetcher {
     static final int MAX_WAIT_MS = 500;
 
     /** The last answer for each partition. */
-    final Map<Integer, FetchResponseData.PartitionData> told = new TreeMap<>();
+    final Map<Integer, FetchResponseData.PartitionData> notified = new TreeMap<>();
 
     final Map<Integer, Long> offsets = new TreeMap<>();
     Authorizer authorizer = Authorizer.ALLOW_ALL;
@@ -76,18 +76,18 @@ final class SessionFetcher {
         return this;
     }
 
-    /** Fetches once, and returns the response as {@link #answers} does. */
+    /** Fetches once, and returns the response as {@link #responses} does. */
     List<String> fetch() {
         send();
         broker.loop.run();
         if (response == null) {
             broker.loop.advance(MAX_WAIT_MS);
         }
-        return answers();
+        return responses();
     }
 
     /** For each partition in the response: its index, and then its error or the fetcher's offset. */
-    List<String> answers() {
+    List<String> responses() {
         return response.responses().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .map(answer -> answer.partitionIndex()
@@ -129,7 +129,7 @@ final class SessionFetcher {
         sessionId = received.sessionId();
         epoch = sessionId == 0 ? 0 : epoch + 1;
         received.responses().forEach(topic -> topic.partitions().forEach(answer -> {
-            told.put(answer.partitionIndex(), answer);
+            notified.put(answer.partitionIndex(), answer);
             for (RecordBatch batch : ((MemoryRecords) answer.records()).batches()) {
                 seek(answer.partitionIndex(), batch.nextOffset());
             }

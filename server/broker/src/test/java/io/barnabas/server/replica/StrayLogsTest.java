@@ -34,7 +34,7 @@ class StrayLogsTest {
     private final List<CompletableFuture<Map<TopicPartition, PartitionImage>>> reads = new ArrayList<>();
     private final StrayLogs strays =
             new StrayLogs(0, broker.logs, broker.metadataCache, broker.manager, this::read, this::fetch, Runnable::run);
-    private final PartitionData answer = new PartitionData().setRecords(batch(7, 42));
+    private final PartitionData response = new PartitionData().setRecords(batch(7, 42));
 
     private PartitionImage moved;
 
@@ -48,10 +48,10 @@ class StrayLogsTest {
     @Test
     void shouldSetTheLogAsideUnlessTheLeaderHasItsLastBatch() {
         List<Runnable> leaders = List.of(
-                () -> answer.setRecords(batch(7, 43)),
-                () -> answer.setRecords(batch(8, 42)),
-                () -> answer.setRecords(MemoryRecords.EMPTY),
-                () -> answer.setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code()));
+                () -> response.setRecords(batch(7, 43)),
+                () -> response.setRecords(batch(8, 42)),
+                () -> response.setRecords(MemoryRecords.EMPTY),
+                () -> response.setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code()));
         for (Runnable leader : leaders) {
             move();
             leader.run();
@@ -66,7 +66,7 @@ class StrayLogsTest {
 
     @Test
     void shouldLeaveTheLogAloneWhileTheLeaderCannotAnswer() {
-        answer.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
+        response.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
 
         strays.check();
         reads.get(0).complete(Map.of(ORDERS, moved));
@@ -80,23 +80,23 @@ class StrayLogsTest {
         // Given a leader whose log has the old id too
         broker.logs.topicIds.put(ORDERS, new Uuid(8, 8));
         update(1, List.of(1, 0), List.of(1));
-        answer.setErrorCode(Errors.INCONSISTENT_TOPIC_ID.code());
+        response.setErrorCode(Errors.INCONSISTENT_TOPIC_ID.code());
         strays.check();
         assertEquals(List.of(), broker.logs.setAside);
 
         // When it serves the new id
-        answer.setErrorCode(Errors.NONE.code());
+        response.setErrorCode(Errors.NONE.code());
         strays.check();
 
         // Then
         assertEquals(List.of(ORDERS), broker.logs.setAside);
-        assertTrue(broker.logs.askedForRoles);
+        assertTrue(broker.logs.rolesRequested);
     }
 
     private CompletableFuture<Boolean> fetch(
             int leader, FetchRequestData request, int maxVersion, Function<FetchResponseData, Boolean> reader) {
         return CompletableFuture.completedFuture(new FetchResponseData()
-                        .setResponses(List.of(new FetchableTopicResponse().setPartitions(List.of(answer)))))
+                        .setResponses(List.of(new FetchableTopicResponse().setPartitions(List.of(response)))))
                 .thenApply(reader);
     }
 

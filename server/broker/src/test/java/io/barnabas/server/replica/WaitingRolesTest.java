@@ -28,7 +28,7 @@ class WaitingRolesTest {
         broker.logs.loading.add(LOADING);
     }
 
-    private Errors tell(int leader, int leaderEpoch, int partition) {
+    private Errors sendState(int leader, int leaderEpoch, int partition) {
         LeaderAndIsrRequestData request = ReplicaFixture.leaderAndIsr(1, leader, leaderEpoch, List.of(0, 1), partition);
         var response = broker.manager.becomeLeaderOrFollower(request, (short) 7);
         return Errors.forCode(response.topics().get(0).partitionErrors().get(0).errorCode());
@@ -46,8 +46,8 @@ class WaitingRolesTest {
     @Test
     void shouldServeTheOthersAndTakeTheRoleWhenTheLogIsThere() {
         // When
-        Errors answer = tell(0, 3, 0);
-        Errors other = tell(0, 3, 1);
+        Errors answer = sendState(0, 3, 0);
+        Errors other = sendState(0, 3, 1);
 
         // Then
         assertEquals(List.of(Errors.NONE, Errors.NONE), List.of(answer, other));
@@ -65,11 +65,11 @@ class WaitingRolesTest {
     @Test
     void shouldTakeTheLastRoleItWasToldAndRefuseOlderOnes() {
         // Given
-        tell(0, 3, 0);
-        tell(1, 5, 0);
+        sendState(0, 3, 0);
+        sendState(1, 5, 0);
 
         // When / Then
-        assertEquals(Errors.STALE_CONTROLLER_EPOCH, tell(0, 4, 0));
+        assertEquals(Errors.STALE_CONTROLLER_EPOCH, sendState(0, 4, 0));
         settle();
         assertEquals(5, broker.manager.partition("orders", 0).state().leaderEpoch());
         assertInstanceOf(Follower.class, broker.manager.partition("orders", 0).state());
@@ -78,7 +78,7 @@ class WaitingRolesTest {
     @Test
     void shouldForgetTheRoleOfAReplicaThatIsStopped() {
         // Given
-        tell(0, 3, 0);
+        sendState(0, 3, 0);
 
         // When / Then
         assertEquals(Errors.FENCED_LEADER_EPOCH, stop(2));
@@ -91,7 +91,7 @@ class WaitingRolesTest {
     @Test
     void shouldMakeADeletionDurableBeforeItAnswers() {
         // Given
-        tell(0, 3, 0);
+        sendState(0, 3, 0);
 
         // When
         stop(3);
@@ -117,7 +117,7 @@ class WaitingRolesTest {
     @Test
     void shouldSayWhenTheLogTurnsOutToBeBroken() {
         // Given
-        tell(0, 3, 0);
+        sendState(0, 3, 0);
         broker.logs.broken.add(LOADING);
 
         // When / Then

@@ -135,7 +135,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
         log().updateHighWatermark(log().logEndOffset());
     }
 
-    private Errors tell(int leader, Integer... isr) {
+    private Errors sendState(int leader, Integer... isr) {
         LeaderAndIsrRequestData request = ReplicaFixture.leaderAndIsr(1, leader, leaderEpoch, List.of(isr), 0);
         request.topicStates().get(0).partitionStates().get(0).setReplicas(List.of(0, 1));
         return Errors.forCode(applier.apply(request, (short) 7)
@@ -159,30 +159,30 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
 
     @Test
     void shouldRemainACandidateAndKeepTheLeadWithoutServingUntilItIsAccepted() throws IOException {
-        assertEquals(Errors.NONE, tell(-1, 0));
+        assertEquals(Errors.NONE, sendState(-1, 0));
         assertEquals(3, partition.logEnd(1).endOffset());
         assertNotServed();
 
         otherServes = true;
-        assertEquals(Errors.NONE, tell(0, 0));
-        assertEquals(Errors.NONE, tell(0, 0));
+        assertEquals(Errors.NONE, sendState(0, 0));
+        assertEquals(Errors.NONE, sendState(0, 0));
         assertNotServed();
 
         log().repair().updateErasureMark(mark -> CURRENT);
-        tell(0, 0);
+        sendState(0, 0);
         assertEquals(3, partition.appendAsLeader(Batches.of("value"), (short) 1).firstOffset());
     }
 
     @Test
     void shouldLeaveTheIsrOnlyBesideAReplicaThatServes() {
-        tell(0, 0, 1);
-        assertEquals(Errors.NONE, tell(0, 0, 1));
+        sendState(0, 0, 1);
+        assertEquals(Errors.NONE, sendState(0, 0, 1));
         assertNotServed();
 
         otherServes = true;
-        tell(0, 0, 1);
+        sendState(0, 0, 1);
 
-        assertEquals(Errors.KAFKA_STORAGE_ERROR, tell(0, 0, 1));
+        assertEquals(Errors.KAFKA_STORAGE_ERROR, sendState(0, 0, 1));
     }
 
     @Test
@@ -192,14 +192,14 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
         manager.setFreeSpaceListener(() -> askedForRoles[0]++);
 
         // When
-        tell(1, 1);
-        tell(1, 1);
+        sendState(1, 1);
+        sendState(1, 1);
         manager.checkFreeSpace();
 
         // Then
         assertNotServed();
         assertEquals(3, log().logEndOffset());
-        assertFalse(peers.told.toString().contains("follow orders-0 of"), peers.told::toString);
+        assertFalse(peers.notified.toString().contains("follow orders-0 of"), peers.notified::toString);
         assertEquals(1, askedForRoles[0]);
     }
 
@@ -211,7 +211,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
         isDiskFull = true;
 
         // When
-        assertEquals(Errors.KAFKA_STORAGE_ERROR, tell(1, 1));
+        assertEquals(Errors.KAFKA_STORAGE_ERROR, sendState(1, 1));
         manager.checkFreeSpace();
 
         // Then
@@ -222,13 +222,13 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
     @Test
     void shouldBeCopiedAnewAndKeepTheOldLogUntilTheCopyIsInSync() {
         otherServes = true;
-        tell(1, 1);
+        sendState(1, 1);
 
-        tell(1, 1);
+        sendState(1, 1);
 
         assertEquals(0, log().logEndOffset());
         assertEquals(CURRENT, log().repair().erasureMark());
-        assertEquals("follow orders-0 of 1 in epoch 1", peers.told.get(peers.told.size() - 1));
+        assertEquals("follow orders-0 of 1 in epoch 1", peers.notified.get(peers.notified.size() - 1));
         assertEquals(1, straysAfterACheck(true));
         commitThree(0);
         assertEquals(1, straysAfterACheck(false));
@@ -257,8 +257,8 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
     @Test
     void shouldKeepTheOldLogIfTheLeaderHasOtherRecords() {
         otherServes = true;
-        tell(1, 1);
-        tell(1, 1);
+        sendState(1, 1);
+        sendState(1, 1);
 
         commitThree(1);
 
@@ -267,8 +267,8 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
 
     private void loseTheLeaderAfterOneRecordOfTheCopy(int epoch) {
         otherServes = true;
-        tell(1, 1);
-        tell(1, 1);
+        sendState(1, 1);
+        sendState(1, 1);
         log().appendAsLeader(Batches.of("value"), epoch);
         otherServes = false;
         leaderEpoch++;
@@ -276,10 +276,10 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
 
     /** Returns the end that the replica has reported for the election. */
     private EpochEndOffset elect() {
-        assertEquals(Errors.NONE, tell(-1, 1));
+        assertEquals(Errors.NONE, sendState(-1, 1));
         EpochEndOffset reported = partition.logEnd(leaderEpoch);
         leaderEpoch++;
-        assertEquals(Errors.NONE, tell(0, 0));
+        assertEquals(Errors.NONE, sendState(0, 0));
         return reported;
     }
 
@@ -309,7 +309,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
 
         // When it is accepted
         log().repair().updateErasureMark(mark -> CURRENT);
-        tell(0, 0);
+        sendState(0, 0);
 
         // Then
         assertEquals(3, partition.appendAsLeader(Batches.of("value"), (short) 1).firstOffset());
@@ -333,7 +333,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
     void shouldLeaveTheLeadToAnotherInSyncReplicaWhileTheCopyIsIncomplete() {
         loseTheLeaderAfterOneRecordOfTheCopy(0);
 
-        assertEquals(Errors.KAFKA_STORAGE_ERROR, tell(0, 0, 1));
+        assertEquals(Errors.KAFKA_STORAGE_ERROR, sendState(0, 0, 1));
 
         assertEquals(1, log().logEndOffset());
     }

@@ -47,7 +47,7 @@ class SchemaRegistryTest {
             thread.setDaemon(true);
             return thread;
         }));
-        server.createContext("/schemas/ids/", this::answer);
+        server.createContext("/schemas/ids/", this::respond);
         server.start();
     }
 
@@ -57,7 +57,7 @@ class SchemaRegistryTest {
         server.stop(0);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
         int id = Integer.parseInt(path.substring(path.lastIndexOf('/') + 1));
         boolean exists = registered.contains(id);
@@ -102,14 +102,14 @@ class SchemaRegistryTest {
 
         // When
         assertFalse(registry.isKnown(SchemaId.of(1)));
-        assertEquals(Result.EXISTS, registry.ask(SchemaId.of(1)).join());
-        assertEquals(Result.UNKNOWN, registry.ask(SchemaId.of(2)).join());
+        assertEquals(Result.EXISTS, registry.query(SchemaId.of(1)).join());
+        assertEquals(Result.UNKNOWN, registry.query(SchemaId.of(2)).join());
 
         // Then
         assertTrue(registry.isKnown(SchemaId.of(1)));
         assertFalse(registry.isKnown(SchemaId.of(2)));
         registered.add(2);
-        assertEquals(Result.EXISTS, registry.ask(SchemaId.of(2)).join());
+        assertEquals(Result.EXISTS, registry.query(SchemaId.of(2)).join());
     }
 
     /** The first question was sent before the registration, the second one came after it. */
@@ -118,14 +118,14 @@ class SchemaRegistryTest {
         // Given
         SchemaRegistry registry = registry("confluent.schema.registry.url=" + url());
         gate = new CountDownLatch(1);
-        CompletableFuture<Result> early = registry.ask(SchemaId.of(5));
+        CompletableFuture<Result> early = registry.query(SchemaId.of(5));
         while (requests.isEmpty()) {
             Thread.onSpinWait();
         }
 
         // When
         registered.add(5);
-        CompletableFuture<Result> late = registry.ask(SchemaId.of(5));
+        CompletableFuture<Result> late = registry.query(SchemaId.of(5));
         gate.countDown();
 
         // Then
@@ -151,12 +151,12 @@ class SchemaRegistryTest {
                                 urls + url(),
                                 "confluent.basic.auth.credentials.source=USER_INFO",
                                 "confluent.basic.auth.user.info=alice:secret")
-                        .ask(SchemaId.of(1))
+                        .query(SchemaId.of(1))
                         .join());
         assertEquals(
                 Result.EXISTS,
                 registry(urls + url().replace("//", "//bob:secret@"))
-                        .ask(SchemaId.of(1))
+                        .query(SchemaId.of(1))
                         .join());
 
         // Then
@@ -168,13 +168,13 @@ class SchemaRegistryTest {
         // Given
         SchemaRegistry registry = registry("confluent.schema.registry.url=" + url());
         failure = 500;
-        assertEquals(Result.NONE, registry.ask(SchemaId.of(1)).join());
+        assertEquals(Result.NONE, registry.query(SchemaId.of(1)).join());
         gate = new CountDownLatch(1);
 
         // When
         List<CompletableFuture<Result>> answers = new ArrayList<>();
         for (int id = 10; id < 20; id++) {
-            answers.add(registry.ask(SchemaId.of(id)));
+            answers.add(registry.query(SchemaId.of(id)));
         }
 
         // Then
@@ -186,32 +186,32 @@ class SchemaRegistryTest {
 
         // Then
         assertEquals(Result.UNKNOWN, answers.get(0).join());
-        assertEquals(Result.UNKNOWN, registry.ask(SchemaId.of(30)).join());
+        assertEquals(Result.UNKNOWN, registry.query(SchemaId.of(30)).join());
     }
 
     @Test
     void shouldGiveUpASilentRegistryInTime() {
         gate = new CountDownLatch(1);
         SchemaRegistry registry = registry(new SchemaRegistry.Times(50, 1), "confluent.schema.registry.url=" + url());
-        assertEquals(Result.NONE, registry.ask(SchemaId.of(1)).join());
+        assertEquals(Result.NONE, registry.query(SchemaId.of(1)).join());
     }
 
     /** Such as a proxy's, or one for a wrong path. */
     @Test
     void shouldNotTakeEveryNotFoundForAnUnknownSchema() {
         SchemaRegistry registry = registry("confluent.schema.registry.url=" + url() + "/wrong");
-        assertEquals(Result.NONE, registry.ask(SchemaId.of(1)).join());
+        assertEquals(Result.NONE, registry.query(SchemaId.of(1)).join());
     }
 
     @Test
     void shouldLookUpGuids() {
         SchemaId guid = new SchemaId(0, new UUID(1, 2));
         SchemaRegistry registry = registry("confluent.schema.registry.url=" + url());
-        assertEquals(Result.UNKNOWN, registry.ask(guid).join(), "the registry has no GUIDs");
+        assertEquals(Result.UNKNOWN, registry.query(guid).join(), "the registry has no GUIDs");
         assertEquals(
                 Result.NONE,
                 registry("confluent.schema.registry.url=" + url() + "/wrong")
-                        .ask(guid)
+                        .query(guid)
                         .join());
 
         server.createContext("/schemas/guids/00000000-0000-0001-0000-000000000002", exchange -> {
@@ -219,7 +219,7 @@ class SchemaRegistryTest {
             exchange.close();
         });
 
-        assertEquals(Result.EXISTS, registry.ask(guid).join());
+        assertEquals(Result.EXISTS, registry.query(guid).join());
         assertTrue(registry.isKnown(guid));
         assertFalse(registry.isKnown(new SchemaId(0, new UUID(1, 3))));
     }

@@ -90,8 +90,8 @@ final class TopicDeletion {
                 .add(new DeleteRecordsPartition()
                         .setPartitionIndex(tp.partition())
                         .setOffset(end)));
-        Map<Integer, CompletableFuture<DeleteRecordsResponseData>> answers = new TreeMap<>();
-        byLeader.forEach((leader, led) -> answers.put(
+        Map<Integer, CompletableFuture<DeleteRecordsResponseData>> responses = new TreeMap<>();
+        byLeader.forEach((leader, led) -> responses.put(
                 leader,
                 brokers.send(
                         leader,
@@ -99,7 +99,7 @@ final class TopicDeletion {
                         MAX_RECORDS_VERSION,
                         (DeleteRecordsResponseData read) -> read)));
         List<String> problems = new ArrayList<>();
-        answers.forEach((leader, answer) -> {
+        responses.forEach((leader, answer) -> {
             DeleteRecordsResponseData response = BrokerClient.await(answer);
             if (response == null) {
                 byLeader.get(leader)

@@ -38,15 +38,15 @@ public final class EncryptionClient {
         for (int id : metadata.get().brokers().keySet()) {
             asked.put(id, PrivateApis.sendRequest(brokers, id, new DescribeEncryptionRequestData().setTopics(topics)));
         }
-        Responses answers = new Responses(new TreeMap<>(), new TreeSet<>());
+        Responses responses = new Responses(new TreeMap<>(), new TreeSet<>());
         asked.forEach((id, future) -> {
-            Optional<DescribeEncryptionResponseData> answer = BrokerClient.await(future);
-            if (answer != null && answer.isEmpty()) {
-                answers.apache().add(id);
-            } else if (answer != null && answer.get().errorCode() == Errors.NONE.code()) {
-                answers.ours().put(id, answer.get());
+            Optional<DescribeEncryptionResponseData> response = BrokerClient.await(future);
+            if (response != null && response.isEmpty()) {
+                responses.apache().add(id);
+            } else if (response != null && response.get().errorCode() == Errors.NONE.code()) {
+                responses.ours().put(id, response.get());
             }
         });
-        return answers;
+        return responses;
     }
 }

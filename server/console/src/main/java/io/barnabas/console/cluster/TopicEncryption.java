@@ -32,9 +32,9 @@ public record TopicEncryption(State state, List<ReplicaNote> unsettled) {
     }
 
     /** The state of each of these topics, by name. */
-    public static Map<String, TopicEncryption> of(Collection<TopicImage> topics, Responses answers) {
+    public static Map<String, TopicEncryption> of(Collection<TopicImage> topics, Responses responses) {
         Map<TopicPartition, Map<Integer, EncryptedReplica>> logs = new HashMap<>();
-        answers.ours().forEach((id, answer) -> answer.replicas().forEach(log -> logs.computeIfAbsent(
+        responses.ours().forEach((id, answer) -> answer.replicas().forEach(log -> logs.computeIfAbsent(
                         new TopicPartition(log.topic(), log.partition()), partition -> new HashMap<>())
                 .put(id, log)));
         Map<String, TopicEncryption> byName = new HashMap<>();
@@ -46,8 +46,8 @@ public record TopicEncryption(State state, List<ReplicaNote> unsettled) {
                         .forEach(id -> replicas.add(new Replica(
                                 partition,
                                 id,
-                                answers.apache().contains(id),
-                                answers.ours().get(id),
+                                responses.apache().contains(id),
+                                responses.ours().get(id),
                                 logs.getOrDefault(partition, Map.of()).get(id))));
             }
             byName.put(topic.name(), summary(replicas));

@@ -91,16 +91,16 @@ public final class ClusterGroups {
     /** Lists all groups, without their members and offsets. */
     public Listing list() {
         MetadataImage image = metadata.get();
-        Map<Integer, CompletableFuture<ListGroupsResponseData>> answers = new TreeMap<>();
+        Map<Integer, CompletableFuture<ListGroupsResponseData>> responses = new TreeMap<>();
         image.brokers()
                 .keySet()
-                .forEach(id -> answers.put(
+                .forEach(id -> responses.put(
                         id,
                         brokers.send(
                                 id, new ListGroupsRequestData(), LIST_VERSION, (ListGroupsResponseData read) -> read)));
         Map<String, ListedGroup> groups = new TreeMap<>();
         List<Integer> silent = new ArrayList<>();
-        answers.forEach((id, answer) -> {
+        responses.forEach((id, answer) -> {
             ListGroupsResponseData response = BrokerClient.await(answer);
             if (response == null || response.errorCode() != Errors.NONE.code()) {
                 silent.add(id);

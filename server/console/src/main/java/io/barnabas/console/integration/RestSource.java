@@ -35,26 +35,26 @@ final class RestSource implements JsonSource {
     private Object send(String method, String path) throws IOException {
         IOException failure = null;
         for (RestServer server : servers) {
-            RestClient.Response answer;
+            RestClient.Response response;
             try {
-                answer = server.send(client, method, path);
+                response = server.send(client, method, path);
             } catch (IOException e) {
                 failure = new IOException(name + " does not answer at " + server.url() + ".", e);
                 continue;
             }
-            return json(server, answer);
+            return json(server, response);
         }
         throw failure;
     }
 
-    private Object json(RestServer server, RestClient.Response answer) throws IOException {
-        if (answer.status() == HttpURLConnection.HTTP_ACCEPTED
-                || answer.status() == HttpURLConnection.HTTP_NO_CONTENT) {
+    private Object json(RestServer server, RestClient.Response response) throws IOException {
+        if (response.status() == HttpURLConnection.HTTP_ACCEPTED
+                || response.status() == HttpURLConnection.HTTP_NO_CONTENT) {
             return null;
         }
         try {
-            Object json = Json.value(answer.body(), server.url().toString());
-            if (answer.status() == HttpURLConnection.HTTP_OK) {
+            Object json = Json.value(response.body(), server.url().toString());
+            if (response.status() == HttpURLConnection.HTTP_OK) {
                 return json;
             }
             String message = JsonValues.text(JsonValues.object(json), "message");
@@ -64,8 +64,8 @@ final class RestSource implements JsonSource {
         } catch (IllegalArgumentException e) {
             // The status says enough.
         }
-        throw new IOException(name + " at " + server.url() + " answers with the HTTP status " + answer.status()
-                + (answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED
+        throw new IOException(name + " at " + server.url() + " answers with the HTTP status " + response.status()
+                + (response.status() == HttpURLConnection.HTTP_UNAUTHORIZED
                         ? ". Is the broker's login right?"
                         : ". Is the address right?"));
     }

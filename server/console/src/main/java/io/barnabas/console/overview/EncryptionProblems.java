@@ -37,17 +37,17 @@ final class EncryptionProblems {
     /** @param isVisible whether the user may see a topic */
     List<Problem> find(PartitionSurvey survey, Commands commands, Predicate<String> isVisible) {
         // An offline log is neither leader nor in sync. So a healthy cluster need not describe any log.
-        Responses answers = encryption.read(
+        Responses responses = encryption.read(
                 Stream.concat(survey.withoutLeader().named().stream(), survey.incomplete().named().stream())
                         .map(TopicPartition::topic)
                         .distinct()
                         .toList());
         String status = commands.of("kafka-encryption", "--status");
         List<Problem> problems = new ArrayList<>();
-        answers.ours().forEach((id, answer) -> problems.addAll(ofBroker(id, answer, isVisible, status)));
+        responses.ours().forEach((id, answer) -> problems.addAll(ofBroker(id, answer, isVisible, status)));
         long exposed = gauge("Encryption", "ExposedReplicas");
         if (exposed > 0) {
-            problems.add(exposed(exposed, answers.apache(), status));
+            problems.add(exposed(exposed, responses.apache(), status));
         }
         long oldestMs = gauge("Erasure", "OldestOpenErasureMs");
         if (oldestMs >= SLOW_ERASURE_MS) {
@@ -62,10 +62,10 @@ final class EncryptionProblems {
     }
 
     private static List<Problem> ofBroker(
-            int id, DescribeEncryptionResponseData answer, Predicate<String> isVisible, String status) {
+            int id, DescribeEncryptionResponseData response, Predicate<String> isVisible, String status) {
         List<Problem> problems = new ArrayList<>();
         List<EncryptedReplica> offline =
-                answer.replicas().stream().filter(EncryptedReplica::offline).toList();
+                response.replicas().stream().filter(EncryptedReplica::offline).toList();
         if (!offline.isEmpty()) {
             String example = offline.stream()
                     .filter(log -> isVisible.test(log.topic()))
@@ -80,11 +80,11 @@ final class EncryptionProblems {
                     status));
         }
         // Most clusters have no master key, and need none.
-        if (answer.masterKeyProblem() != null && !answer.masterKeyProblem().equals(Keyring.NO_MASTER_KEY)) {
+        if (response.masterKeyProblem() != null && !response.masterKeyProblem().equals(Keyring.NO_MASTER_KEY)) {
             problems.add(new Problem(
                     true,
                     "Broker " + id + " cannot use its master key",
-                    answer.masterKeyProblem() + " Restore the master key. Until then, do not restart the broker: its"
+                    response.masterKeyProblem() + " Restore the master key. Until then, do not restart the broker: its"
                             + " open logs continue to work, with the keys in its memory. If the key is lost, see \"A"
                             + " missing or wrong key\" in docs/encryption.md.",
                     status));

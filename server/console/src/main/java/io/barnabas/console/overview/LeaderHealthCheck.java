@@ -24,7 +24,7 @@ final class LeaderHealthCheck {
     private record CachedResult(MetadataImage metadata, long untilMs, List<LeaderProbe.Failure> failures) {}
 
     private record SentRequest(
-            int leader, ListOffsetsRequestData request, CompletableFuture<ListOffsetsResponseData> answer) {}
+            int leader, ListOffsetsRequestData request, CompletableFuture<ListOffsetsResponseData> future) {}
 
     LeaderHealthCheck(BrokerClient brokers, Time time) {
         this.brokers = brokers;
@@ -60,7 +60,7 @@ final class LeaderHealthCheck {
                         request,
                         brokers.send(leader, request, MAX_VERSION, (ListOffsetsResponseData read) -> read)))));
         for (SentRequest each : asked) {
-            ListOffsetsResponseData response = BrokerClient.await(each.answer());
+            ListOffsetsResponseData response = BrokerClient.await(each.future());
             if (response == null) {
                 probe.onSilence(each.leader(), each.request());
             } else {

@@ -40,11 +40,12 @@ final class ReportedProblems {
             Collection<Integer> brokerIds, boolean hasZooKeeper, Commands commands, Predicate<String> isVisible) {
         Map<Integer, CompletableFuture<Optional<DescribeProblemsResponseData>>> asked = new TreeMap<>();
         brokerIds.forEach(id -> asked.put(id, PrivateApis.sendRequest(brokers, id, new DescribeProblemsRequestData())));
-        SortedMap<Integer, DescribeProblemsResponseData> answers = new TreeMap<>();
-        asked.forEach((id, future) ->
-                future.exceptionally(failure -> Optional.empty()).join().ifPresent(answer -> answers.put(id, answer)));
+        SortedMap<Integer, DescribeProblemsResponseData> responses = new TreeMap<>();
+        asked.forEach((id, future) -> future.exceptionally(failure -> Optional.empty())
+                .join()
+                .ifPresent(answer -> responses.put(id, answer)));
         String connection = commands.server() + (commands.isSecured() ? " --command-config client.properties" : "");
-        return ReportedProblem.of(answers).stream()
+        return ReportedProblem.of(responses).stream()
                 .filter(problem -> !SHOWN_ELSEWHERE.contains(problem.kind()))
                 .filter(problem -> hasZooKeeper || !problem.kind().equals(BrokerProblems.NO_ZOOKEEPER))
                 .map(problem -> new Problem(

@@ -57,15 +57,15 @@ class ActionPagesTest {
     /** The requests that changed something. */
     private final List<ApiMessage> changes = new ArrayList<>();
 
-    private Errors answer = Errors.NONE;
+    private Errors response = Errors.NONE;
 
     @BeforeEach
     void prepare() {
         cluster.logs.put(FIRST, new long[] {10, 300});
         cluster.logs.put(SECOND, new long[] {0, 50});
-        cluster.answer(OffsetCommitRequestData.class, this::commit);
-        cluster.answer(CreateTopicsRequestData.class, this::create);
-        cluster.answer(ElectLeadersRequestData.class, this::elect);
+        cluster.sendResponse(OffsetCommitRequestData.class, this::commit);
+        cluster.sendResponse(CreateTopicsRequestData.class, this::create);
+        cluster.sendResponse(ElectLeadersRequestData.class, this::elect);
     }
 
     private ApiMessage commit(OffsetCommitRequestData request) {
@@ -77,7 +77,7 @@ class ActionPagesTest {
                                 .setPartitions(topic.partitions().stream()
                                         .map(partition -> new OffsetCommitResponsePartition()
                                                 .setPartitionIndex(partition.partitionIndex())
-                                                .setErrorCode(answer.code()))
+                                                .setErrorCode(response.code()))
                                         .toList()))
                         .toList());
     }
@@ -91,7 +91,7 @@ class ActionPagesTest {
                         .setName(request.topics().get(0).name())
                         .setNumPartitions(3)
                         .setReplicationFactor((short) 1)
-                        .setErrorCode(answer.code())));
+                        .setErrorCode(response.code())));
     }
 
     private ApiMessage elect(ElectLeadersRequestData request) {
@@ -103,7 +103,7 @@ class ActionPagesTest {
                                 .setPartitionResult(topic.partitions().stream()
                                         .map(id -> new PartitionResult()
                                                 .setPartitionId(id)
-                                                .setErrorCode(answer.code()))
+                                                .setErrorCode(response.code()))
                                         .toList()))
                         .toList());
     }
@@ -183,7 +183,7 @@ class ActionPagesTest {
     void shouldNotNameAHiddenTopicWhoseElectionFails() {
         cluster.update("orders", List.of(partition(0, 2, List.of(1, 2), List.of(1, 2))));
         denied.add("DESCRIBE TOPIC orders");
-        answer = Errors.PREFERRED_LEADER_NOT_AVAILABLE;
+        response = Errors.PREFERRED_LEADER_NOT_AVAILABLE;
 
         String result = confirm(preview(LEADERS));
 
@@ -193,7 +193,7 @@ class ActionPagesTest {
 
     @Test
     void shouldNotNameTheTopicThatANewOneCollidesWith() {
-        cluster.answer(CreateTopicsRequestData.class, request -> new CreateTopicsResponseData()
+        cluster.sendResponse(CreateTopicsRequestData.class, request -> new CreateTopicsResponseData()
                 .setTopics(List.of(new CreatableTopicResult()
                         .setErrorCode(Errors.INVALID_TOPIC_EXCEPTION.code())
                         .setErrorMessage("Topic 'pay_roll' collides with existing topics: pay.roll"))));
@@ -207,7 +207,7 @@ class ActionPagesTest {
     @Test
     void shouldTellThatMembersCameBack() {
         String preview = preview(OFFSETS, "group", "billing", "to", "earliest");
-        answer = Errors.UNKNOWN_MEMBER_ID;
+        response = Errors.UNKNOWN_MEMBER_ID;
         String result = confirm(preview);
         assertTrue(result.contains("orders 0 keeps its offset. The group has members again."), result);
         assertFalse(result.contains("Done"), result);
@@ -231,7 +231,7 @@ class ActionPagesTest {
 
     @Test
     void shouldShowWhyATopicIsNotPossible() {
-        answer = Errors.TOPIC_ALREADY_EXISTS;
+        response = Errors.TOPIC_ALREADY_EXISTS;
         String preview = preview(TOPIC, "name", "orders");
         assertTrue(preview.contains(Errors.TOPIC_ALREADY_EXISTS.message()), preview);
         assertTrue(preview(TOPIC, "name", "a", "replicas", "40000").contains("40000 is not a possible number"));

@@ -51,16 +51,16 @@ class BalancerActionsTest {
             .setPlannedBytes(4_000)
             .setPlannedMs(3_000);
     private final AlterBalancerResponseData result = new AlterBalancerResponseData();
-    private final List<DescribeBalancerRequestData> questions = new ArrayList<>();
+    private final List<DescribeBalancerRequestData> requests = new ArrayList<>();
     private final List<AlterBalancerRequestData> changes = new ArrayList<>();
 
     @BeforeEach
     void respond() {
-        cluster.answer(DescribeBalancerRequestData.class, request -> {
-            questions.add(request);
+        cluster.sendResponse(DescribeBalancerRequestData.class, request -> {
+            requests.add(request);
             return state;
         });
-        cluster.answer(AlterBalancerRequestData.class, request -> {
+        cluster.sendResponse(AlterBalancerRequestData.class, request -> {
             changes.add(request);
             return result;
         });
@@ -92,7 +92,7 @@ class BalancerActionsTest {
                                 dryRun().setDrain(2),
                                 dryRun().setUndrain(2))
                         .toString(),
-                questions.stream()
+                requests.stream()
                         .filter(DescribeBalancerRequestData::plan)
                         .toList()
                         .toString());
@@ -104,7 +104,7 @@ class BalancerActionsTest {
         // Given
         state.setPaused(action.equals("resume-balancer"));
         String token = token(action);
-        questions.clear();
+        requests.clear();
 
         // When
         denied.add("ALTER CLUSTER kafka-cluster");
@@ -112,7 +112,7 @@ class BalancerActionsTest {
         // Then
         assertHas(preview(action), "has no permission");
         assertHas(confirm(token), "has no permission");
-        assertEquals(List.of(), questions);
+        assertEquals(List.of(), requests);
         assertEquals(List.of(), changes);
     }
 

@@ -70,11 +70,11 @@ class ChangesTest {
     @BeforeEach
     void prepare() {
         append(logs, 0, 1);
-        cluster.answer(CreatePartitionsRequestData.class, request -> {
+        cluster.sendResponse(CreatePartitionsRequestData.class, request -> {
             assertTrue(request.validateOnly());
             return new CreatePartitionsResponseData().setResults(List.of(new CreatePartitionsTopicResult()));
         });
-        cluster.answer(IncrementalAlterConfigsRequestData.class, request -> {
+        cluster.sendResponse(IncrementalAlterConfigsRequestData.class, request -> {
             assertTrue(request.validateOnly());
             return new IncrementalAlterConfigsResponseData().setResponses(List.of(new AlterConfigsResourceResponse()));
         });

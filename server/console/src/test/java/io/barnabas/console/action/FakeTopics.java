@@ -24,7 +24,7 @@ final class FakeTopics {
     final Map<String, String> overrides = new HashMap<>();
 
     FakeTopics(FakeCluster cluster, long bytes) {
-        cluster.answer(DescribeConfigsRequestData.class, request -> {
+        cluster.sendResponse(DescribeConfigsRequestData.class, request -> {
             Map<String, String> values = new HashMap<>(DEFAULTS);
             if (request.resources().get(0).resourceName().equals("orders")) {
                 values.putAll(overrides);
@@ -37,7 +37,7 @@ final class FakeTopics {
                                             .setValue(each.getValue()))
                                     .toList())));
         });
-        cluster.answer(DescribeLogDirsRequestData.class, request -> new DescribeLogDirsResponseData()
+        cluster.sendResponse(DescribeLogDirsRequestData.class, request -> new DescribeLogDirsResponseData()
                 .setResults(List.of(new DescribeLogDirsResult()
                         .setTopics(List.of(new DescribeLogDirsTopic()
                                 .setName("orders")

@@ -90,9 +90,10 @@ class PreviewsTest {
 
     @BeforeEach
     void prepare() {
-        cluster.answer(IncrementalAlterConfigsRequestData.class, request -> new IncrementalAlterConfigsResponseData()
-                .setResponses(List.of(new AlterConfigsResourceResponse())));
-        cluster.answer(ProduceRequestData.class, request -> {
+        cluster.sendResponse(
+                IncrementalAlterConfigsRequestData.class, request -> new IncrementalAlterConfigsResponseData()
+                        .setResponses(List.of(new AlterConfigsResourceResponse())));
+        cluster.sendResponse(ProduceRequestData.class, request -> {
             var batch = (MemoryRecords)
                     request.topicData().get(0).partitionData().get(0).records();
             for (Record record : batch.records()) {

@@ -36,13 +36,13 @@ class BalancePageTest {
             .setMode("suggest")
             .setTask("none")
             .setThrottle(20_000_000);
-    private final List<Boolean> askedForPlan = new ArrayList<>();
+    private final List<Boolean> planRequested = new ArrayList<>();
     private boolean actions;
 
     @BeforeEach
-    void answer() {
-        cluster.answer(DescribeBalancerRequestData.class, request -> {
-            askedForPlan.add(request.plan());
+    void respond() {
+        cluster.sendResponse(DescribeBalancerRequestData.class, request -> {
+            planRequested.add(request.plan());
             return status;
         });
     }
@@ -68,7 +68,7 @@ class BalancePageTest {
                 "Waiting Broker 3 is &lt;restarting&gt;.",
                 "Reason clicks-0 no progress for 2 min 0 B of 4 kB",
                 "orders-0 1 kB of 4 kB 3 s [1] &rarr; [2] to /b of broker 2 broker 1 is drained");
-        assertEquals(List.of(false), askedForPlan);
+        assertEquals(List.of(false), planRequested);
     }
 
     @Test
@@ -184,7 +184,7 @@ class BalancePageTest {
         status.setWaiting(List.of("It is paused."));
         DescribeBalancerResponseData plan =
                 new DescribeBalancerResponseData().setWaiting(List.of("It is paused.", "Broker 2 has restarted."));
-        cluster.answer(DescribeBalancerRequestData.class, request -> request.plan() ? plan : status);
+        cluster.sendResponse(DescribeBalancerRequestData.class, request -> request.plan() ? plan : status);
 
         // Then
         assertHas(
@@ -217,7 +217,7 @@ class BalancePageTest {
     void shouldWaitForAtMostTwoPlansAtOnce() {
         // Given: another page is opened during each plan.
         List<String> pages = new ArrayList<>();
-        cluster.answer(DescribeBalancerRequestData.class, request -> {
+        cluster.sendResponse(DescribeBalancerRequestData.class, request -> {
             if (request.plan()) {
                 pages.add(Html.visible(show("plan", "true")));
             }

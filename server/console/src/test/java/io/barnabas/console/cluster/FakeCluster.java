@@ -79,7 +79,7 @@ public final class FakeCluster implements IntFunction<BrokerClient> {
     public final Set<Integer> silent = new HashSet<>();
     /** The first offset and the end of partitions. */
     public final Map<TopicPartition, long[]> logs = new HashMap<>();
-    /** Whether the brokers announce the APIs of Kafka 4's groups. The test must then {@link #answer} them. */
+    /** Whether the brokers announce the APIs of Kafka 4's groups. The test must then {@link #sendResponse} them. */
     public boolean hasKafka4Groups;
 
     /** The brokers that run Barnabas, with their logs. The others do not know DescribeEncryption. */
@@ -87,7 +87,7 @@ public final class FakeCluster implements IntFunction<BrokerClient> {
 
     private final List<UpdateMetadataBroker> live;
     private final Map<String, Group> byId = new TreeMap<>();
-    private final Map<Class<?>, Function<ApiMessage, ApiMessage>> answers = new HashMap<>();
+    private final Map<Class<?>, Function<ApiMessage, ApiMessage>> responses = new HashMap<>();
 
     private record Group(int partition, DescribedGroup description, Map<TopicPartition, Long> committed) {}
 
@@ -146,8 +146,8 @@ public final class FakeCluster implements IntFunction<BrokerClient> {
 
     /** Answers requests of another type. */
     @SuppressWarnings("unchecked")
-    public <T extends ApiMessage> void answer(Class<T> request, Function<T, ApiMessage> answer) {
-        answers.put(request, message -> answer.apply((T) message));
+    public <T extends ApiMessage> void sendResponse(Class<T> request, Function<T, ApiMessage> response) {
+        responses.put(request, message -> response.apply((T) message));
     }
 
     private int partitionOf(String group) {
@@ -202,8 +202,8 @@ public final class FakeCluster implements IntFunction<BrokerClient> {
     }
 
     private ApiMessage respond(int brokerId, ApiMessage request) {
-        if (answers.containsKey(request.getClass())) {
-            return answers.get(request.getClass()).apply(request);
+        if (responses.containsKey(request.getClass())) {
+            return responses.get(request.getClass()).apply(request);
         } else if (request instanceof DescribeEncryptionRequestData describe) {
             DescribeEncryptionResponseData all = encryption.get(brokerId);
             return new DescribeEncryptionResponseData()

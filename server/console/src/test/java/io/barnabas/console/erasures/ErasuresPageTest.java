@@ -25,7 +25,7 @@ class ErasuresPageTest {
     private int requests;
 
     ErasuresPageTest() {
-        cluster.answer(DescribeErasuresRequestData.class, request -> {
+        cluster.sendResponse(DescribeErasuresRequestData.class, request -> {
             requests++;
             return new DescribeErasuresResponseData()
                     .setErasures(stored.stream()

@@ -51,25 +51,25 @@ class Kafka4GroupPagesTest {
     private boolean hasWorker = true;
 
     @BeforeEach
-    void answer() {
+    void respond() {
         cluster.hasKafka4Groups = true;
         cluster.logs.put(ORDERS, new long[] {0, 100});
-        cluster.answer(ListGroupsRequestData.class, request -> new ListGroupsResponseData()
+        cluster.sendResponse(ListGroupsRequestData.class, request -> new ListGroupsResponseData()
                 .setGroups(List.of(listed("billing", "consumer"), listed("workers", "share"))));
-        cluster.answer(DescribeGroupsRequestData.class, request -> new DescribeGroupsResponseData()
+        cluster.sendResponse(DescribeGroupsRequestData.class, request -> new DescribeGroupsResponseData()
                 .setGroups(request.groups().stream()
                         .map(id -> new DescribeGroupsResponseData.DescribedGroup()
                                 .setGroupId(id)
                                 .setGroupState("Dead"))
                         .toList()));
-        cluster.answer(ConsumerGroupDescribeRequestData.class, request -> new ConsumerGroupDescribeResponseData()
+        cluster.sendResponse(ConsumerGroupDescribeRequestData.class, request -> new ConsumerGroupDescribeResponseData()
                 .setGroups(request.groupIds().stream()
                         .map(Kafka4GroupPagesTest::consumerGroup)
                         .toList()));
-        cluster.answer(ShareGroupDescribeRequestData.class, request -> new ShareGroupDescribeResponseData()
+        cluster.sendResponse(ShareGroupDescribeRequestData.class, request -> new ShareGroupDescribeResponseData()
                 .setGroups(request.groupIds().stream().map(this::shareGroup).toList()));
-        cluster.answer(DescribeShareGroupOffsetsRequestData.class, request -> startOffsets());
-        cluster.answer(DescribeConfigsRequestData.class, request -> new DescribeConfigsResponseData()
+        cluster.sendResponse(DescribeShareGroupOffsetsRequestData.class, request -> startOffsets());
+        cluster.sendResponse(DescribeConfigsRequestData.class, request -> new DescribeConfigsResponseData()
                 .setResults(List.of(new DescribeConfigsResult()
                         .setConfigs(List.of(new DescribeConfigsResourceResult()
                                 .setName("errors.deadletterqueue.topic.name")

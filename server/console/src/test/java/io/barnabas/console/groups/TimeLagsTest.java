@@ -41,7 +41,7 @@ class TimeLagsTest {
 
     TimeLagsTest() {
         cluster.time.pass(NOW, TimeUnit.MILLISECONDS);
-        cluster.answer(FetchRequestData.class, this::fetch);
+        cluster.sendResponse(FetchRequestData.class, this::fetch);
     }
 
     /** Returns three batches at most. */
@@ -167,7 +167,7 @@ class TimeLagsTest {
         message(0, NOW - RecordBatch.NO_TIMESTAMP);
         message(1, 500);
         assertNull(lagMs(0));
-        cluster.answer(FetchRequestData.class, request -> new FetchResponseData());
+        cluster.sendResponse(FetchRequestData.class, request -> new FetchResponseData());
         assertNull(lagMs(1));
     }
 

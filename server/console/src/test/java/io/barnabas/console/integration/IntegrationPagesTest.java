@@ -23,10 +23,10 @@ class IntegrationPagesTest {
     private static final User USER = FakeUser.without("admin", Set.of());
 
     private final Templates templates = new Templates();
-    private final Map<String, String> answers = new HashMap<>();
+    private final Map<String, String> responses = new HashMap<>();
 
-    private Object answer(String path) throws IOException {
-        String answer = answers.get(path);
+    private Object responseTo(String path) throws IOException {
+        String answer = responses.get(path);
         if (answer == null) {
             throw new IOException("The server does not answer.");
         }
@@ -49,9 +49,9 @@ class IntegrationPagesTest {
 
     @Test
     void shouldListSubjects() {
-        answers.put("/subjects", "[\"orders-value\", \"clicks-value\", \"orders-key\"]");
+        responses.put("/subjects", "[\"orders-value\", \"clicks-value\", \"orders-key\"]");
 
-        String page = show(new SubjectsPage(this::answer, 1, templates), "search", "ORDERS");
+        String page = show(new SubjectsPage(this::responseTo, 1, templates), "search", "ORDERS");
 
         assertTrue(page.contains("orders-key orders-value"), page);
         assertFalse(page.contains("clicks"), page);
@@ -60,14 +60,14 @@ class IntegrationPagesTest {
     @Test
     void shouldShowAVersionOfASubject() {
         // Given
-        answers.put("/subjects/a%2Fb%20c/versions", "[1, 3]");
-        answers.put(
+        responses.put("/subjects/a%2Fb%20c/versions", "[1, 3]");
+        responses.put(
                 "/subjects/a%2Fb%20c/versions/latest",
                 "{\"subject\": \"a/b c\", \"version\": 3, \"id\": 17, \"schema\": \"{\\\"type\\\":\\\"<long>\\\"}\"}");
-        answers.put("/config/a%2Fb%20c?defaultToGlobal=true", "{\"compatibilityLevel\": \"FULL\"}");
+        responses.put("/config/a%2Fb%20c?defaultToGlobal=true", "{\"compatibilityLevel\": \"FULL\"}");
 
         // When
-        String page = show(new SubjectPage(this::answer, 1, templates), "subject", "a/b c");
+        String page = show(new SubjectPage(this::responseTo, 1, templates), "subject", "a/b c");
 
         // Then
         assertTrue(page.contains("Type AVRO Id 17 Compatibility FULL Versions 3 1"), page);
@@ -76,23 +76,24 @@ class IntegrationPagesTest {
 
     @Test
     void shouldShowStatesOfConnectorsAndWhyTheyFail() {
-        answers.put(
+        responses.put(
                 "/connectors?expand=status",
                 """
                 {"copy": {"status": {"type": "sink", "connector": {"state": "RUNNING"},
                   "tasks": [{"id": 0, "state": "RUNNING"}, {"id": 1, "state": "FAILED", "trace": "No table in db://u:pw@h\\n at x"}]}}}""");
 
-        String page = show(new ConnectorsPage(this::answer, false, 1, templates));
+        String page = show(new ConnectorsPage(this::responseTo, false, 1, templates));
 
         assertTrue(page.contains("copy Task 1: No table in db://[hidden]@h sink RUNNING 1 of 2"), page);
     }
 
     @Test
     void shouldSayWhatIsMissing() {
-        assertTrue(show(new SubjectsPage(this::answer, 1, templates)).contains("The server does not answer."));
-        assertTrue(show(new SubjectPage(this::answer, 1, templates), "subject", "a")
+        assertTrue(show(new SubjectsPage(this::responseTo, 1, templates)).contains("The server does not answer."));
+        assertTrue(show(new SubjectPage(this::responseTo, 1, templates), "subject", "a")
                 .contains("does not answer"));
-        assertTrue(show(new ConnectorsPage(this::answer, false, 1, templates)).contains("does not answer"));
+        assertTrue(
+                show(new ConnectorsPage(this::responseTo, false, 1, templates)).contains("does not answer"));
         assertTrue(show(new SubjectsPage(null, 1, templates)).contains("confluent.schema.registry.url"));
         assertEquals(1, show(new ConnectorsPage(null, false, 1, templates)).split("barnabas.connect.url").length - 1);
     }
@@ -101,11 +102,11 @@ class IntegrationPagesTest {
     void shouldNotLendTheCredentialsOfTheBroker() {
         // Given
         User reader = FakeUser.without("alice", Set.of("ALTER CLUSTER kafka-cluster", "READ TOPIC salaries"));
-        answers.put("/subjects", "[\"orders-value\", \"salaries-value\", \"com.example.Salary\"]");
-        SubjectPage subject = new SubjectPage(this::answer, 1, templates);
+        responses.put("/subjects", "[\"orders-value\", \"salaries-value\", \"com.example.Salary\"]");
+        SubjectPage subject = new SubjectPage(this::responseTo, 1, templates);
 
         // When
-        String list = Html.visible(new SubjectsPage(this::answer, 1, templates).show(Html.request(), reader));
+        String list = Html.visible(new SubjectsPage(this::responseTo, 1, templates).show(Html.request(), reader));
 
         // Then
         assertTrue(list.contains("orders-value"), list);
@@ -119,7 +120,7 @@ class IntegrationPagesTest {
         }
         assertEquals(
                 403,
-                new ConnectorsPage(this::answer, false, 1, templates)
+                new ConnectorsPage(this::responseTo, false, 1, templates)
                         .show(Html.request(), reader)
                         .status());
     }

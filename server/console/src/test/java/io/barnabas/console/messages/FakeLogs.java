@@ -26,8 +26,8 @@ public final class FakeLogs {
     private final Map<TopicPartition, List<MemoryRecords>> logs = new HashMap<>();
 
     public FakeLogs(FakeCluster cluster) {
-        cluster.answer(FetchRequestData.class, this::fetch);
-        cluster.answer(ListOffsetsRequestData.class, this::offsets);
+        cluster.sendResponse(FetchRequestData.class, this::fetch);
+        cluster.sendResponse(ListOffsetsRequestData.class, this::offsets);
     }
 
     /** Adds a batch to the end of a partition. It has its offsets already. */
@@ -42,7 +42,7 @@ public final class FakeLogs {
 
     /** Respects the limits like a broker: a batch that is too large comes only if it is the first one of the response. */
     private FetchResponseData fetch(FetchRequestData request) {
-        List<FetchableTopicResponse> answers = new ArrayList<>();
+        List<FetchableTopicResponse> responses = new ArrayList<>();
         int left = request.maxBytes();
         boolean isEmpty = true;
         for (FetchRequestData.FetchTopic topic : request.topics()) {
@@ -55,9 +55,9 @@ public final class FakeLogs {
                 parts.add(
                         new PartitionData().setPartitionIndex(asked.partition()).setRecords(part));
             }
-            answers.add(new FetchableTopicResponse().setTopic(topic.topic()).setPartitions(parts));
+            responses.add(new FetchableTopicResponse().setTopic(topic.topic()).setPartitions(parts));
         }
-        return new FetchResponseData().setResponses(answers);
+        return new FetchResponseData().setResponses(responses);
     }
 
     private static MemoryRecords read(List<MemoryRecords> log, long offset, int maxBytes, boolean atLeastOne) {

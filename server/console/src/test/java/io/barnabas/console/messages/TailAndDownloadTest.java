@@ -192,10 +192,10 @@ class TailAndDownloadTest {
         // Given
         append(0, 0, 1, "a");
         Semaphore waiting = new Semaphore(0);
-        CompletableFuture<FetchResponseData> answer = new CompletableFuture<>();
-        cluster.answer(FetchRequestData.class, request -> {
+        CompletableFuture<FetchResponseData> response = new CompletableFuture<>();
+        cluster.sendResponse(FetchRequestData.class, request -> {
             waiting.release();
-            return answer.join();
+            return response.join();
         });
         try {
             for (int i = 0; i < Tail.MAX_CONCURRENT_STEPS; i++) {
@@ -209,7 +209,7 @@ class TailAndDownloadTest {
             // Then
             assertTrue(html.contains("New messages appear later") && html.contains("after=1-0&amp;tail=2"), html);
         } finally {
-            answer.complete(new FetchResponseData());
+            response.complete(new FetchResponseData());
         }
     }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class LeaderHealthCheckTest {
     private final FakeCluster cluster = new FakeCluster(1, 2);
-    private final LeaderHealthCheck answers = new LeaderHealthCheck(cluster.brokers, cluster.time);
+    private final LeaderHealthCheck check = new LeaderHealthCheck(cluster.brokers, cluster.time);
 
     @Test
     void shouldFindThePartitionsOfALeaderThatDoesNotAnswer() {
@@ -25,7 +25,7 @@ class LeaderHealthCheckTest {
 
         assertEquals(
                 List.of(new Failure(2, Errors.REQUEST_TIMED_OUT, List.of(new TopicPartition("orders", 1)))),
-                answers.failures(cluster.metadata.image(), 3));
+                check.failures(cluster.metadata.image(), 3));
     }
 
     @Test
@@ -39,17 +39,17 @@ class LeaderHealthCheckTest {
                                 .setLeader(1))
                         .toList());
         List<Integer> sizes = new ArrayList<>();
-        cluster.answer(ListOffsetsRequestData.class, request -> {
+        cluster.sendResponse(ListOffsetsRequestData.class, request -> {
             sizes.add(request.topics().get(0).partitions().size());
             return new ListOffsetsResponseData();
         });
 
-        answers.failures(cluster.metadata.image(), count);
-        answers.failures(cluster.metadata.image(), count);
+        check.failures(cluster.metadata.image(), count);
+        check.failures(cluster.metadata.image(), count);
         assertEquals(List.of(10_000, 1), sizes);
 
         cluster.time.pass(1, TimeUnit.SECONDS);
-        answers.failures(cluster.metadata.image(), count);
+        check.failures(cluster.metadata.image(), count);
         assertEquals(4, sizes.size());
     }
 }

@@ -30,13 +30,13 @@ class PartitionProblemsTest {
     private static final Commands COMMANDS = new Commands("host:9092", false);
 
     private final FakeCluster cluster = new FakeCluster(1, 2);
-    private final List<TopicPartition> asked = new ArrayList<>();
+    private final List<TopicPartition> requested = new ArrayList<>();
     private final List<Failure> unserved = new ArrayList<>();
     private CompletableFuture<Optional<Stored>> stored =
             CompletableFuture.completedFuture(Optional.of(new Stored(null, Set.of(1, 2, 3))));
 
     PartitionProblemsTest() {
-        cluster.answer(OffsetForLeaderEpochRequestData.class, request -> {
+        cluster.sendResponse(OffsetForLeaderEpochRequestData.class, request -> {
             var response = new OffsetForLeaderEpochResponseData();
             request.topics().forEach(topic -> response.topics()
                     .add(new OffsetForLeaderTopicResult()
@@ -56,7 +56,7 @@ class PartitionProblemsTest {
                 topic -> !topic.equals("secret"),
                 topic -> minInSync,
                 new LeaderlessProblems(cluster.brokers, partition -> {
-                    asked.add(partition.name());
+                    requested.add(partition.name());
                     return stored;
                 }),
                 unserved);
@@ -140,7 +140,7 @@ class PartitionProblemsTest {
 
         List<Problem> problems = find(metadata, 2);
 
-        assertEquals(3, asked.size());
+        assertEquals(3, requested.size());
         assertEquals("10 partitions without a leader", problems.get(0).title());
         assertTrue(problems.get(0).explanation().contains("only the first"));
         assertEquals("orders-0 waits for broker 2 or 3", problems.get(1).title());

@@ -20,7 +20,7 @@ class ReportedProblemsTest {
         FakeCluster cluster = new FakeCluster(1, 2, 3, 4);
         List.of(1, 2, 4).forEach(id -> cluster.encryption.put(id, new DescribeEncryptionResponseData()));
         cluster.silent.add(4);
-        cluster.answer(DescribeProblemsRequestData.class, request -> new DescribeProblemsResponseData()
+        cluster.sendResponse(DescribeProblemsRequestData.class, request -> new DescribeProblemsResponseData()
                 .setProblems(List.of(new DescribedProblem()
                         .setTitle("Stray logs")
                         .setCount(2)

@@ -69,8 +69,8 @@ class SettingsPagesTest {
         return new DescribeConfigsResourceResult().setName(name).setValue(value).setConfigSource(source.id());
     }
 
-    private void answerSettings() {
-        cluster.answer(DescribeConfigsRequestData.class, request -> new DescribeConfigsResponseData()
+    private void respondToSettings() {
+        cluster.sendResponse(DescribeConfigsRequestData.class, request -> new DescribeConfigsResponseData()
                 .setResults(List.of(new DescribeConfigsResult()
                         .setConfigs(List.of(
                                 setting("background.threads", "10", ConfigSource.DEFAULT_CONFIG),
@@ -116,7 +116,7 @@ class SettingsPagesTest {
 
     @Test
     void shouldShowTheSettingsOfAnyBrokerWithoutSecrets() {
-        answerSettings();
+        respondToSettings();
         assertShows(
                 "broker.id 2 the file of this broker ssl.key.password (secret) this broker token.url https://[hidden]@login all brokers background.threads 10",
                 "/settings",
@@ -138,9 +138,9 @@ class SettingsPagesTest {
     @ParameterizedTest
     @CsvSource({"/settings,DESCRIBE_CONFIGS", "/acls,DESCRIBE", "/quotas,DESCRIBE_CONFIGS"})
     void shouldRequireThePermissionOfKafkasRequest(String path, AclOperation operation) {
-        answerSettings();
+        respondToSettings();
         useAcls(Stream.of(acl("orders", PatternType.LITERAL, AclPermissionType.ALLOW)));
-        answerQuota();
+        respondToQuota();
         assertTrue(Html.of(show(path)).contains("<table"));
 
         denied.add(operation + " CLUSTER kafka-cluster");
@@ -169,7 +169,7 @@ class SettingsPagesTest {
         assertShows("1 to 100 of 1,111", "/acls", "search", "TOPIC-19");
     }
 
-    private void answerQuota() {
+    private void respondToQuota() {
         EntryData entry = new EntryData()
                 .setEntity(List.of(
                         new EntityData().setEntityType("client-id").setEntityName(null),
@@ -177,13 +177,13 @@ class SettingsPagesTest {
                 .setValues(List.of(
                         new ValueData().setKey("request_percentage").setValue(12.5),
                         new ValueData().setKey("producer_byte_rate").setValue(1e7)));
-        cluster.answer(DescribeClientQuotasRequestData.class, request -> new DescribeClientQuotasResponseData()
+        cluster.sendResponse(DescribeClientQuotasRequestData.class, request -> new DescribeClientQuotasResponseData()
                 .setEntries(List.of(entry)));
     }
 
     @Test
     void shouldShowQuotas() {
-        answerQuota();
+        respondToQuota();
         assertShows(
                 "user bob, default client-id producer_byte_rate 10,000,000 user bob, default client-id request_percentage 12.5",
                 "/quotas");

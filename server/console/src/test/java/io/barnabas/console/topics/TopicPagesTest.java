@@ -51,7 +51,7 @@ class TopicPagesTest {
             cluster.offsets, sizes, new EncryptionClient(cluster.brokers, cluster.metadata::image), Time.SYSTEM);
 
     TopicPagesTest() {
-        cluster.answer(DescribeLogDirsRequestData.class, this::sizes);
+        cluster.sendResponse(DescribeLogDirsRequestData.class, this::sizes);
     }
 
     /** Each replica has the same size. */
@@ -72,8 +72,8 @@ class TopicPagesTest {
         return new DescribeLogDirsResponseData().setResults(List.of(new DescribeLogDirsResult().setTopics(topics)));
     }
 
-    private void answerSettings(String... names) {
-        cluster.answer(DescribeConfigsRequestData.class, request -> new DescribeConfigsResponseData()
+    private void respondToSettings(String... names) {
+        cluster.sendResponse(DescribeConfigsRequestData.class, request -> new DescribeConfigsResponseData()
                 .setResults(List.of(new DescribeConfigsResult()
                         .setConfigs(Arrays.stream(names)
                                 .map(name -> new DescribeConfigsResourceResult()
@@ -114,7 +114,7 @@ class TopicPagesTest {
             cluster.topic(String.format("topic-%04d", i), List.of(1));
         }
         List<Integer> asked = new ArrayList<>();
-        cluster.answer(ListOffsetsRequestData.class, request -> {
+        cluster.sendResponse(ListOffsetsRequestData.class, request -> {
             asked.add(request.topics().size());
             return new ListOffsetsResponseData();
         });
@@ -163,7 +163,7 @@ class TopicPagesTest {
                 .topic("salaries", List.of(1));
         cluster.group("billing", 0, Map.of(new TopicPartition("orders", 0), 0L));
         cluster.group("payroll", 0, Map.of(new TopicPartition("salaries", 0), 0L));
-        answerSettings();
+        respondToSettings();
         String page = Html.visible(page().show(Html.request("name", "orders"), ADMIN));
         assertTrue(page.contains("billing 0 0 s 0 Empty"), page);
         assertTrue(page.contains("orders 00:00 51") && page.contains("billing 00:00 61"), page);
@@ -173,7 +173,7 @@ class TopicPagesTest {
     @Test
     void shouldShowOneTopic() {
         cluster.topic("orders", List.of(1, 2, 3), List.of(2, 1, 9));
-        answerSettings("min.insync.replicas", "retention.ms");
+        respondToSettings("min.insync.replicas", "retention.ms");
         String html = topic(ADMIN, "orders");
         assertTrue(html.contains("0 broker failures") && html.contains("without 9"), html);
         assertTrue(html.contains("retention.ms") && html.contains("this topic"), html);
@@ -185,7 +185,7 @@ class TopicPagesTest {
         cluster.topic("orders", List.of(1));
         Map<String, String> defaults =
                 Map.of("cleanup.policy", "delete", "retention.ms", "604800000", "retention.bytes", "-1");
-        cluster.answer(DescribeConfigsRequestData.class, request -> new DescribeConfigsResponseData()
+        cluster.sendResponse(DescribeConfigsRequestData.class, request -> new DescribeConfigsResponseData()
                 .setResults(List.of(new DescribeConfigsResult()
                         .setConfigs(defaults.keySet().stream()
                                 .map(name -> new DescribeConfigsResourceResult()
@@ -242,7 +242,7 @@ class TopicPagesTest {
     @Test
     void shouldSayWhyReplicasAreNotSettled() {
         // Given
-        answerSettings();
+        respondToSettings();
         cluster.topic("orders", List.of(1, 2, 3, 4), List.of(1, 2));
         runBarnabas(
                 1,
@@ -266,7 +266,7 @@ class TopicPagesTest {
     @Test
     void shouldNotCallATopicPlainWithoutAnAnswer() {
         // Given
-        answerSettings();
+        respondToSettings();
         cluster.topic("refused", List.of(2)).topic("plain", List.of(1, 3, 4));
         runBarnabas(1, log("plain", false));
         cluster.encryption.put(

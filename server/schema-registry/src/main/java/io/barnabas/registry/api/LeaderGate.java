@@ -68,9 +68,9 @@ final class LeaderGate {
                 throw new RegistryException(RegistryError.FORWARDING_FAILED, "The leader has changed. Try again.");
             }
             try {
-                ApiResponse answer = forward(call.request(), leader);
+                ApiResponse response = forward(call.request(), leader);
                 catchUp();
-                return answer;
+                return response;
             } catch (IOException e) {
                 throw new RegistryException(
                         RegistryError.FORWARDING_FAILED,

@@ -79,8 +79,8 @@ final class RegistrySite implements Site, AutoCloseable {
         return response(ApiResponse.error(status, status, message), TYPES.get(0));
     }
 
-    private Response response(ApiResponse answer, String type) {
-        return new Response(answer.status(), type, headers.at(Instant.now()), answer.body());
+    private Response response(ApiResponse response, String type) {
+        return new Response(response.status(), type, headers.at(Instant.now()), response.body());
     }
 
     /** The response to a request that gets no thread, or null. Does not block. */
@@ -108,10 +108,10 @@ final class RegistrySite implements Site, AutoCloseable {
         if (hasContent && !isReadable(request.header("Content-Type"))) {
             return refusal(415, "HTTP 415 Unsupported Media Type");
         }
-        return response(answer(request), type);
+        return response(responseTo(request), type);
     }
 
-    private ApiResponse answer(Request request) {
+    private ApiResponse responseTo(Request request) {
         try {
             return router.handle(request);
         } catch (RegistryException e) {

@@ -46,7 +46,7 @@ final class SubjectRoutes {
         router.add("DELETE", "/subjects/*", leader.only(this::deleteSubject));
         router.add("GET", "/subjects/*/versions", this::versions);
         router.add("POST", "/subjects/*/versions", this::register);
-        router.add("GET", "/subjects/*/versions/*", call -> answer(call, version(call)));
+        router.add("GET", "/subjects/*/versions/*", call -> responseTo(call, version(call)));
         router.add("DELETE", "/subjects/*/versions/*", leader.only(this::deleteVersion));
         router.add("GET", "/subjects/*/versions/*/schema", call -> ApiResponse.text(view.text(call, version(call))));
         router.add("GET", "/subjects/*/versions/*/referencedby", this::referencedBy);
@@ -60,7 +60,7 @@ final class SubjectRoutes {
         return settings.resolveAlias(call.subject());
     }
 
-    private ApiResponse answer(Call call, SchemaVersion version) {
+    private ApiResponse responseTo(Call call, SchemaVersion version) {
         return ApiResponse.json(view.json(call, version, SchemaJson::of));
     }
 
@@ -122,13 +122,13 @@ final class SubjectRoutes {
         for (int i = 0; i < keys.size(); i++) {
             properties.put(keys.get(i), values.get(i));
         }
-        return answer(call, schemas.latestWith(subject(call), properties, call.flag("deleted")));
+        return responseTo(call, schemas.latestWith(subject(call), properties, call.flag("deleted")));
     }
 
     private ApiResponse lookUp(Call call) {
         NewSchema schema = SchemaJson.read(call);
         boolean includeDeleted = call.flag("deleted");
-        return answer(
+        return responseTo(
                 call,
                 schemas.orElseCaughtUp(() -> registrations.lookUp(subject(call), schema, includeDeleted))
                         .orElseThrow(() -> schemas.notFoundIn(subject(call), includeDeleted)));

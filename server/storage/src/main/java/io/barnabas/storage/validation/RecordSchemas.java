@@ -185,13 +185,13 @@ public final class RecordSchemas {
      */
     public CompletableFuture<RecordValidationException> verdict() {
         Map<SchemaId, CompletableFuture<Result>> answers = new LinkedHashMap<>();
-        unknown.keySet().forEach(id -> answers.put(id, schemaIds.ask(id)));
+        unknown.keySet().forEach(id -> answers.put(id, schemaIds.query(id)));
         return Futures.all(answers.values()).thenApply(nothing -> {
             boolean isAnswered = !hasTooManyIds;
-            for (Map.Entry<SchemaId, CompletableFuture<Result>> answer : answers.entrySet()) {
-                switch (answer.getValue().join()) {
+            for (Map.Entry<SchemaId, CompletableFuture<Result>> result : answers.entrySet()) {
+                switch (result.getValue().join()) {
                     case EXISTS -> {}
-                    case UNKNOWN -> errors.addAll(unknown.get(answer.getKey()));
+                    case UNKNOWN -> errors.addAll(unknown.get(result.getKey()));
                     case NONE -> isAnswered = false;
                 }
             }

@@ -20,7 +20,7 @@ public interface SchemaIds {
         }
 
         @Override
-        public CompletableFuture<Result> ask(SchemaId id) {
+        public CompletableFuture<Result> query(SchemaId id) {
             return CompletableFuture.completedFuture(Result.NONE);
         }
     };
@@ -33,5 +33,5 @@ public interface SchemaIds {
      *
      * @return completes within some seconds, on any thread; never fails
      */
-    CompletableFuture<Result> ask(SchemaId id);
+    CompletableFuture<Result> query(SchemaId id);
 }

@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RecordSchemasTest {
     private static final int MAX_MESSAGE_SIZE = 1_000_000;
 
-    private final Set<Integer> asked = new TreeSet<>();
-    private final Map<Integer, SchemaIds.Result> answers = new HashMap<>();
+    private final Set<Integer> requested = new TreeSet<>();
+    private final Map<Integer, SchemaIds.Result> responses = new HashMap<>();
     private final SchemaIds schemaIds = new SchemaIds() {
         @Override
         public boolean isKnown(SchemaId id) {
@@ -39,9 +39,9 @@ class RecordSchemasTest {
         }
 
         @Override
-        public CompletableFuture<Result> ask(SchemaId id) {
-            assertTrue(asked.add(id.id()), "asked once");
-            return CompletableFuture.completedFuture(answers.getOrDefault(id.id(), Result.UNKNOWN));
+        public CompletableFuture<Result> query(SchemaId id) {
+            assertTrue(requested.add(id.id()), "asked once");
+            return CompletableFuture.completedFuture(responses.getOrDefault(id.id(), Result.UNKNOWN));
         }
     };
 
@@ -59,7 +59,7 @@ class RecordSchemasTest {
     @EnumSource(CompressionType.class)
     void shouldNameTheRecordsWithoutAValidSchemaId(CompressionType type) {
         // Given
-        answers.put(2, SchemaIds.Result.EXISTS);
+        responses.put(2, SchemaIds.Result.EXISTS);
         MemoryRecords records = new RecordBatchBuilder(Compression.of(type))
                 .append(0, null, withSchema(1))
                 .append(0, null, withSchema(77))
@@ -85,7 +85,7 @@ class RecordSchemasTest {
                         new RecordError(7, "The schema registry does not know the schema id 77 of the value")),
                 refusal.recordErrors());
         assertTrue(refusal.getMessage().contains("schema id 77"), refusal.getMessage());
-        assertEquals(Set.of(2, 77), asked);
+        assertEquals(Set.of(2, 77), requested);
     }
 
     private static byte[] withGuid(long guid) {
@@ -110,7 +110,7 @@ class RecordSchemasTest {
         }
 
         assertNull(verdict(SchemaFields.KEY_AND_VALUE, builder.build()));
-        assertEquals(Set.of(), asked);
+        assertEquals(Set.of(), requested);
     }
 
     @ParameterizedTest
@@ -152,13 +152,13 @@ class RecordSchemasTest {
         assertNull(verdict(SchemaFields.KEY, keyOnly));
         assertEquals(
                 2, verdict(SchemaFields.KEY_AND_VALUE, keyOnly).recordErrors().size());
-        assertEquals(Set.of(), asked);
+        assertEquals(Set.of(), requested);
     }
 
     @Test
     void shouldHaveTheProducerRetryIfTheRegistryDoesNotAnswer() {
         // Given
-        answers.put(2, SchemaIds.Result.NONE);
+        responses.put(2, SchemaIds.Result.NONE);
         MemoryRecords undecided = new RecordBatchBuilder(Compression.NONE)
                 .append(0, null, withSchema(2))
                 .build();
@@ -178,14 +178,14 @@ class RecordSchemasTest {
         RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE);
         for (int id = 100; id < 300; id++) {
             builder.append(0, null, withSchema(id));
-            answers.put(id, SchemaIds.Result.EXISTS);
+            responses.put(id, SchemaIds.Result.EXISTS);
         }
 
         // When
         RecordValidationException refusal = verdict(SchemaFields.VALUE, builder.build());
 
         // Then
-        assertEquals(100, asked.size());
+        assertEquals(100, requested.size());
         assertEquals(Errors.NOT_ENOUGH_REPLICAS, refusal.error());
     }
 

@@ -32,7 +32,7 @@ class AvroConsoleConsumerIT {
     @Test
     void shouldNeitherSkipNorCommitARecordBecauseOfTheRegistry() throws IOException {
         HttpServer registry = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        registry.createContext("/", this::answer);
+        registry.createContext("/", this::respond);
         registry.start();
         try (LocalCluster cluster = LocalCluster.started(work, "group.initial.rebalance.delay.ms=0")) {
             // Given
@@ -70,7 +70,7 @@ class AvroConsoleConsumerIT {
         }
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         byte[] schema = "{\"schema\":\"\\\"string\\\"\"}".getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(exchange.getRequestURI().getPath().endsWith("/2") ? status : 200, schema.length);
         exchange.getResponseBody().write(schema);

@@ -486,10 +486,10 @@ class BalancerIT {
         for (ClusterBroker broker : cluster.brokers()) {
             if (broker.isAlive() && broker.product() == Product.BARNABAS) {
                 try (WireClient client = new WireClient(broker.port(), "test")) {
-                    DescribeBalancerResponseData answer = client.ask(
+                    DescribeBalancerResponseData response = client.sendRequest(
                             new DescribeBalancerRequestData().setPlan(plan), 0, new DescribeBalancerResponseData());
-                    if (answer.errorCode() == 0) {
-                        return answer;
+                    if (response.errorCode() == 0) {
+                        return response;
                     }
                 }
             }

@@ -84,7 +84,7 @@ public final class ClusterAdmin implements AutoCloseable {
             Await.until(
                     "every broker knows " + replicas + " brokers",
                     LIMIT,
-                    () -> askEachBroker().allMatch(answer -> answer.brokers().size() >= replicas),
+                    () -> queryEachBroker().allMatch(answer -> answer.brokers().size() >= replicas),
                     cluster::state);
         }
         try {
@@ -101,7 +101,7 @@ public final class ClusterAdmin implements AutoCloseable {
             Await.until(
                     "every broker knows " + topic.name(),
                     LIMIT,
-                    () -> askEachBroker(topic.name())
+                    () -> queryEachBroker(topic.name())
                             .allMatch(
                                     answer -> answer.topics().find(topic.name()).errorCode() == 0),
                     cluster::state);
@@ -158,7 +158,7 @@ public final class ClusterAdmin implements AutoCloseable {
         Await.until(
                 "broker " + broker + " leads " + topic + "-" + partition,
                 LIMIT,
-                () -> askEachBroker(topic).allMatch(answer -> answer.topics().find(topic).partitions().stream()
+                () -> queryEachBroker(topic).allMatch(answer -> answer.topics().find(topic).partitions().stream()
                         .anyMatch(each -> each.partitionIndex() == partition && each.leaderId() == broker)),
                 () -> describe(topic) + "\n" + cluster.state());
     }
@@ -184,7 +184,7 @@ public final class ClusterAdmin implements AutoCloseable {
         Await.until(
                 "the brokers are " + expected,
                 LIMIT,
-                () -> askEachBroker().allMatch(answer -> answer.brokers().stream()
+                () -> queryEachBroker().allMatch(answer -> answer.brokers().stream()
                         .map(MetadataResponseBroker::nodeId)
                         .collect(Collectors.toSet())
                         .equals(expected)),
@@ -195,7 +195,7 @@ public final class ClusterAdmin implements AutoCloseable {
      * Returns the metadata of each live broker; needs a plaintext listener. The admin client asks any broker, but the controller's
      * updates do not reach all at once. If a late one names a dead leader, that client waits for it until the call times out.
      */
-    private Stream<MetadataResponseData> askEachBroker(String... topics) {
+    private Stream<MetadataResponseData> queryEachBroker(String... topics) {
         MetadataRequestData request = new MetadataRequestData()
                 .setAllowAutoTopicCreation(false)
                 .setTopics(Arrays.stream(topics)
@@ -207,7 +207,7 @@ public final class ClusterAdmin implements AutoCloseable {
         }
         return live.stream().map(node -> {
             try (WireClient client = new WireClient(node.host(), node.port(), "cluster-admin")) {
-                return (MetadataResponseData) client.ask(request, METADATA_VERSION);
+                return (MetadataResponseData) client.sendRequest(request, METADATA_VERSION);
             }
         });
     }

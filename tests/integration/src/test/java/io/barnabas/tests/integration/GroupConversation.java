@@ -72,7 +72,7 @@ final class GroupConversation {
 
     private ApiMessage say(String label, ApiMessage request, int version) {
         String key = request.getClass().getSimpleName().replace("RequestData", "") + " v" + version + " " + label;
-        ApiMessage response = client.ask(request, version);
+        ApiMessage response = client.sendRequest(request, version);
         note(key, response);
         return response;
     }
@@ -135,12 +135,13 @@ final class GroupConversation {
     }
 
     private JoinGroupResponseData joined(String group, int version) {
-        JoinGroupResponseData answer = (JoinGroupResponseData) say("join " + group, join(group, "", version), version);
+        JoinGroupResponseData response =
+                (JoinGroupResponseData) say("join " + group, join(group, "", version), version);
         if (version >= 4) {
-            answer = (JoinGroupResponseData)
-                    say("join again " + group, join(group, answer.memberId(), version), version);
+            response = (JoinGroupResponseData)
+                    say("join again " + group, join(group, response.memberId(), version), version);
         }
-        return answer;
+        return response;
     }
 
     private void lifeOfAGroup(int version) {

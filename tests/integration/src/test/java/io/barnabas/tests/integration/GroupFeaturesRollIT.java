@@ -196,7 +196,7 @@ class GroupFeaturesRollIT {
 
     private ConsumerGroupHeartbeatResponseData joinForgottenGroup() {
         try (WireClient client = new WireClient(cluster.broker(1).port(), "silent")) {
-            return (ConsumerGroupHeartbeatResponseData) client.ask(
+            return (ConsumerGroupHeartbeatResponseData) client.sendRequest(
                     new ConsumerGroupHeartbeatRequestData()
                             .setGroupId(FORGOTTEN)
                             .setRebalanceTimeoutMs(600_000)

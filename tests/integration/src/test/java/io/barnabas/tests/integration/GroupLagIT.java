@@ -145,7 +145,7 @@ class GroupLagIT {
         Await.until(
                 "the start offset is set",
                 LIMIT,
-                () -> client.ask(start, 0, new AlterShareGroupOffsetsResponseData()).responses().stream()
+                () -> client.sendRequest(start, 0, new AlterShareGroupOffsetsResponseData()).responses().stream()
                         .anyMatch(topic -> topic.partitions().get(0).errorCode() == 0));
         var join = new ConsumerGroupHeartbeatRequestData()
                 .setGroupId("billing")
@@ -154,7 +154,7 @@ class GroupLagIT {
                 .setSubscribedTopicNames(List.of("orders"))
                 .setTopicPartitions(List.of());
         Await.until("the member has its partitions", LIMIT, () -> {
-            var assignment = client.ask(join, 1, new ConsumerGroupHeartbeatResponseData())
+            var assignment = client.sendRequest(join, 1, new ConsumerGroupHeartbeatResponseData())
                     .assignment();
             return assignment != null && !assignment.topicPartitions().isEmpty();
         });

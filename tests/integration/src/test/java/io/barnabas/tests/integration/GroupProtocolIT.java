@@ -97,8 +97,8 @@ class GroupProtocolIT {
                 for (int i = 0; i < 10 * PARTITIONS; i++) {
                     String group = "group" + i;
                     FindCoordinatorResponseData found = (FindCoordinatorResponseData)
-                            client.ask(new FindCoordinatorRequestData().setCoordinatorKeys(List.of(group)), 4);
-                    OffsetFetchResponseData fetched = (OffsetFetchResponseData) client.ask(
+                            client.sendRequest(new FindCoordinatorRequestData().setCoordinatorKeys(List.of(group)), 4);
+                    OffsetFetchResponseData fetched = (OffsetFetchResponseData) client.sendRequest(
                             new OffsetFetchRequestData()
                                     .setGroups(List.of(new OffsetFetchRequestGroup()
                                             .setGroupId(group)

@@ -158,10 +158,10 @@ class GroupsIT {
                             .setMetadata(new byte[] {0, 0, 0, 0, 0, 0, -1, -1, -1, -1}));
             List<JoinGroupResponseData> joined = new ArrayList<>();
             Await.until("the coordinator is there", LIMIT, () -> {
-                client.ask(new FindCoordinatorRequestData().setKey(group), 3);
-                JoinGroupResponseData answer = (JoinGroupResponseData) client.ask(join, 3);
-                joined.add(answer);
-                return answer.errorCode() == 0;
+                client.sendRequest(new FindCoordinatorRequestData().setKey(group), 3);
+                JoinGroupResponseData response = (JoinGroupResponseData) client.sendRequest(join, 3);
+                joined.add(response);
+                return response.errorCode() == 0;
             });
             return joined.get(joined.size() - 1);
         }
@@ -264,7 +264,7 @@ class GroupsIT {
     /** Versions 2 to 4 say themselves how long an offset is to be kept. */
     private static void commitForHalfASecond(LocalCluster cluster, String group, int partition) {
         try (WireClient client = new WireClient(cluster.brokerPort, "forgetful")) {
-            client.ask(
+            client.sendRequest(
                     new OffsetCommitRequestData()
                             .setGroupId(group)
                             .setRetentionTimeMs(500)
@@ -285,7 +285,7 @@ class GroupsIT {
             try (WireClient client = new WireClient(cluster.brokerPort, "asking")) {
                 List<Integer> errors = IntStream.range(0, 20)
                         .map(i -> ((FindCoordinatorResponseData)
-                                        client.ask(new FindCoordinatorRequestData().setKey("readers"), 3))
+                                        client.sendRequest(new FindCoordinatorRequestData().setKey("readers"), 3))
                                 .errorCode())
                         .distinct()
                         .boxed()

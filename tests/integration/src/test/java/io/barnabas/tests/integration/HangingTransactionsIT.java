@@ -113,7 +113,7 @@ class HangingTransactionsIT {
                 .setTransactionalId("till");
         request.topicData().add(topic);
         try (WireClient client = new WireClient(cluster.brokerPort, "late")) {
-            ProduceResponseData response = (ProduceResponseData) client.ask(request, version);
+            ProduceResponseData response = (ProduceResponseData) client.sendRequest(request, version);
             return Errors.forCode(response.responses()
                     .find("orders")
                     .partitionResponses()

@@ -292,7 +292,7 @@ class Kafka4GroupToolsIT {
                 .setRebalanceTimeoutMs(600_000)
                 .setSubscribedTopicNames(List.of("orders"))
                 .setTopicPartitions(List.of());
-        return wire.ask(request, 1, new ConsumerGroupHeartbeatResponseData());
+        return wire.sendRequest(request, 1, new ConsumerGroupHeartbeatResponseData());
     }
 
     private ShareGroupHeartbeatResponseData shareHeartbeat(int epoch) {
@@ -301,6 +301,6 @@ class Kafka4GroupToolsIT {
                 .setMemberId(WORKER)
                 .setMemberEpoch(epoch)
                 .setSubscribedTopicNames(List.of("orders"));
-        return wire.ask(request, 1, new ShareGroupHeartbeatResponseData());
+        return wire.sendRequest(request, 1, new ShareGroupHeartbeatResponseData());
     }
 }

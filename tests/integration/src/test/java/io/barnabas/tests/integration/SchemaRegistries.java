@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** Schema registries as processes, started by their script. */
 public final class SchemaRegistries implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(40);
+    private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(40);
     private static final Pattern ID = Pattern.compile("\\{\"id\":(\\d+).*}");
 
     private final HttpClient client = HttpClient.newHttpClient();
@@ -68,7 +68,7 @@ public final class SchemaRegistries implements AutoCloseable {
         String schema =
                 "{\"schema\":\"{\\\"type\\\":\\\"record\\\",\\\"name\\\":\\\"" + name + "\\\",\\\"fields\\\":[]}\"}";
         HttpRequest request = HttpRequest.newBuilder(URI.create(url(number) + "/subjects/" + name + "/versions"))
-                .timeout(ANSWER_LIMIT)
+                .timeout(RESPONSE_LIMIT)
                 .header("Content-Type", "application/vnd.schemaregistry.v1+json")
                 .POST(HttpRequest.BodyPublishers.ofString(schema))
                 .build();

@@ -65,7 +65,7 @@ class StartMistakesIT {
     void shouldSayWhenWhatAnswersIsNotZooKeeper() throws IOException {
         try (LocalCluster cluster = new LocalCluster(work);
                 ServerSocket stranger = new ServerSocket(cluster.zooKeeperPort, 50, InetAddress.getLoopbackAddress())) {
-            answerNothing(stranger);
+            neverRespond(stranger);
             assertRefused(
                     cluster.launchBroker("zookeeper.connection.timeout.ms=2000"),
                     "" + cluster.zooKeeperPort,
@@ -74,7 +74,7 @@ class StartMistakesIT {
     }
 
     /** Acts as a web server: answers each connection with an HTTP error and closes it. */
-    private static void answerNothing(ServerSocket server) {
+    private static void neverRespond(ServerSocket server) {
         Thread stranger = new Thread(() -> {
             while (!server.isClosed()) {
                 try (Socket socket = server.accept()) {

@@ -127,8 +127,9 @@ class VaultIT {
 
         // When
         try (WireClient client = new WireClient(cluster.brokerPort, "test")) {
-            RewrapKeysResponseData answer = client.ask(new RewrapKeysRequestData(), 0, new RewrapKeysResponseData());
-            assertTrue(answer.oldKeyProblem().contains("may have been made again"), answer::toString);
+            RewrapKeysResponseData response =
+                    client.sendRequest(new RewrapKeysRequestData(), 0, new RewrapKeysResponseData());
+            assertTrue(response.oldKeyProblem().contains("may have been made again"), response::toString);
         }
         produce("later");
         KeyedCluster.expect(
@@ -150,8 +151,9 @@ class VaultIT {
 
         // When
         try (WireClient client = new WireClient(cluster.brokerPort, "test")) {
-            RewrapKeysResponseData answer = client.ask(new RewrapKeysRequestData(), 0, new RewrapKeysResponseData());
-            assertEquals(SECOND_KEY, answer.masterKey(), answer::toString);
+            RewrapKeysResponseData response =
+                    client.sendRequest(new RewrapKeysRequestData(), 0, new RewrapKeysResponseData());
+            assertEquals(SECOND_KEY, response.masterKey(), response::toString);
         }
         awaitReplica(ORDERS, replica -> replica.settled() && replica.masterKey().equals(SECOND_KEY));
         awaitReplica("between", replica -> replica.masterKey().equals(SECOND_KEY));
@@ -302,7 +304,7 @@ class VaultIT {
 
     private DescribeEncryptionResponseData describe(String topic) {
         try (WireClient client = new WireClient(cluster.brokerPort, "test")) {
-            return client.ask(
+            return client.sendRequest(
                     new DescribeEncryptionRequestData().setTopics(List.of(topic)),
                     0,
                     new DescribeEncryptionResponseData());

@@ -40,7 +40,7 @@ public final class WireClient implements AutoCloseable {
         }
     }
 
-    public ApiMessage ask(ApiMessage request, int version) {
+    public ApiMessage sendRequest(ApiMessage request, int version) {
         send(request, version);
         return receive(request, version);
     }
@@ -87,7 +87,7 @@ public final class WireClient implements AutoCloseable {
     }
 
     /** Uses our message classes, for APIs that Apache's 3.9 lacks. Reads the answer into {@code response} and returns that. */
-    public <T extends Message> T ask(io.barnabas.common.protocol.ApiMessage request, int version, T response) {
+    public <T extends Message> T sendRequest(io.barnabas.common.protocol.ApiMessage request, int version, T response) {
         RequestHeader header = new RequestHeader(request.apiKey(), (short) version, ++correlationId, clientId);
         writeFrame(ByteBuffer.wrap(MessageWriter.toBytes(writer -> {
             header.write(writer);

@@ -23,7 +23,7 @@ import org.apache.zookeeper.ZooKeeper;
  */
 public final class ZooKeeperEnsemble implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final int ASK_LIMIT_MS = 1_000;
+    private static final int REQUEST_LIMIT_MS = 1_000;
 
     private final Path work;
     private final List<Member> members;
@@ -53,8 +53,8 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
         /** {@code leader}, {@code follower} or {@code standalone}; empty when it does not serve. */
         String mode() {
             try (Socket socket = new Socket()) {
-                socket.setSoTimeout(ASK_LIMIT_MS);
-                socket.connect(new InetSocketAddress(place.host(), clientPort), ASK_LIMIT_MS);
+                socket.setSoTimeout(REQUEST_LIMIT_MS);
+                socket.connect(new InetSocketAddress(place.host(), clientPort), REQUEST_LIMIT_MS);
                 socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
                 String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
                 return answer.lines()

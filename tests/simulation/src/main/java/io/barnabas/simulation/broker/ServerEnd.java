@@ -50,7 +50,7 @@ public final class ServerEnd implements SimConnection.End {
     private final Time time;
     private final String listener;
     private final Queue<Frame> waiting = new ArrayDeque<>();
-    private final Deque<Context> unanswered = new ArrayDeque<>();
+    private final Deque<Context> outstanding = new ArrayDeque<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private Context blocking;
     private boolean beginning;
@@ -107,7 +107,7 @@ public final class ServerEnd implements SimConnection.End {
         }
         ApiMessage request = Codec.decodeRequest(frame.apiKey(), frame.version(), frame.body());
         Context context = new Context(frame, handler, request);
-        unanswered.add(context);
+        outstanding.add(context);
         if (!handler.pipelined(request) || context.usage != null && context.usage.isDelayed()) {
             blocking = context;
         }
@@ -140,10 +140,10 @@ public final class ServerEnd implements SimConnection.End {
     }
 
     private void flush() {
-        while (!unanswered.isEmpty() && unanswered.peek().ended) {
-            Context first = unanswered.poll();
-            if (first.answer != null) {
-                connection.toClient("response", first.answer);
+        while (!outstanding.isEmpty() && outstanding.peek().ended) {
+            Context first = outstanding.poll();
+            if (first.reply != null) {
+                connection.toClient("response", first.reply);
             }
         }
         beginWaiting();
@@ -157,7 +157,7 @@ public final class ServerEnd implements SimConnection.End {
         private final RequestUsage usage;
 
         private boolean ended;
-        private Frame answer;
+        private Frame reply;
 
         Context(Frame frame, RequestHandler<ApiMessage> handler, ApiMessage request) {
             this.frame = frame;
@@ -177,7 +177,7 @@ public final class ServerEnd implements SimConnection.End {
                 throw new IllegalStateException("a second answer to " + apiKey());
             }
             ended = true;
-            answer = response;
+            reply = response;
             if (blocking == this) {
                 blocking = null;
             }

@@ -39,7 +39,7 @@ public final class SimLink implements BrokerLink {
         private final ResponseHandler handler;
         private final int timeoutMs;
         private EventQueue.Event timeout;
-        private Runnable onAnswered;
+        private Runnable onResponded;
 
         Pending(Frame frame, String what, ResponseHandler handler, int timeoutMs) {
             this.frame = frame;
@@ -74,7 +74,7 @@ public final class SimLink implements BrokerLink {
             return;
         }
         pending.add(one);
-        one.onAnswered = network.callObserver().onCall(process, request);
+        one.onResponded = network.callObserver().onCall(process, request);
         one.timeout = network.queue()
                 .after(process, timeoutMs * 1_000_000L, "request timeout", () -> drop(LinkException.Cause.TIMED_OUT));
         if (connection != null) {
@@ -168,7 +168,7 @@ public final class SimLink implements BrokerLink {
             }
             one.timeout.cancel();
             ApiMessage response = Codec.decodeResponse(frame.apiKey(), frame.version(), frame.body());
-            one.onAnswered.run();
+            one.onResponded.run();
             one.handler.onResponse(response, () -> {});
         }
 

@@ -45,7 +45,7 @@ public final class SimLoad extends SimClient {
     private final Kind kind;
     private final int pipeline;
     private long position;
-    private long answered;
+    private long responded;
     private long lost;
     private double usedBytes;
 
@@ -75,8 +75,8 @@ public final class SimLoad extends SimClient {
     }
 
     /** Requests with a response. */
-    public long answered() {
-        return answered;
+    public long responded() {
+        return responded;
     }
 
     /** Requests without a response, because their connection was closed. */
@@ -141,7 +141,7 @@ public final class SimLoad extends SimClient {
     }
 
     private void onResponse(ApiMessage response) {
-        answered++;
+        responded++;
         boolean failed = false;
         // A throttled consumer gets a response without partitions.
         if (response instanceof FetchResponseData fetched

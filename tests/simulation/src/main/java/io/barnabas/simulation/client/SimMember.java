@@ -58,9 +58,9 @@ public final class SimMember extends SimClient implements Supervisor.Life {
     private int losses;
 
     /** What the coordinator has been told, null if that is not certain. */
-    private Interest toldInterest;
+    private Interest notifiedInterest;
 
-    private Set<PartitionId> toldHeld;
+    private Set<PartitionId> notifiedHeld;
     private boolean closing;
 
     /** The last commit of the partitions that it has given up. It repeats that in a later epoch, as a slow thread would. */
@@ -126,25 +126,25 @@ public final class SimMember extends SimClient implements Supervisor.Life {
             queue.note(name + " subscribes to " + interest);
         }
         ConsumerGroupHeartbeatRequestData request = request(epoch);
-        if (toldInterest == null) {
+        if (notifiedInterest == null) {
             request.setRebalanceTimeoutMs(REBALANCE_TIMEOUT_MS).setServerAssignor(assignor);
         }
-        if (!interest.equals(toldInterest)) {
+        if (!interest.equals(notifiedInterest)) {
             request.setSubscribedTopicNames(interest.topics).setSubscribedTopicRegex(interest.regex);
         }
-        if (toldInterest == null || !held.equals(toldHeld)) {
+        if (notifiedInterest == null || !held.equals(notifiedHeld)) {
             request.setTopicPartitions(
                     PartitionId.toTopics(held, (id, indexes) -> new ConsumerGroupHeartbeatRequestData.TopicPartitions()
                             .setTopicId(id)
                             .setPartitions(indexes)));
         }
-        toldInterest = interest;
-        toldHeld = Set.copyOf(held);
+        notifiedInterest = interest;
+        notifiedHeld = Set.copyOf(held);
         calls.callOnce(request, VERSION, this::onHeartbeat, this::retry);
     }
 
     private void retry() {
-        toldInterest = null;
+        notifiedInterest = null;
         later(2 * CoordinatorCalls.BACKOFF_MS, this::heartbeat);
     }
 
@@ -160,7 +160,7 @@ public final class SimMember extends SimClient implements Supervisor.Life {
                     assigned = PartitionId.fromTopics(
                             response.assignment().topicPartitions(), each -> each.topicId(), each -> each.partitions());
                     held.addAll(assigned);
-                    tellWitness();
+                    notifyWitness();
                 }
                 later(response.heartbeatIntervalMs(), this::heartbeat);
                 return;
@@ -177,7 +177,7 @@ public final class SimMember extends SimClient implements Supervisor.Life {
         retry();
     }
 
-    private void tellWitness() {
+    private void notifyWitness() {
         witnesses.plain().onHolds(job.group, name, name, held);
     }
 
@@ -192,7 +192,7 @@ public final class SimMember extends SimClient implements Supervisor.Life {
     private void release(Set<PartitionId> partitions) {
         held.removeAll(partitions);
         partitions.stream().map(readers::remove).filter(Objects::nonNull).forEach(SimReader::stop);
-        tellWitness();
+        notifyWitness();
     }
 
     /** Sometimes it exceeds its rebalance timeout, while its heartbeats go on. */

@@ -175,12 +175,12 @@ public final class SimOperator extends SimClient {
                 0,
                 response -> {
                     if (response.errorCode() == Errors.NOT_CONTROLLER.code()) {
-                        askAgain(response.balancerId(), () -> alter(request));
+                        retry(response.balancerId(), () -> alter(request));
                     } else {
                         queue.note("the operator's " + request + " gets " + response);
                     }
                 },
-                () -> askAgain(-1, () -> alter(request)));
+                () -> retry(-1, () -> alter(request)));
     }
 
     /** Requests the status from the broker that has got the last {@link #alter}. */
@@ -188,7 +188,7 @@ public final class SimOperator extends SimClient {
         send(balancerId, new DescribeBalancerRequestData(), 0, callback, () -> describe(callback));
     }
 
-    private void askAgain(int id, Runnable ask) {
+    private void retry(int id, Runnable ask) {
         balancerId = id < 0 ? anyBroker() : id;
         later(200, ask);
     }
@@ -246,8 +246,8 @@ public final class SimOperator extends SimClient {
                                 .setExecute(executes);
                         send(balancerId, change, 0, ignored -> {}, () -> {});
                     }
-                    askAgain(response.balancerId(), this::watch);
+                    retry(response.balancerId(), this::watch);
                 },
-                () -> askAgain(-1, this::watch));
+                () -> retry(-1, this::watch));
     }
 }

@@ -136,7 +136,7 @@ final class SimShareSession {
         }
         Consumer<TopicPartition> confirm = job.witness().onAcknowledging(client.name, broker, verdicts);
         Consumer<ShareAcknowledgeResponseData> onResponse = response -> {
-            onAnswered(response.errorCode());
+            onResponded(response.errorCode());
             response.responses().forEach(topic -> topic.partitions().stream()
                     .filter(each -> each.errorCode() == Errors.NONE.code())
                     .forEach(each -> confirm.accept(new TopicPartition(job.topic(), each.partitionIndex()))));
@@ -181,7 +181,7 @@ final class SimShareSession {
         }
         Consumer<TopicPartition> confirm = job.witness().onAcknowledging(client.name, broker, verdicts);
         Consumer<ShareFetchResponseData> onResponse = response -> {
-            onAnswered(response.errorCode());
+            onResponded(response.errorCode());
             response.responses().forEach(topic -> topic.partitions()
                     .forEach(
                             each -> onFetched(new PartitionId(topic.topicId(), each.partitionIndex()), each, confirm)));
@@ -213,7 +213,7 @@ final class SimShareSession {
         }
     }
 
-    private void onAnswered(short errorCode) {
+    private void onResponded(short errorCode) {
         busy = false;
         if (errorCode != Errors.NONE.code()) {
             onLost();

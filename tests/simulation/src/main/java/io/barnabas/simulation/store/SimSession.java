@@ -25,8 +25,8 @@ public final class SimSession {
     /** When the request that the server is executing was sent; -1 if there is none. */
     private long executingSentNs = -1;
 
-    private long answeredSentNs;
-    private long answeredNs;
+    private long respondedSentNs;
+    private long respondedNs;
     private boolean direct = true;
     private boolean suspended;
     private boolean over;
@@ -43,7 +43,7 @@ public final class SimSession {
                 .server()
                 .connect(
                         work -> carry(toServer, "request to ZooKeeper", request(work)),
-                        work -> carry(toClient, "word from ZooKeeper", answer(work)),
+                        work -> carry(toClient, "word from ZooKeeper", responseTo(work)),
                         atClient);
     }
 
@@ -56,21 +56,21 @@ public final class SimSession {
         };
     }
 
-    private Runnable answer(Runnable work) {
+    private Runnable responseTo(Runnable work) {
         long sentNs = executingSentNs;
         return sentNs < 0
                 ? work
                 : () -> {
-                    answeredSentNs =
-                            queue.nowNs() - answeredNs < AT_ONCE_NS ? Math.min(answeredSentNs, sentNs) : sentNs;
-                    answeredNs = queue.nowNs();
+                    respondedSentNs =
+                            queue.nowNs() - respondedNs < AT_ONCE_NS ? Math.min(respondedSentNs, sentNs) : sentNs;
+                    respondedNs = queue.nowNs();
                     work.run();
                 };
     }
 
     /** When the round trip to ZooKeeper that has just ended began. The present time if none has. */
     public long roundTripStartNs() {
-        return queue.nowNs() - answeredNs < AT_ONCE_NS ? answeredSentNs : queue.nowNs();
+        return queue.nowNs() - respondedNs < AT_ONCE_NS ? respondedSentNs : queue.nowNs();
     }
 
     private void carry(Wire wire, String what, Runnable work) {

@@ -101,7 +101,7 @@ public final class SimConnection {
     /** The server's side closes it, or its process ended. */
     public void closeByServer() {
         if (end()) {
-            tell(server, client, clientEnd);
+            notifyOf(server, client, clientEnd);
         } else {
             closedAtServer = true;
             there.breakDown();
@@ -111,8 +111,8 @@ public final class SimConnection {
     /** Resets the connection, as a network device can. */
     public void reset() {
         if (end()) {
-            tell(server, client, clientEnd);
-            tell(client, server, serverEnd);
+            notifyOf(server, client, clientEnd);
+            notifyOf(client, server, serverEnd);
         }
     }
 
@@ -129,7 +129,7 @@ public final class SimConnection {
     }
 
     /** A process that is cut off gets no notification. Its time-outs detect it. */
-    private void tell(SimProcess from, SimProcess whom, End end) {
+    private void notifyOf(SimProcess from, SimProcess whom, End end) {
         if (!network.isCut(from.node(), whom.node())) {
             network.queue()
                     .after(whom, network.latencyNs(from.node(), whom.node()), "connection closed", end::onClosed);

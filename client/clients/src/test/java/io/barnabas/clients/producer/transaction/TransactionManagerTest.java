@@ -47,7 +47,7 @@ class TransactionManagerTest {
     private final TransactionManager manager = new TransactionManager("t", 60_000, new ClientLogger(""));
 
     /** Answers the next call. If that completes the call, it reports so to the manager, as the driver does. */
-    private Verdict answer(ApiKeys expected, ApiMessage response) {
+    private Verdict respond(ApiKeys expected, ApiMessage response) {
         TransactionCall call = manager.nextCall(true);
         assertEquals(expected, call.api());
         call.onResponded();
@@ -58,8 +58,8 @@ class TransactionManagerTest {
         return verdict;
     }
 
-    private Verdict answerInit(Errors error, int epoch) {
-        return answer(
+    private Verdict respondToInit(Errors error, int epoch) {
+        return respond(
                 ApiKeys.INIT_PRODUCER_ID,
                 new InitProducerIdResponseData()
                         .setErrorCode(error.code())
@@ -67,8 +67,8 @@ class TransactionManagerTest {
                         .setProducerEpoch((short) epoch));
     }
 
-    private Verdict answerAdd(Errors error) {
-        return answer(
+    private Verdict respondToAdd(Errors error) {
+        return respond(
                 ApiKeys.ADD_PARTITIONS_TO_TXN,
                 new AddPartitionsToTxnResponseData()
                         .setResultsByTopicV3AndBelow(List.of(new AddPartitionsToTxnTopicResult()
@@ -78,12 +78,12 @@ class TransactionManagerTest {
                                         .setPartitionErrorCode(error.code()))))));
     }
 
-    private Verdict answerEnd(Errors error) {
-        return answer(ApiKeys.END_TXN, new EndTxnResponseData().setErrorCode(error.code()));
+    private Verdict respondToEnd(Errors error) {
+        return respond(ApiKeys.END_TXN, new EndTxnResponseData().setErrorCode(error.code()));
     }
 
-    private Verdict answerOffsets(Errors error) {
-        return answer(
+    private Verdict respondToOffsets(Errors error) {
+        return respond(
                 ApiKeys.TXN_OFFSET_COMMIT,
                 new TxnOffsetCommitResponseData()
                         .setTopics(List.of(new TxnOffsetCommitResponseTopic()
@@ -95,7 +95,7 @@ class TransactionManagerTest {
 
     private void begin() {
         PendingOperation init = manager.beginInit();
-        answerInit(Errors.NONE, 0);
+        respondToInit(Errors.NONE, 0);
         init.await(0);
         manager.beginTransaction();
     }
@@ -103,7 +103,7 @@ class TransactionManagerTest {
     private void beginWithPartition() {
         begin();
         manager.maybeAddPartition(PARTITION);
-        answerAdd(Errors.NONE);
+        respondToAdd(Errors.NONE);
     }
 
     private static String messageOf(Class<? extends RuntimeException> type, Runnable action) {
@@ -119,7 +119,7 @@ class TransactionManagerTest {
                 "Cannot add partition orders-0 to transaction before completing a call to initTransactions",
                 messageOf(IllegalStateException.class, () -> manager.maybeAddPartition(PARTITION)));
         manager.beginInit();
-        answerInit(Errors.NONE, 0);
+        respondToInit(Errors.NONE, 0);
         manager.beginInit().await(0);
         assertEquals(
                 "Cannot add partition orders-0 to transaction while in state  READY",
@@ -138,9 +138,9 @@ class TransactionManagerTest {
         begin();
         manager.maybeAddPartition(PARTITION);
         assertFalse(manager.isSendAllowed(PARTITION));
-        assertEquals(Verdict.RETRY_SOON, answerAdd(Errors.CONCURRENT_TRANSACTIONS));
-        assertEquals(Verdict.FIND_COORDINATOR, answerAdd(Errors.NOT_COORDINATOR));
-        assertEquals(Verdict.DONE, answerAdd(Errors.NONE));
+        assertEquals(Verdict.RETRY_SOON, respondToAdd(Errors.CONCURRENT_TRANSACTIONS));
+        assertEquals(Verdict.FIND_COORDINATOR, respondToAdd(Errors.NOT_COORDINATOR));
+        assertEquals(Verdict.DONE, respondToAdd(Errors.NONE));
         assertTrue(manager.isSendAllowed(PARTITION));
         manager.maybeAddPartition(PARTITION);
         assertNull(manager.nextCall(true), "it is part of the transaction already");
@@ -154,7 +154,7 @@ class TransactionManagerTest {
         EndTxnRequestData request = (EndTxnRequestData) manager.nextCall(true).request((short) 3);
         assertTrue(request.committed());
         assertEquals(7, request.producerId());
-        answerEnd(Errors.NONE);
+        respondToEnd(Errors.NONE);
         commit.await(0);
         manager.beginTransaction();
         assertFalse(manager.isSendAllowed(PARTITION), "each transaction has partitions of its own");
@@ -182,7 +182,7 @@ class TransactionManagerTest {
                     .endsWith("because the previous call to `commitTransaction` timed out and must be retried"));
         }
         assertSame(commit, manager.beginCommit());
-        answerEnd(Errors.NONE);
+        respondToEnd(Errors.NONE);
         manager.beginCommit().await(0);
         manager.beginTransaction();
     }
@@ -192,7 +192,7 @@ class TransactionManagerTest {
     void shouldBeOfNoUseOnceAnotherProducerHasItsId(Errors error) {
         beginWithPartition();
         PendingOperation commit = manager.beginCommit();
-        answerEnd(error);
+        respondToEnd(error);
         assertThrows(ProducerFencedException.class, () -> commit.await(0));
         assertEquals(
                 "Producer with transactionalId 't' and ProducerIdAndEpoch(producerId=7, epoch=0) has been fenced by another"
@@ -210,13 +210,13 @@ class TransactionManagerTest {
                 "Cannot execute transactional method because we are in an error state",
                 messageOf(ApiException.class, manager::beginCommit));
         PendingOperation abort = manager.beginAbort();
-        answerEnd(Errors.NONE);
+        respondToEnd(Errors.NONE);
         assertNull(manager.identity(), "nothing can be numbered before the new epoch is known");
         InitProducerIdRequestData request =
                 (InitProducerIdRequestData) manager.nextCall(true).request((short) 4);
         assertEquals(7, request.producerId());
         assertEquals(0, request.producerEpoch());
-        answerInit(Errors.NONE, 1);
+        respondToInit(Errors.NONE, 1);
         abort.await(0);
         manager.beginTransaction();
         assertEquals(new ProducerIdentity(7, (short) 1), manager.identity());
@@ -227,7 +227,7 @@ class TransactionManagerTest {
         beginWithPartition();
         manager.onSendFailed(Errors.MESSAGE_TOO_LARGE.exception());
         PendingOperation abort = manager.beginAbort();
-        answerEnd(Errors.NONE);
+        respondToEnd(Errors.NONE);
         abort.await(0);
         assertEquals(new ProducerIdentity(7, (short) 0), manager.identity());
     }
@@ -242,16 +242,16 @@ class TransactionManagerTest {
                 Errors.TRANSACTION_ABORTABLE,
                 Errors.forException(assertThrows(ApiException.class, () -> commit.await(0))));
         manager.beginAbort();
-        assertEquals(Verdict.DONE, answerEnd(Errors.NONE));
+        assertEquals(Verdict.DONE, respondToEnd(Errors.NONE));
     }
 
     @Test
     void shouldAskForAFreshEpochAtOnceWhenTheCoordinatorHasForgottenTheProducer() {
         begin();
         manager.maybeAddPartition(PARTITION);
-        answerAdd(Errors.INVALID_PRODUCER_ID_MAPPING);
+        respondToAdd(Errors.INVALID_PRODUCER_ID_MAPPING);
         PendingOperation abort = manager.beginAbort();
-        answerInit(Errors.NONE, 0);
+        respondToInit(Errors.NONE, 0);
         abort.await(0);
     }
 
@@ -269,8 +269,8 @@ class TransactionManagerTest {
         manager.maybeAddPartition(PARTITION);
         manager.nextCall(true).leftInDoubt();
         manager.beginAbort();
-        answerAdd(Errors.NONE);
-        answerEnd(Errors.NONE);
+        respondToAdd(Errors.NONE);
+        respondToEnd(Errors.NONE);
     }
 
     @Test
@@ -287,11 +287,11 @@ class TransactionManagerTest {
     void shouldMakeTheGroupPartOfTheTransactionBeforeItHandsOverOffsets() {
         begin();
         PendingOperation offsets = manager.beginOffsets(Map.of(PARTITION, new OffsetAndMetadata(5)), MEMBER);
-        answer(ApiKeys.ADD_OFFSETS_TO_TXN, new AddOffsetsToTxnResponseData());
+        respond(ApiKeys.ADD_OFFSETS_TO_TXN, new AddOffsetsToTxnResponseData());
         assertEquals("g", manager.nextCall(true).groupId());
-        assertEquals(Verdict.RETRY, answerOffsets(Errors.COORDINATOR_LOAD_IN_PROGRESS));
-        assertEquals(Verdict.FIND_COORDINATOR, answerOffsets(Errors.NOT_COORDINATOR));
-        assertEquals(Verdict.DONE, answerOffsets(Errors.NONE));
+        assertEquals(Verdict.RETRY, respondToOffsets(Errors.COORDINATOR_LOAD_IN_PROGRESS));
+        assertEquals(Verdict.FIND_COORDINATOR, respondToOffsets(Errors.NOT_COORDINATOR));
+        assertEquals(Verdict.DONE, respondToOffsets(Errors.NONE));
         offsets.await(0);
         manager.beginCommit();
         assertEquals(ApiKeys.END_TXN, manager.nextCall(true).api());
@@ -302,11 +302,11 @@ class TransactionManagerTest {
     void shouldAbortWhenTheConsumerIsNoLongerTheMemberItWas(Errors error) {
         begin();
         PendingOperation offsets = manager.beginOffsets(Map.of(PARTITION, new OffsetAndMetadata(5)), MEMBER);
-        answer(ApiKeys.ADD_OFFSETS_TO_TXN, new AddOffsetsToTxnResponseData());
-        answerOffsets(error);
+        respond(ApiKeys.ADD_OFFSETS_TO_TXN, new AddOffsetsToTxnResponseData());
+        respondToOffsets(error);
         assertThrows(CommitFailedException.class, () -> offsets.await(0));
         PendingOperation abort = manager.beginAbort();
-        answerEnd(Errors.NONE);
+        respondToEnd(Errors.NONE);
         abort.await(0);
     }
 
@@ -316,14 +316,14 @@ class TransactionManagerTest {
         manager.onBatchFailed(new InvalidProducerEpochException("old"), true);
         assertThrows(InvalidProducerEpochException.class, manager::beginCommit);
         PendingOperation abort = manager.beginAbort();
-        answerEnd(Errors.PRODUCER_FENCED);
+        respondToEnd(Errors.PRODUCER_FENCED);
         assertThrows(ProducerFencedException.class, () -> abort.await(0));
     }
 
     @Test
     void shouldRefuseWhatItCannotUnderstand() {
         PendingOperation init = manager.beginInit();
-        answerInit(Errors.INVALID_TRANSACTION_TIMEOUT, -1);
+        respondToInit(Errors.INVALID_TRANSACTION_TIMEOUT, -1);
         RuntimeException failure = assertThrows(ApiException.class, () -> init.await(0));
         assertTrue(failure.getMessage().startsWith("Unexpected error in InitProducerIdResponse; "));
         assertInstanceOf(

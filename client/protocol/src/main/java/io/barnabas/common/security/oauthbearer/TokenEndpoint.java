@@ -94,15 +94,15 @@ final class TokenEndpoint implements TokenSource {
     }
 
     private String request() throws IOException {
-        RestClient.Response answer = client.send("POST", url, authorization, HEADERS, body.getBytes(UTF_8));
-        int status = answer.status();
+        RestClient.Response response = client.send("POST", url, authorization, HEADERS, body.getBytes(UTF_8));
+        int status = response.status();
         if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_CREATED) {
             String message = shownUrl + " answers with the HTTP status " + status;
             throw status >= HttpURLConnection.HTTP_INTERNAL_ERROR
                     ? new IOException(message)
                     : new RefusedException(message);
         }
-        return token(answer.body());
+        return token(response.body());
     }
 
     private String token(byte[] answer) throws RefusedException {

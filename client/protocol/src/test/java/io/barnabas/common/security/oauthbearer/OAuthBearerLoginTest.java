@@ -46,7 +46,7 @@ class OAuthBearerLoginTest {
     private static final RenewalWindow AT_80_PERCENT = new RenewalWindow(0.8, 0, 0, 0);
 
     private final List<String> requests = new ArrayList<>();
-    private final Deque<String> answers = new ArrayDeque<>();
+    private final Deque<String> responses = new ArrayDeque<>();
     private HttpServer provider;
     private long nowMs = NOW_MS;
 
@@ -66,7 +66,7 @@ class OAuthBearerLoginTest {
         provider.createContext("/", exchange -> {
             requests.add(exchange.getRequestHeaders().getFirst("Authorization") + " "
                     + new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-            String answer = answers.removeFirst();
+            String answer = responses.removeFirst();
             byte[] body = answer.substring(4).getBytes(UTF_8);
             exchange.sendResponseHeaders(Integer.parseInt(answer.substring(0, 3)), body.length);
             exchange.getResponseBody().write(body);
@@ -112,7 +112,7 @@ class OAuthBearerLoginTest {
     void shouldGetATokenForItsCredentials() throws IOException {
         // Given
         String token = jwt(NOW_MS / 1000, NOW_MS / 1000 + 3600);
-        answers.add("200 {\"access_token\": \"" + token + "\", \"expires_in\": 3600}");
+        responses.add("200 {\"access_token\": \"" + token + "\", \"expires_in\": 3600}");
 
         // When
         OAuthBearerLogin login = OAuthBearerLogin.of(credentials(), settings(provider()));
@@ -125,7 +125,7 @@ class OAuthBearerLoginTest {
 
     @Test
     void shouldAskAgainWhileTheProviderHasTrouble() throws IOException {
-        answers.addAll(List.of("503 ", "200 {\"access_token\":\"" + jwt(0, NOW_MS) + "\"}"));
+        responses.addAll(List.of("503 ", "200 {\"access_token\":\"" + jwt(0, NOW_MS) + "\"}"));
 
         OAuthBearerLogin.of(credentials(), settings(provider())).newClient("h");
 
@@ -143,7 +143,7 @@ class OAuthBearerLoginTest {
                         "200 {\"access_token\":\"a.e30.c\"}", "'exp' is missing",
                         "200 {\"access_token\":\"a.!.c\"}", "cannot be read")
                 .forEach((answer, reason) -> {
-                    answers.add(answer);
+                    responses.add(answer);
                     String message = assertThrows(SaslException.class, () -> login.newClient("h"))
                             .getMessage();
                     assertTrue(message.contains(reason), message);

@@ -202,11 +202,11 @@ public final class GroupCoordinator {
      */
     public void runInTransaction(
             String groupId,
-            VerificationRequest question,
+            VerificationRequest request,
             BiFunction<GroupCoordinatorShard, TransactionalProducer, CoordinatorResult> event,
             Consumer<Errors> refused) {
         if (active) {
-            shards.runInTransaction(partitionFor(groupId), question, event, refused);
+            shards.runInTransaction(partitionFor(groupId), request, event, refused);
         } else {
             refused.accept(Errors.COORDINATOR_NOT_AVAILABLE);
         }
@@ -215,11 +215,11 @@ public final class GroupCoordinator {
     /**
      * Sends one read request to all shards of this broker.
      *
-     * @param question what each is asked, and where its answer goes
+     * @param request what each is asked, and where its answer goes
      * @param done receives the answers, and NONE, or why some are missing: COORDINATOR_LOAD_IN_PROGRESS or
      *     COORDINATOR_NOT_AVAILABLE
      */
-    public <T> void runAll(ShardRequest<T> question, AllResponses<T> done) {
+    public <T> void runAll(ShardRequest<T> request, AllResponses<T> done) {
         if (!active) {
             done.accept(Errors.COORDINATOR_NOT_AVAILABLE, List.of());
             return;
@@ -233,7 +233,7 @@ public final class GroupCoordinator {
             int index = i;
             shards.read(
                     partitions.get(i),
-                    shard -> question.ask(shard, answer -> responses.set(index, answer)),
+                    shard -> request.runOn(shard, answer -> responses.set(index, answer)),
                     error -> responses.set(index, null));
         }
     }
@@ -255,7 +255,7 @@ public final class GroupCoordinator {
     /** The request that {@link #runAll} sends to every shard. */
     @FunctionalInterface
     public interface ShardRequest<T> {
-        CoordinatorResult ask(GroupCoordinatorShard shard, Consumer<T> reply);
+        CoordinatorResult runOn(GroupCoordinatorShard shard, Consumer<T> reply);
     }
 
     /** Receives the responses of {@link #runAll}. The response of an unavailable shard is null. */

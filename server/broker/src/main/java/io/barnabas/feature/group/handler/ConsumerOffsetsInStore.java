@@ -54,12 +54,12 @@ final class ConsumerOffsetsInStore {
         List<OffsetCommitResponseTopic> topics =
                 new ArrayList<>(request.topics().size());
         for (OffsetCommitRequestTopic topic : request.topics()) {
-            OffsetCommitResponseTopic answer = new OffsetCommitResponseTopic().setName(topic.name());
-            topics.add(answer);
+            OffsetCommitResponseTopic response = new OffsetCommitResponseTopic().setName(topic.name());
+            topics.add(response);
             for (OffsetCommitRequestPartition partition : topic.partitions()) {
                 OffsetCommitResponsePartition outcome =
                         new OffsetCommitResponsePartition().setPartitionIndex(partition.partitionIndex());
-                answer.partitions().add(outcome);
+                response.partitions().add(outcome);
                 Errors refusal = readable.test(topic.name())
                         ? whyRefused(request.groupId(), topic.name(), partition)
                         : Errors.TOPIC_AUTHORIZATION_FAILED;
@@ -101,14 +101,14 @@ final class ConsumerOffsetsInStore {
         List<CompletableFuture<Void>> ends = new ArrayList<>();
         List<OffsetFetchResponseTopic> topics = new ArrayList<>(request.topics().size());
         for (OffsetFetchRequestTopic topic : request.topics()) {
-            OffsetFetchResponseTopic answer = new OffsetFetchResponseTopic().setName(topic.name());
-            topics.add(answer);
+            OffsetFetchResponseTopic response = new OffsetFetchResponseTopic().setName(topic.name());
+            topics.add(response);
             for (int partition : topic.partitionIndexes()) {
                 OffsetFetchResponsePartition found = new OffsetFetchResponsePartition()
                         .setPartitionIndex(partition)
                         .setCommittedOffset(NO_OFFSET)
                         .setMetadata("");
-                answer.partitions().add(found);
+                response.partitions().add(found);
                 if (!describable.test(topic.name())) {
                     found.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
                 } else if (!metadataCache.contains(topic.name(), partition)) {

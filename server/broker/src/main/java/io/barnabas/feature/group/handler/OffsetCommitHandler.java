@@ -148,10 +148,10 @@ public final class OffsetCommitHandler implements RequestHandler<OffsetCommitReq
     /** The response in the order of the request, with what was left out of it. */
     private static OffsetCommitResponseData withRefused(
             OffsetCommitResponseData response, List<OffsetCommitRequestTopic> asked, Predicate<String> readable) {
-        Map<TopicPartition, OffsetCommitResponsePartition> answers = new HashMap<>();
+        Map<TopicPartition, OffsetCommitResponsePartition> responses = new HashMap<>();
         for (OffsetCommitResponseTopic topic : response.topics()) {
             for (OffsetCommitResponsePartition partition : topic.partitions()) {
-                answers.put(new TopicPartition(topic.name(), partition.partitionIndex()), partition);
+                responses.put(new TopicPartition(topic.name(), partition.partitionIndex()), partition);
             }
         }
         List<OffsetCommitResponseTopic> topics = new ArrayList<>(asked.size());
@@ -161,7 +161,8 @@ public final class OffsetCommitHandler implements RequestHandler<OffsetCommitReq
                     new ArrayList<>(topic.partitions().size());
             for (OffsetCommitRequestPartition partition : topic.partitions()) {
                 int index = partition.partitionIndex();
-                partitions.add(answers.getOrDefault(new TopicPartition(topic.name(), index), refused(index, refusal)));
+                partitions.add(
+                        responses.getOrDefault(new TopicPartition(topic.name(), index), refused(index, refusal)));
             }
             topics.add(new OffsetCommitResponseTopic().setName(topic.name()).setPartitions(partitions));
         }

@@ -238,13 +238,13 @@ public final class OffsetFetchHandler implements RequestHandler<OffsetFetchReque
     }
 
     private static OffsetFetchResponsePartition onePartition(OffsetFetchResponsePartitions partition, short version) {
-        OffsetFetchResponsePartition answer = new OffsetFetchResponsePartition()
+        OffsetFetchResponsePartition response = new OffsetFetchResponsePartition()
                 .setPartitionIndex(partition.partitionIndex())
                 .setCommittedOffset(partition.committedOffset())
                 .setMetadata(partition.metadata())
                 .setErrorCode(partition.errorCode());
         return version >= FIRST_VERSION_WITH_LEADER_EPOCH
-                ? answer.setCommittedLeaderEpoch(partition.committedLeaderEpoch())
-                : answer;
+                ? response.setCommittedLeaderEpoch(partition.committedLeaderEpoch())
+                : response;
     }
 }

@@ -93,16 +93,17 @@ public final class TxnOffsetCommitHandler implements RequestHandler<TxnOffsetCom
             }
             TxnOffsetCommitResponseData response = new TxnOffsetCommitResponseData();
             for (TxnOffsetCommitRequestTopic topic : requested) {
-                TxnOffsetCommitResponseTopic answers = new TxnOffsetCommitResponseTopic().setName(topic.name());
+                TxnOffsetCommitResponseTopic responses = new TxnOffsetCommitResponseTopic().setName(topic.name());
                 Errors refusal = Permissions.whyLeftOut(topic.name(), readable);
                 for (TxnOffsetCommitRequestPartition partition : topic.partitions()) {
                     TopicPartition key = new TopicPartition(topic.name(), partition.partitionIndex());
-                    answers.partitions()
+                    responses
+                            .partitions()
                             .add(new TxnOffsetCommitResponsePartition()
                                     .setPartitionIndex(partition.partitionIndex())
                                     .setErrorCode(codes.getOrDefault(key, refusal.code())));
                 }
-                response.topics().add(answers);
+                response.topics().add(responses);
             }
             context.respond(response);
         }

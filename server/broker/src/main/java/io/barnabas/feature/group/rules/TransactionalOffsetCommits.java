@@ -52,7 +52,7 @@ final class TransactionalOffsetCommits {
         List<TxnOffsetCommitResponsePartition> written = new ArrayList<>();
         for (TxnOffsetCommitRequestTopic topic : request.topics()) {
             Errors topicError = topicExists.test(topic.name()) ? groupError : Errors.UNKNOWN_TOPIC_OR_PARTITION;
-            TxnOffsetCommitResponseTopic answers = new TxnOffsetCommitResponseTopic().setName(topic.name());
+            TxnOffsetCommitResponseTopic responses = new TxnOffsetCommitResponseTopic().setName(topic.name());
             for (TxnOffsetCommitRequestPartition partition : topic.partitions()) {
                 Errors error = topicError == Errors.NONE ? checkMetadata(partition) : topicError;
                 if (error == Errors.NONE
@@ -63,13 +63,13 @@ final class TransactionalOffsetCommits {
                 TxnOffsetCommitResponsePartition answer = new TxnOffsetCommitResponsePartition()
                         .setPartitionIndex(partition.partitionIndex())
                         .setErrorCode(error.code());
-                answers.partitions().add(answer);
+                responses.partitions().add(answer);
                 if (error == Errors.NONE) {
                     records.add(record(nowMs, request.groupId(), topic.name(), partition));
                     written.add(answer);
                 }
             }
-            response.topics().add(answers);
+            response.topics().add(responses);
         }
         if (records.isEmpty()) {
             reply.accept(response);

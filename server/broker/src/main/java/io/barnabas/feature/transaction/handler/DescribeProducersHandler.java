@@ -92,9 +92,9 @@ public final class DescribeProducersHandler implements RequestHandler<DescribePr
      * @param invalid what is wrong with the name, or null
      */
     private PartitionResponse describe(String topic, int index, String invalid) {
-        PartitionResponse answer = new PartitionResponse().setPartitionIndex(index);
+        PartitionResponse response = new PartitionResponse().setPartitionIndex(index);
         if (invalid != null) {
-            return answer.setErrorCode(Errors.INVALID_TOPIC_EXCEPTION.code()).setErrorMessage(invalid);
+            return response.setErrorCode(Errors.INVALID_TOPIC_EXCEPTION.code()).setErrorMessage(invalid);
         }
         if (metadataCache.image().topic(topic) == null) {
             return failed(index, Errors.UNKNOWN_TOPIC_OR_PARTITION);
@@ -102,10 +102,10 @@ public final class DescribeProducersHandler implements RequestHandler<DescribePr
         try {
             List<ProducerStateEntry> producers =
                     replicaManager.partition(topic, index).activeProducers();
-            producers.forEach(producer -> answer.activeProducers().add(stateOf(producer)));
-            return answer;
+            producers.forEach(producer -> response.activeProducers().add(stateOf(producer)));
+            return response;
         } catch (ApiException e) {
-            return answer.setErrorCode(e.error().code());
+            return response.setErrorCode(e.error().code());
         }
     }
 

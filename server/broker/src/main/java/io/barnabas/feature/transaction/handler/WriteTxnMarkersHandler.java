@@ -57,10 +57,10 @@ public final class WriteTxnMarkersHandler implements RequestHandler<WriteTxnMark
         if (!Permissions.isClusterAllowed(context, AclOperation.ALTER)) {
             Permissions.requireCluster(context, AclOperation.CLUSTER_ACTION);
         }
-        PendingResponse answer = new PendingResponse(context);
+        PendingResponse response = new PendingResponse(context);
         List<TransactionMarkerOperation> operations = new ArrayList<>();
         for (WritableTxnMarker marker : request.markers()) {
-            List<TopicPartition> hosted = answer.takeHosted(marker, replicaManager);
+            List<TopicPartition> hosted = response.takeHosted(marker, replicaManager);
             if (!hosted.isEmpty()) {
                 operations.add(new TransactionMarkerOperation(
                         new TransactionMarkerOperation.Marker(
@@ -71,12 +71,12 @@ public final class WriteTxnMarkersHandler implements RequestHandler<WriteTxnMark
                         hosted,
                         requestTimeoutMs,
                         context.executor(),
-                        operation -> answer.onDone(marker, operation)));
+                        operation -> response.onDone(marker, operation)));
             }
         }
-        answer.expect(operations.size());
+        response.expect(operations.size());
         operations.forEach(replicaManager::appendMarkers);
-        answer.onDone();
+        response.onDone();
     }
 
     @Override

@@ -117,18 +117,18 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
      */
     public void runInTransaction(
             int partition,
-            VerificationRequest question,
+            VerificationRequest request,
             BiFunction<S, TransactionalProducer, CoordinatorResult> event,
             Consumer<Errors> refused) {
         Hosted<S> target = hosted.get(partition);
         Function<S, CoordinatorResult> asking = shard -> {
             Partition here = target.owned().partition();
-            VerificationGuard guard = question.begin(here.log());
-            TransactionalProducer producer = question.producer(guard);
+            VerificationGuard guard = request.begin(here.log());
+            TransactionalProducer producer = request.producer(guard);
             if (guard == null) {
                 return event.apply(shard, producer);
             }
-            question.send(here.topicPartition(), outcome -> {
+            request.send(here.topicPartition(), outcome -> {
                 if (outcome == Errors.NONE) {
                     run(partition, later -> event.apply(later, producer), refused);
                 } else {

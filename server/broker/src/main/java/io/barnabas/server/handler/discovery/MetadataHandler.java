@@ -175,30 +175,30 @@ public final class MetadataHandler implements RequestHandler<MetadataRequestData
             MetadataImage image,
             MetadataTopics topics,
             MetadataRequestTopic asked,
-            List<MetadataResponseTopic> answers,
+            List<MetadataResponseTopic> responses,
             Set<String> unknown) {
         if (isById(asked)) {
             String name = image.topicName(asked.topicId());
             TopicImage topic = name == null ? null : image.topic(name);
             if (topic == null) {
-                answers.add(topics.failed(asked.topicId(), Errors.UNKNOWN_TOPIC_ID));
+                responses.add(topics.failed(asked.topicId(), Errors.UNKNOWN_TOPIC_ID));
             } else if (context.authorize(AclOperation.DESCRIBE, ResourceType.TOPIC, name)) {
-                answers.add(topics.describe(topic));
+                responses.add(topics.describe(topic));
             } else {
-                answers.add(topics.failed(asked.topicId(), Errors.TOPIC_AUTHORIZATION_FAILED));
+                responses.add(topics.failed(asked.topicId(), Errors.TOPIC_AUTHORIZATION_FAILED));
             }
             return;
         }
         if (!context.authorize(AclOperation.DESCRIBE, ResourceType.TOPIC, asked.name())) {
-            answers.add(topics.refused(asked.name()));
+            responses.add(topics.refused(asked.name()));
             return;
         }
         TopicImage topic = image.topic(asked.name());
         if (topic != null) {
-            answers.add(topics.describe(topic));
+            responses.add(topics.describe(topic));
         } else if (InternalTopics.SHARE_GROUP_STATE.equals(asked.name())) {
             // Only share groups create it: until then the cluster may have brokers that cannot coordinate it.
-            answers.add(topics.failed(asked.name(), Errors.UNKNOWN_TOPIC_OR_PARTITION));
+            responses.add(topics.failed(asked.name(), Errors.UNKNOWN_TOPIC_OR_PARTITION));
         } else {
             unknown.add(asked.name());
         }

@@ -35,11 +35,11 @@ final class MetadataTopics {
 
     /** Describes a topic that exists. */
     MetadataResponseTopic describe(TopicImage topic) {
-        MetadataResponseTopic answer = named(topic.name()).setTopicId(topic.topicId());
+        MetadataResponseTopic response = named(topic.name()).setTopicId(topic.topicId());
         List<MetadataResponsePartition> partitions =
                 new ArrayList<>(topic.partitions().size());
         topic.partitions().forEach(partition -> partitions.add(describe(partition)));
-        return answer.setPartitions(partitions);
+        return response.setPartitions(partitions);
     }
 
     /** Returns the entry for a topic that does not exist or cannot be described. */
@@ -58,28 +58,28 @@ final class MetadataTopics {
     }
 
     private MetadataResponseTopic named(String name) {
-        MetadataResponseTopic answer = new MetadataResponseTopic().setName(name);
+        MetadataResponseTopic response = new MetadataResponseTopic().setName(name);
         if (version >= 1) {
-            answer.setIsInternal(InternalTopics.contains(name));
+            response.setIsInternal(InternalTopics.contains(name));
         }
         return withAuthorizedOperations
-                ? answer.setTopicAuthorizedOperations(context.authorizedOperations(ResourceType.TOPIC, name))
-                : answer;
+                ? response.setTopicAuthorizedOperations(context.authorizedOperations(ResourceType.TOPIC, name))
+                : response;
     }
 
     private MetadataResponsePartition describe(PartitionImage state) {
         BrokerRegistration leader = image.brokers().get(state.leader());
         boolean reachable = leader != null && leader.endPoint(listenerName).isPresent();
-        MetadataResponsePartition answer = new MetadataResponsePartition()
+        MetadataResponsePartition response = new MetadataResponsePartition()
                 .setPartitionIndex(state.partitionIndex())
                 .setErrorCode(errorOf(state, leader, reachable).code())
                 .setLeaderId(reachable ? state.leader() : NO_LEADER)
                 .setReplicaNodes(reachableOf(state.replicas()))
                 .setIsrNodes(reachableOf(state.isr()));
         if (version >= 7) {
-            answer.setLeaderEpoch(state.leaderEpoch());
+            response.setLeaderEpoch(state.leaderEpoch());
         }
-        return version >= 5 ? answer.setOfflineReplicas(offline(state)) : answer;
+        return version >= 5 ? response.setOfflineReplicas(offline(state)) : response;
     }
 
     private Errors errorOf(PartitionImage state, BrokerRegistration leader, boolean reachable) {

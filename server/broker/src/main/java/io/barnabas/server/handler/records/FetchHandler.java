@@ -347,12 +347,12 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
         }
 
         private PartitionData partitionResponse(FetchPartition partition, PartitionRead read) {
-            PartitionData answer = emptyResponse(partition);
+            PartitionData response = emptyResponse(partition);
             short version = context.apiVersion();
             Errors refusal = oldVersions.refusal(version, partition, params().isFromFollower());
             Errors error = refusal == Errors.NONE ? read.error() : refusal;
             if (error != Errors.NONE) {
-                return failed(answer, error);
+                return failed(response, error);
             }
             LogReadInfo info = read.info();
             try {
@@ -360,32 +360,32 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
                     Records records =
                             oldVersions.convert(version, partition, info.data().records());
                     partition.onSent(records.sizeInBytes());
-                    answer.setRecords(records);
+                    response.setRecords(records);
                 }
             } catch (ApiException e) {
-                return failed(answer, e.error());
+                return failed(response, e.error());
             }
-            answer.setHighWatermark(info.highWatermark())
+            response.setHighWatermark(info.highWatermark())
                     .setLastStableOffset(info.lastStableOffset())
                     .setLogStartOffset(info.logStartOffset())
                     .setAbortedTransactions(abortedTransactions(info));
             if (read.isElsewhere()) {
-                answer.setPreferredReadReplica(read.preferredReadReplica());
+                response.setPreferredReadReplica(read.preferredReadReplica());
             }
             if (info.divergingEpoch() != null) {
-                answer.setDivergingEpoch(new EpochEndOffset()
+                response.setDivergingEpoch(new EpochEndOffset()
                         .setEpoch(info.divergingEpoch().epoch())
                         .setEndOffset(info.divergingEpoch().endOffset()));
             }
-            return answer;
+            return response;
         }
 
         private static PartitionData emptyResponse(FetchPartition partition) {
             return new PartitionData().setPartitionIndex(partition.partition()).setRecords(NO_RECORDS);
         }
 
-        private static PartitionData failed(PartitionData answer, Errors error) {
-            return answer.setErrorCode(error.code()).setHighWatermark(-1);
+        private static PartitionData failed(PartitionData response, Errors error) {
+            return response.setErrorCode(error.code()).setHighWatermark(-1);
         }
 
         /** Returns the aborted transactions of a read; null unless the fetcher reads only what is committed. */

@@ -167,14 +167,14 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
             if (asked.timestamp() < oldestSpecialTimestamp(version)) {
                 throw new ApiException(Errors.UNSUPPORTED_VERSION);
             }
-            ListOffsetsPartitionResponse answer =
+            ListOffsetsPartitionResponse response =
                     new ListOffsetsPartitionResponse().setPartitionIndex(asked.partitionIndex());
             if (version == 0) {
-                return answer.setOldStyleOffsets(boundaries(request, topic, asked));
+                return response.setOldStyleOffsets(boundaries(request, topic, asked));
             }
             TimestampAndOffset found = find(request, topic, asked);
-            answer.setTimestamp(found.timestamp()).setOffset(found.offset());
-            return version >= 4 ? answer.setLeaderEpoch(found.leaderEpoch()) : answer;
+            response.setTimestamp(found.timestamp()).setOffset(found.offset());
+            return version >= 4 ? response.setLeaderEpoch(found.leaderEpoch()) : response;
         } catch (ApiException e) {
             LOG.debug("ListOffsets of {}-{}: {}", topic, asked.partitionIndex(), e.getMessage());
             // Clients before version 5 do not know the newer error, which means the same to them.

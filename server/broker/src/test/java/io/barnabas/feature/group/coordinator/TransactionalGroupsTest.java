@@ -204,13 +204,13 @@ class TransactionalGroupsTest {
                 .setRebalanceTimeoutMs(10_000)
                 .setProtocolType("consumer");
         request.protocols().add(new JoinGroupRequestProtocol().setName("range").setMetadata(new byte[0]));
-        List<JoinGroupResponseData> answers = new ArrayList<>();
+        List<JoinGroupResponseData> responses = new ArrayList<>();
         GroupRequest from = new GroupRequest(partition.nowMs, (short) 9, "c", "/127.0.0.1");
-        Consumer<JoinGroupResponseData> reply = answers::add;
+        Consumer<JoinGroupResponseData> reply = responses::add;
         run(shard -> shard.joinGroup(from, request, reply));
         partition.ringTimers();
-        assertEquals(1, answers.get(0).generationId());
-        return answers.get(0).memberId();
+        assertEquals(1, responses.get(0).generationId());
+        return responses.get(0).memberId();
     }
 
     @Test

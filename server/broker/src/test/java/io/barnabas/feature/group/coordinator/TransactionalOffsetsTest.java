@@ -197,11 +197,11 @@ class TransactionalOffsetsTest {
                     .map(topic -> new OffsetFetchRequestTopics().setName(topic).setPartitionIndexes(List.of(0, 1)))
                     .toList();
             request.setTopics(topics);
-            List<OffsetFetchResponseGroup> answers = new ArrayList<>();
-            shard.fetchOffsets(partition.from(), request, requireStable, answers::add)
+            List<OffsetFetchResponseGroup> responses = new ArrayList<>();
+            shard.fetchOffsets(partition.from(), request, requireStable, responses::add)
                     .onCommitted()
                     .run();
-            answers.get(0).topics().forEach(topic -> topic.partitions().forEach(answer -> {
+            responses.get(0).topics().forEach(topic -> topic.partitions().forEach(answer -> {
                 String key = group + " " + topic.name() + "-" + answer.partitionIndex();
                 if (answer.errorCode() != 0) {
                     offsets.put(key, (long) -answer.errorCode());
@@ -263,9 +263,9 @@ class TransactionalOffsetsTest {
         // When
         partition.appendMarker(1, true);
         List<Map<String, Long>> told = new ArrayList<>();
-        tell(told);
+        record(told);
         partition.advanceWatermark(3);
-        tell(told);
+        record(told);
 
         // Then
         long unstable = -Errors.UNSTABLE_OFFSET_COMMIT.code();
@@ -275,7 +275,7 @@ class TransactionalOffsetsTest {
     }
 
     /** Fetches the offsets without and with the requirement that they are stable. */
-    private void tell(List<Map<String, Long>> told) {
+    private void record(List<Map<String, Long>> told) {
         partition.run(
                 shard -> {
                     told.add(fetched(shard, false));

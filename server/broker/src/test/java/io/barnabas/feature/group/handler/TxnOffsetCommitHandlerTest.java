@@ -91,14 +91,14 @@ class TxnOffsetCommitHandlerTest {
     /** Leads {@code __consumer_offsets}, and waits until it is loaded. */
     private void leadOffsets() {
         broker.cluster.create(OFFSETS.topic(), 1);
-        OffsetFetchRequestData question =
+        OffsetFetchRequestData request =
                 new OffsetFetchRequestData().setGroupId("g").setTopics(null);
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        OffsetFetchResponseData answer;
+        OffsetFetchResponseData response;
         do {
             assertTrue(System.nanoTime() < deadlineNs, "not loaded in time");
-            answer = ask(ApiKeys.OFFSET_FETCH, 7, question);
-        } while (answer.errorCode() == Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
+            response = send(ApiKeys.OFFSET_FETCH, 7, request);
+        } while (response.errorCode() == Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
     }
 
     /** The errors of both partitions, of which only the first exists. */
@@ -112,7 +112,7 @@ class TxnOffsetCommitHandlerTest {
                 .toList();
     }
 
-    private <T extends ApiMessage> T ask(ApiKeys api, int version, ApiMessage request) {
+    private <T extends ApiMessage> T send(ApiKeys api, int version, ApiMessage request) {
         return new FakeContext(api, version)
                 .handledBy(broker.handlers.forId(api.id), request)
                 .awaited()
@@ -120,7 +120,7 @@ class TxnOffsetCommitHandlerTest {
     }
 
     private String fetched(boolean requireStable) {
-        OffsetFetchResponseData response = ask(
+        OffsetFetchResponseData response = send(
                 ApiKeys.OFFSET_FETCH,
                 7,
                 new OffsetFetchRequestData()
@@ -134,7 +134,7 @@ class TxnOffsetCommitHandlerTest {
     }
 
     private void end(boolean committed) {
-        WriteTxnMarkersResponseData response = ask(
+        WriteTxnMarkersResponseData response = send(
                 ApiKeys.WRITE_TXN_MARKERS,
                 1,
                 new WriteTxnMarkersRequestData()

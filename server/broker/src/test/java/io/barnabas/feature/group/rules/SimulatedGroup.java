@@ -28,23 +28,23 @@ final class SimulatedGroup {
     static final int PARTITIONS = 7;
 
     /** One event of the shard that takes a reply. */
-    interface Question<T> {
-        CoordinatorResult ask(GroupCoordinatorShard shard, Consumer<T> reply);
+    interface ShardRequest<T> {
+        CoordinatorResult runOn(GroupCoordinatorShard shard, Consumer<T> reply);
     }
 
     /** A request, and how often it was answered. */
-    private static final class Asked {
+    private static final class Requested {
         final String what;
-        int answers;
+        int responses;
 
-        Asked(String what) {
+        Requested(String what) {
             this.what = what;
         }
     }
 
     final ShardRunner runner =
             new ShardRunner(new GroupConfig(1, 6_000, 60_000, 3_000, 100, Long.MAX_VALUE / 2, 4_096));
-    private final List<Asked> open = new ArrayList<>();
+    private final List<Requested> open = new ArrayList<>();
     /** The member that was assigned each partition, by generation and partition. */
     private final Map<Integer, Map<Integer, String>> owners = new HashMap<>();
     /** The offsets that a fetch may return, by partition: the newest acknowledged one and those sent since. */
@@ -55,12 +55,12 @@ final class SimulatedGroup {
     private int recordsChecked;
     private int newestWritten;
 
-    <T> void ask(String what, Question<T> question, Consumer<T> heard) {
-        Asked asked = new Asked(what);
+    <T> void send(String what, ShardRequest<T> request, Consumer<T> heard) {
+        Requested asked = new Requested(what);
         open.add(asked);
-        runner.run(shard -> question.ask(shard, response -> {
-            asked.answers++;
-            assertEquals(1, asked.answers, "answers to the " + what);
+        runner.run(shard -> request.runOn(shard, response -> {
+            asked.responses++;
+            assertEquals(1, asked.responses, "answers to the " + what);
             open.remove(asked);
             heard.accept(response);
         }));
@@ -131,7 +131,7 @@ final class SimulatedGroup {
     }
 
     private void checkOffsets() {
-        ask(
+        send(
                 "fetch",
                 (shard, reply) -> shard.fetchOffsets(
                         new GroupRequest(runner.timer.nowMs, (short) 9, "", ""),
@@ -156,7 +156,7 @@ final class SimulatedGroup {
 
     DescribedGroup describe() {
         DescribedGroup[] described = new DescribedGroup[1];
-        ask(
+        send(
                 "describe",
                 (shard, reply) ->
                         shard.describeGroup(new GroupRequest(runner.timer.nowMs, (short) 5, "", ""), ID, reply),

@@ -109,7 +109,7 @@ final class SimulatedMember {
                 .add(new JoinGroupRequestProtocol()
                         .setName("range")
                         .setMetadata(Words.metadata(random.nextInt(8) == 0 ? TOPIC + "+t2" : TOPIC)));
-        group.ask(
+        group.send(
                 "join of " + name,
                 (shard, reply) -> shard.joinGroup(from(JOIN_VERSION), request, reply),
                 (JoinGroupResponseData response) -> {
@@ -170,7 +170,7 @@ final class SimulatedMember {
         }
         String askedAs = instanceId == null ? memberId : instanceId;
         int askedGeneration = generation;
-        group.ask(
+        group.send(
                 "sync of " + name,
                 (shard, reply) -> shard.syncGroup(from(5), request, reply),
                 (SyncGroupResponseData response) -> {
@@ -210,7 +210,7 @@ final class SimulatedMember {
                 .setMemberId(memberId)
                 .setGroupInstanceId(instanceId)
                 .setGenerationId(generation);
-        group.ask(
+        group.send(
                 "heartbeat of " + name,
                 (shard, reply) -> shard.heartbeat(from(4), request, reply),
                 (HeartbeatResponseData response) -> {
@@ -240,7 +240,7 @@ final class SimulatedMember {
                 .setGenerationIdOrMemberEpoch(generation);
         request.topics().add(topic);
         group.onCommitSent(partition, offset);
-        group.ask(
+        group.send(
                 "commit of " + name,
                 (shard, reply) -> shard.commitOffsets(from(9), request, reply),
                 (OffsetCommitResponseData response) -> {
@@ -255,7 +255,7 @@ final class SimulatedMember {
         LeaveGroupRequestData request = new LeaveGroupRequestData().setGroupId(SimulatedGroup.ID);
         request.members().add(new MemberIdentity().setMemberId(memberId).setGroupInstanceId(instanceId));
         die();
-        group.ask(
+        group.send(
                 "leave of " + name,
                 (shard, reply) -> shard.leaveGroup(from(5), request, reply),
                 (LeaveGroupResponseData response) -> {});

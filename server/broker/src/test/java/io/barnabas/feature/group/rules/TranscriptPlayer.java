@@ -108,7 +108,7 @@ final class TranscriptPlayer {
     }
 
     /** Takes an answer, under the request's label. */
-    private <T> Consumer<T> answer(Words words, Function<T, String> shown) {
+    private <T> Consumer<T> responseTo(Words words, Function<T, String> shown) {
         String label = words.text("as", words.name());
         return response -> outcome.add(label + " <- " + shown.apply(response));
     }
@@ -116,9 +116,9 @@ final class TranscriptPlayer {
     private void membership(Words words) {
         switch (words.name()) {
             case "JoinGroup" ->
-                runner.run(shard -> shard.joinGroup(from(words), join(words), answer(words, Shown::join)));
+                runner.run(shard -> shard.joinGroup(from(words), join(words), responseTo(words, Shown::join)));
             case "SyncGroup" ->
-                runner.run(shard -> shard.syncGroup(from(words), sync(words), answer(words, Shown::sync)));
+                runner.run(shard -> shard.syncGroup(from(words), sync(words), responseTo(words, Shown::sync)));
             case "Heartbeat" ->
                 runner.run(shard -> shard.heartbeat(
                         from(words),
@@ -127,10 +127,10 @@ final class TranscriptPlayer {
                                 .setMemberId(words.memberId())
                                 .setGroupInstanceId(words.text("instance", null))
                                 .setGenerationId((int) words.number("generation", -1)),
-                        answer(words, response -> Errors.forCode(response.errorCode())
+                        responseTo(words, response -> Errors.forCode(response.errorCode())
                                 .toString())));
             case "LeaveGroup" ->
-                runner.run(shard -> shard.leaveGroup(from(words), leave(words), answer(words, Shown::leave)));
+                runner.run(shard -> shard.leaveGroup(from(words), leave(words), responseTo(words, Shown::leave)));
             default -> offsets(words);
         }
     }
@@ -187,11 +187,12 @@ final class TranscriptPlayer {
     private void offsets(Words words) {
         switch (words.name()) {
             case "OffsetCommit" ->
-                runner.run(shard -> shard.commitOffsets(from(words), commit(words), answer(words, Shown::commit)));
+                runner.run(shard -> shard.commitOffsets(from(words), commit(words), responseTo(words, Shown::commit)));
             case "OffsetFetch" ->
-                runner.run(shard -> shard.fetchOffsets(from(words), fetch(words), false, answer(words, Shown::fetch)));
+                runner.run(
+                        shard -> shard.fetchOffsets(from(words), fetch(words), false, responseTo(words, Shown::fetch)));
             case "OffsetDelete" ->
-                runner.run(shard -> shard.deleteOffsets(from(words), delete(words), answer(words, Shown::delete)));
+                runner.run(shard -> shard.deleteOffsets(from(words), delete(words), responseTo(words, Shown::delete)));
             case "TopicDeleted" -> runner.run(shard -> shard.onTopicDeleted(words.text("topic"), runner.timer.nowMs));
             case "ExpireOffsets" -> runner.run(shard -> shard.expireOffsets(runner.timer.nowMs));
             default -> administration(words);
@@ -255,18 +256,18 @@ final class TranscriptPlayer {
                         new ListGroupsRequestData()
                                 .setStatesFilter(Arrays.asList(words.list("states")))
                                 .setTypesFilter(Arrays.asList(words.list("types"))),
-                        answer(words, groups -> groups.stream()
+                        responseTo(words, groups -> groups.stream()
                                 .map(group -> group.groupId() + ":" + group.protocolType() + ":" + group.groupState()
                                         + ":" + group.groupType())
                                 .sorted()
                                 .toList()
                                 .toString())));
             case "DescribeGroup" ->
-                runner.run(
-                        shard -> shard.describeGroup(from(words), words.text("group"), answer(words, Shown::describe)));
+                runner.run(shard ->
+                        shard.describeGroup(from(words), words.text("group"), responseTo(words, Shown::describe)));
             case "DeleteGroup" ->
                 runner.run(shard -> shard.deleteGroup(
-                        from(words), words.text("group"), answer(words, result -> Errors.forCode(result.errorCode())
+                        from(words), words.text("group"), responseTo(words, result -> Errors.forCode(result.errorCode())
                                 .toString())));
             default -> throw new IllegalArgumentException("No such event: " + words.name());
         }

@@ -113,7 +113,7 @@ class CoordinatorVerifierTest {
         metadataCache.update(request);
     }
 
-    private void ask(String transactionalId, long producerId, int epoch, TopicPartition... partitions) {
+    private void sendRequest(String transactionalId, long producerId, int epoch, TopicPartition... partitions) {
         verifier.verify(
                 transactionalId,
                 producerId,
@@ -123,7 +123,7 @@ class CoordinatorVerifierTest {
                         (tp, error) -> outcomes.add(transactionalId + " " + epoch + " " + tp + " " + error)));
     }
 
-    private static AddPartitionsToTxnResponseData answer(
+    private static AddPartitionsToTxnResponseData responseTo(
             AddPartitionsToTxnRequestData request, BiFunction<String, TopicPartition, Errors> decide) {
         AddPartitionsToTxnResponseData response = new AddPartitionsToTxnResponseData();
         for (AddPartitionsToTxnTransaction transaction : request.transactions()) {
@@ -146,7 +146,7 @@ class CoordinatorVerifierTest {
     }
 
     private static void yes(Sent sent) {
-        sent.handler().onResponse(answer(sent.request(), (id, tp) -> Errors.NONE), () -> {});
+        sent.handler().onResponse(responseTo(sent.request(), (id, tp) -> Errors.NONE), () -> {});
     }
 
     @Test
@@ -155,9 +155,9 @@ class CoordinatorVerifierTest {
         coordinator(7);
 
         // When
-        ask("a", 1, 0, ORDERS_0);
-        ask("a", 1, 0, ORDERS_1);
-        ask("b", 2, 0, BILLS_0);
+        sendRequest("a", 1, 0, ORDERS_0);
+        sendRequest("a", 1, 0, ORDERS_1);
+        sendRequest("b", 2, 0, BILLS_0);
         loop.run();
 
         // Then
@@ -177,13 +177,13 @@ class CoordinatorVerifierTest {
     void shouldGatherWhatComesWhileAnAnswerIsAwaited() {
         // Given
         coordinator(7);
-        ask("a", 1, 0, ORDERS_0);
+        sendRequest("a", 1, 0, ORDERS_0);
         loop.run();
         Link link = links.get(0);
 
         // When
-        ask("b", 2, 0, BILLS_0);
-        ask("a", 1, 0, ORDERS_1);
+        sendRequest("b", 2, 0, BILLS_0);
+        sendRequest("a", 1, 0, ORDERS_1);
         loop.run();
         int before = link.sent.size();
         yes(link.sent.get(0));
@@ -202,12 +202,12 @@ class CoordinatorVerifierTest {
         coordinator(7);
 
         // When
-        ask("a", 1, 0, ORDERS_0);
-        ask("a", 1, 1, ORDERS_0);
+        sendRequest("a", 1, 0, ORDERS_0);
+        sendRequest("a", 1, 1, ORDERS_0);
         loop.run();
         Link link = links.get(0);
         Sent first = link.sent.get(0);
-        first.handler().onResponse(answer(first.request(), (id, tp) -> Errors.PRODUCER_FENCED), () -> {});
+        first.handler().onResponse(responseTo(first.request(), (id, tp) -> Errors.PRODUCER_FENCED), () -> {});
 
         // Then
         assertEquals(1, first.request().transactions().size());
@@ -219,12 +219,12 @@ class CoordinatorVerifierTest {
     void shouldTellEachPartitionItsOwnOutcome() {
         // Given
         coordinator(7);
-        ask("a", 1, 0, ORDERS_0, ORDERS_1);
+        sendRequest("a", 1, 0, ORDERS_0, ORDERS_1);
         loop.run();
         Sent sent = links.get(0).sent.get(0);
 
         // When: the coordinator leaves one out
-        AddPartitionsToTxnResponseData response = answer(sent.request(), (id, tp) -> Errors.TRANSACTION_ABORTABLE);
+        AddPartitionsToTxnResponseData response = responseTo(sent.request(), (id, tp) -> Errors.TRANSACTION_ABORTABLE);
         response.resultsByTransaction()
                 .get(0)
                 .topicResults()
@@ -246,17 +246,17 @@ class CoordinatorVerifierTest {
     @Test
     void shouldAnswerWithAnErrorThatPassesWhenNobodyCanBeAsked() {
         // When: no topic, then no broker, then a broken connection, then the end
-        ask("a", 1, 0, ORDERS_0);
+        sendRequest("a", 1, 0, ORDERS_0);
         coordinator(7);
         endPoints.clear();
-        ask("b", 1, 0, ORDERS_0);
+        sendRequest("b", 1, 0, ORDERS_0);
         coordinator(7);
-        ask("c", 1, 0, ORDERS_0);
+        sendRequest("c", 1, 0, ORDERS_0);
         loop.run();
         links.get(0).sent.get(0).handler().onFailure(new LinkException(LinkException.Cause.DISCONNECTED, "it is gone"));
-        ask("d", 1, 0, ORDERS_0);
+        sendRequest("d", 1, 0, ORDERS_0);
         verifier.close();
-        ask("e", 1, 0, ORDERS_0);
+        sendRequest("e", 1, 0, ORDERS_0);
 
         // Then
         assertEquals(
@@ -273,12 +273,12 @@ class CoordinatorVerifierTest {
     void shouldFollowACoordinatorThatMoved() {
         // Given
         coordinator(7);
-        ask("a", 1, 0, ORDERS_0);
+        sendRequest("a", 1, 0, ORDERS_0);
         loop.run();
 
         // When: the broker is back elsewhere
         endPoints.put(7, new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "elsewhere", 9092));
-        ask("b", 1, 0, ORDERS_0);
+        sendRequest("b", 1, 0, ORDERS_0);
         loop.run();
 
         // Then
@@ -293,7 +293,7 @@ class CoordinatorVerifierTest {
 
         // When
         verifier = verifier("3.6");
-        ask("a", 1, 0, ORDERS_0);
+        sendRequest("a", 1, 0, ORDERS_0);
         loop.run();
 
         // Then
@@ -308,14 +308,14 @@ class CoordinatorVerifierTest {
         verifier = verifier("3.4");
 
         // When
-        ask("a", 1, 0, ORDERS_0);
+        sendRequest("a", 1, 0, ORDERS_0);
         loop.run();
-        answerVersions(0, 3);
+        respondToVersions(0, 3);
         List<String> whileItCannot = List.copyOf(outcomes);
-        ask("b", 1, 0, ORDERS_0);
+        sendRequest("b", 1, 0, ORDERS_0);
         loop.run();
-        answerVersions(1, 5);
-        ask("c", 1, 0, ORDERS_0);
+        respondToVersions(1, 5);
+        sendRequest("c", 1, 0, ORDERS_0);
 
         // Then
         assertEquals(List.of("a 0 orders-0 NONE"), whileItCannot);
@@ -324,7 +324,7 @@ class CoordinatorVerifierTest {
         assertEquals(1, links.get(0).sent.get(2).request().transactions().size());
     }
 
-    private void answerVersions(int request, int newestAddPartitionsToTxn) {
+    private void respondToVersions(int request, int newestAddPartitionsToTxn) {
         ApiVersionsResponseData versions = new ApiVersionsResponseData();
         versions.apiKeys()
                 .add(new ApiVersion()
@@ -337,7 +337,7 @@ class CoordinatorVerifierTest {
     void shouldTellNobodyWhatBrokersMayNotDo() {
         // Given
         coordinator(7);
-        ask("a", 1, 0, ORDERS_0);
+        sendRequest("a", 1, 0, ORDERS_0);
         loop.run();
 
         // When

@@ -117,7 +117,7 @@ class TransactionMarkerSenderTest {
         return text.toString();
     }
 
-    private void answer(int broker, Function<TopicPartition, Errors> errors) {
+    private void respond(int broker, Function<TopicPartition, Errors> errors) {
         FakeLinks.Sent sent = link(broker).sent.remove();
         List<WritableTxnMarkerResult> results = new ArrayList<>();
         for (WritableTxnMarker each : ((WriteTxnMarkersRequestData) sent.request()).markers()) {
@@ -133,7 +133,7 @@ class TransactionMarkerSenderTest {
                     .setProducerId(each.producerId())
                     .setTopics(List.of(topic)));
         }
-        sent.answer(new WriteTxnMarkersResponseData().setMarkers(results));
+        sent.respond(new WriteTxnMarkersResponseData().setMarkers(results));
         executor.run();
     }
 
@@ -155,7 +155,7 @@ class TransactionMarkerSenderTest {
         assertEquals(3, sent.producerEpoch());
         assertTrue(sent.transactionResult());
         assertEquals(1, first.version());
-        answer(1, partition -> Errors.NONE);
+        respond(1, partition -> Errors.NONE);
         assertEquals("11[0] 12[2] |", sentTo(1));
         assertEquals(List.of("id10[t-0, t-2]"), written);
     }
@@ -166,17 +166,17 @@ class TransactionMarkerSenderTest {
         cluster(List.of(1, 2), 1, 1);
         send(10, 0, 1);
         // When
-        answer(1, partition -> partition.partition() == 0 ? Errors.NONE : Errors.NOT_LEADER_OR_FOLLOWER);
+        respond(1, partition -> partition.partition() == 0 ? Errors.NONE : Errors.NOT_LEADER_OR_FOLLOWER);
         assertEquals(List.of("id10[t-0]"), written);
         assertEquals("", sentTo(1));
         cluster(List.of(1, 2), 1, 2);
         // Then
         assertEquals("10[1] |", sentTo(2));
-        answer(2, partition -> Errors.NOT_ENOUGH_REPLICAS);
+        respond(2, partition -> Errors.NOT_ENOUGH_REPLICAS);
         assertEquals("", sentTo(2));
         executor.advance(100);
         assertEquals("10[1] |", sentTo(2));
-        answer(2, partition -> Errors.NONE);
+        respond(2, partition -> Errors.NONE);
         assertEquals(List.of("id10[t-0]", "id10[t-1]"), written);
     }
 
@@ -207,7 +207,7 @@ class TransactionMarkerSenderTest {
         assertEquals("11[1] |", sentTo(1));
         gone.sent.remove().fail(LinkException.Cause.CLOSED);
         executor.run();
-        answer(1, partition -> Errors.NONE);
+        respond(1, partition -> Errors.NONE);
         executor.advance(100);
         assertEquals("10[0] |", sentTo(1));
     }
@@ -231,7 +231,7 @@ class TransactionMarkerSenderTest {
         cluster(List.of(1), 1, 1);
         send(10, 0, 1);
         // When
-        answer(1, partition -> Errors.UNKNOWN_TOPIC_OR_PARTITION);
+        respond(1, partition -> Errors.UNKNOWN_TOPIC_OR_PARTITION);
         cluster(List.of(1), 1, DELETED);
         // Then
         assertEquals(List.of("id10[t-1]"), written);
@@ -245,7 +245,7 @@ class TransactionMarkerSenderTest {
             cluster(List.of(1), 1, 1, 1);
             send(10, 0, 1, 2);
             // When
-            answer(1, partition -> switch (partition.partition()) {
+            respond(1, partition -> switch (partition.partition()) {
                 case 0 -> fenced;
                 case 1 -> Errors.NOT_ENOUGH_REPLICAS;
                 default -> Errors.UNSUPPORTED_FOR_MESSAGE_FORMAT;
@@ -265,7 +265,7 @@ class TransactionMarkerSenderTest {
         send(11, 0);
         // When
         markers.close();
-        answer(1, partition -> Errors.NONE);
+        respond(1, partition -> Errors.NONE);
         // Then
         assertEquals("", sentTo(1));
         assertEquals(List.of(), written);
@@ -286,12 +286,12 @@ class TransactionMarkerSenderTest {
                 .send(marker(10), List.of(new TopicPartition("t", 2)));
         executor.run();
         // When
-        answer(1, partition -> Errors.NONE);
+        respond(1, partition -> Errors.NONE);
         assertEquals("10[0, 1] |", sentTo(1));
-        answer(1, partition -> Errors.NONE);
+        respond(1, partition -> Errors.NONE);
         // Then
         assertEquals("10[2] |", sentTo(1));
-        answer(1, partition -> Errors.NONE);
+        respond(1, partition -> Errors.NONE);
         assertEquals(List.of("id9[t-0]", "id10[t-0, t-1]", "other [t-2]"), written);
     }
 

@@ -44,7 +44,7 @@ class TransactionHandlersTest {
         broker.close();
     }
 
-    private <T extends ApiMessage> T ask(ApiKeys api, int version, ApiMessage request) {
+    private <T extends ApiMessage> T send(ApiKeys api, int version, ApiMessage request) {
         return new FakeContext(api, version)
                 .handledBy(broker.handlers.forId(api.id), request)
                 .awaited()
@@ -57,7 +57,7 @@ class TransactionHandlersTest {
         broker.cluster.create("orders", 2);
 
         // When
-        WriteTxnMarkersResponseData response = ask(
+        WriteTxnMarkersResponseData response = send(
                 ApiKeys.WRITE_TXN_MARKERS,
                 1,
                 new WriteTxnMarkersRequestData()
@@ -80,7 +80,7 @@ class TransactionHandlersTest {
     void shouldRefuseMarkersOfFormerCoordinatorsAndProducers() {
         // Given
         broker.cluster.create("orders", 1);
-        ask(ApiKeys.WRITE_TXN_MARKERS, 0, new WriteTxnMarkersRequestData().setMarkers(List.of(marker(7, 3, 5, 0))));
+        send(ApiKeys.WRITE_TXN_MARKERS, 0, new WriteTxnMarkersRequestData().setMarkers(List.of(marker(7, 3, 5, 0))));
 
         // When / Then
         assertEquals(Errors.TRANSACTION_COORDINATOR_FENCED, onlyError(marker(7, 3, 4, 0)));
@@ -90,7 +90,7 @@ class TransactionHandlersTest {
 
     private Errors onlyError(WritableTxnMarker marker) {
         WriteTxnMarkersResponseData response =
-                ask(ApiKeys.WRITE_TXN_MARKERS, 1, new WriteTxnMarkersRequestData().setMarkers(List.of(marker)));
+                send(ApiKeys.WRITE_TXN_MARKERS, 1, new WriteTxnMarkersRequestData().setMarkers(List.of(marker)));
         return Errors.forCode(
                 response.markers().get(0).topics().get(0).partitions().get(0).errorCode());
     }
@@ -99,13 +99,13 @@ class TransactionHandlersTest {
     void shouldDescribeTheProducersOfAPartition() {
         // Given
         broker.cluster.create("orders", 1);
-        ask(
+        send(
                 ApiKeys.WRITE_TXN_MARKERS,
                 1,
                 new WriteTxnMarkersRequestData().setMarkers(List.of(marker(9, 1, 5, 0), marker(7, 3, 6, 0))));
 
         // When
-        DescribeProducersResponseData response = ask(
+        DescribeProducersResponseData response = send(
                 ApiKeys.DESCRIBE_PRODUCERS,
                 0,
                 new DescribeProducersRequestData()
@@ -143,14 +143,14 @@ class TransactionHandlersTest {
         ProduceRequestData produce =
                 new ProduceRequestData().setAcks((short) -1).setTimeoutMs(1000).setTransactionalId("t");
         produce.topicData().add(data);
-        ask(ApiKeys.PRODUCE, 11, produce);
+        send(ApiKeys.PRODUCE, 11, produce);
         FakeContext reader = new FakeContext(ApiKeys.FETCH, 13)
                 .handledBy(broker.handlers.forId(ApiKeys.FETCH.id), readCommitted(id));
         assertNull(reader.response);
 
         // When
         WritableTxnMarker abort = marker(7, 3, 5, 0).setTransactionResult(false);
-        ask(ApiKeys.WRITE_TXN_MARKERS, 1, new WriteTxnMarkersRequestData().setMarkers(List.of(abort)));
+        send(ApiKeys.WRITE_TXN_MARKERS, 1, new WriteTxnMarkersRequestData().setMarkers(List.of(abort)));
 
         // Then
         FetchResponseData response = reader.awaited().response();

@@ -11,7 +11,7 @@ final class ModelPartition {
         /** Whether it was committed in the partitions where it has ended; null while it is open in all. */
         Boolean committed;
         /** What its producer was told; null for nothing. */
-        Boolean told;
+        Boolean notified;
 
         Transaction(String name) {
             this.name = name;
@@ -51,7 +51,7 @@ final class ModelPartition {
         if (ended.committed != null && ended.committed != marker.commit()) {
             throw new AssertionError(ended.name + " is committed in one partition and aborted in another");
         }
-        if (ended.told != null && ended.told != marker.commit()) {
+        if (ended.notified != null && ended.notified != marker.commit()) {
             throw new AssertionError(ended.name + " ended otherwise than its producer was told: " + marker);
         }
         ended.committed = marker.commit();

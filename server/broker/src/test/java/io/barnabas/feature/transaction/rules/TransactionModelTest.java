@@ -31,7 +31,7 @@ class TransactionModelTest {
     private static final class Session {
         final String id;
         AtomicReference<String> request;
-        String asked = "init";
+        String requested = "init";
         ProducerIdAndEpoch producer;
         final Set<TopicPartition> added = new HashSet<>();
         TopicPartition adding;
@@ -72,7 +72,7 @@ class TransactionModelTest {
                     case 7, 8 -> deliver(random.nextBoolean());
                     default -> act();
                 }
-                sessions.forEach(this::onAnswer);
+                sessions.forEach(this::onResponse);
                 collect();
             }
             calm();
@@ -134,8 +134,8 @@ class TransactionModelTest {
                 return;
             }
             Session session = idle.get(random.nextInt(idle.size()));
-            if (session.asked.startsWith("end")) {
-                end(session, session.asked.equals("end commit"));
+            if (session.requested.startsWith("end")) {
+                end(session, session.requested.equals("end commit"));
             } else if (session.transaction != null && random.nextInt(3) == 0) {
                 end(session, random.nextInt(3) > 0);
             } else if (!session.added.isEmpty() && random.nextBoolean()) {
@@ -150,7 +150,7 @@ class TransactionModelTest {
                 session.transaction = new ModelPartition.Transaction(
                         session.id + " " + session.producer + " #" + ++session.transactions);
             }
-            session.asked = "add";
+            session.requested = "add";
             session.adding = new TopicPartition("t", random.nextInt(PARTITIONS));
             session.request = world.addLater(session.id, session.producer, session.adding.toString());
         }
@@ -165,11 +165,11 @@ class TransactionModelTest {
         }
 
         private void end(Session session, boolean commit) {
-            session.asked = commit ? "end commit" : "end abort";
+            session.requested = commit ? "end commit" : "end abort";
             session.request = world.endLater(session.id, session.producer, commit);
         }
 
-        private void onAnswer(Session session) {
+        private void onResponse(Session session) {
             if (session.request == null || session.request.get().equals(TransactionWorld.WAITING)) {
                 return;
             }
@@ -194,22 +194,22 @@ class TransactionModelTest {
             assertTrue(given.add(answer), answer + " is given out twice");
             String[] halves = answer.split("/");
             session.producer = producer(Long.parseLong(halves[0]), Integer.parseInt(halves[1]));
-            session.asked = "add";
+            session.requested = "add";
         }
 
         private void onSuccess(Session session) {
-            if (session.asked.equals("add")) {
+            if (session.requested.equals("add")) {
                 session.added.add(session.adding);
                 return;
             }
-            boolean commit = session.asked.equals("end commit");
+            boolean commit = session.requested.equals("end commit");
             if (session.transaction.committed != null) {
                 assertEquals(session.transaction.committed, commit, session.transaction.name);
             }
-            session.transaction.told = commit;
+            session.transaction.notified = commit;
             session.transaction = null;
             session.added.clear();
-            session.asked = "add";
+            session.requested = "add";
         }
 
         /** No more faults: every transaction comes to its end. */

@@ -163,7 +163,8 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
     }
 
     /** Runs an event of the shard. The returned reference gets the answer, now or later. */
-    private AtomicReference<String> ask(BiFunction<TransactionShard, Consumer<String>, CoordinatorResult> event) {
+    private AtomicReference<String> sendRequest(
+            BiFunction<TransactionShard, Consumer<String>, CoordinatorResult> event) {
         AtomicReference<String> answer = new AtomicReference<>(WAITING);
         Consumer<String> reply = said -> {
             if (!answer.compareAndSet(WAITING, said)) {
@@ -175,7 +176,7 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
     }
 
     AtomicReference<String> init(String id, ProducerIdAndEpoch expected, int timeoutMs) {
-        return ask((each, reply) -> each.initProducerId(
+        return sendRequest((each, reply) -> each.initProducerId(
                 new InitProducerIdRequest(nowMs, id, timeoutMs, expected, nextProducerId++), result -> {
                     if (result.needsProducerId()) {
                         throw new IllegalStateException("it has one");
@@ -209,7 +210,7 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
     }
 
     AtomicReference<String> addLater(String id, ProducerIdAndEpoch producer, String... names) {
-        return ask((each, reply) ->
+        return sendRequest((each, reply) ->
                 each.addPartitions(nowMs, id, producer, partitions(names), error -> reply.accept(error.name())));
     }
 
@@ -218,7 +219,7 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
     }
 
     AtomicReference<String> endLater(String id, ProducerIdAndEpoch producer, boolean commit) {
-        return ask(
+        return sendRequest(
                 (each, reply) -> each.endTransaction(nowMs, id, producer, commit, error -> reply.accept(error.name())));
     }
 
@@ -227,7 +228,7 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
     }
 
     String verify(String id, ProducerIdAndEpoch producer, String... names) {
-        return ask((each, reply) -> each.verifyPartitions(
+        return sendRequest((each, reply) -> each.verifyPartitions(
                         id,
                         producer,
                         partitions(names),
@@ -260,7 +261,7 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
 
     /** State and partitions as DescribeTransactions shows them, or the error. */
     String describe(String id) {
-        return ask((each, reply) -> each.describe(
+        return sendRequest((each, reply) -> each.describe(
                         id,
                         state -> reply.accept(
                                 state.errorCode() != 0

@@ -14,7 +14,7 @@ class CoordinatorShardsTest {
     private final OffsetsPartition partition = new OffsetsPartition();
     private final List<String> heard = new ArrayList<>();
 
-    private void ask() {
+    private void send() {
         partition.run(shard -> CoordinatorResult.respond(() -> heard.add("served")), error -> heard.add(error.name()));
     }
 
@@ -31,14 +31,14 @@ class CoordinatorShardsTest {
         // When
         partition.becomeLeader();
         partition.loader.run();
-        ask();
+        send();
         partition.ringTimers();
         partition.loader.run();
-        ask();
+        send();
         partition.log.failReads(null);
         partition.ringTimers();
         partition.loader.run();
-        ask();
+        send();
 
         // Then
         assertEquals(List.of("NOT_COORDINATOR", "NOT_COORDINATOR", "served"), heard);

@@ -185,8 +185,8 @@ class OrdersOverTheWireTest {
                 request.setTopicStates(List.of(
                         new UpdateMetadataTopicState().setTopicName(topic).setPartitionStates(List.of(state))));
             }
-            UpdateMetadataResponseData answer = order(request, version);
-            assertEquals(Errors.NONE.code(), answer.errorCode(), topic);
+            UpdateMetadataResponseData response = order(request, version);
+            assertEquals(Errors.NONE.code(), response.errorCode(), topic);
             assertTrue(broker.metadataCache.image().hasLeader(topic, 0), topic);
             assertNotNull(broker.metadataCache.image().brokers().get(SELF).node("PLAINTEXT"), topic);
         }

@@ -94,20 +94,20 @@ class HiddenSecretsTest {
         var request = new IncrementalAlterConfigsRequestData().setResources(List.of(resource));
         // A request log prints this text.
         assertFalse(request.toString().contains(SECRET), request::toString);
-        return answer(
+        return responseTo(
                 ApiKeys.INCREMENTAL_ALTER_CONFIGS,
                 new IncrementalAlterConfigsHandler(alteration, dynamic::current),
                 request);
     }
 
-    private static <T extends ApiMessage> T answer(ApiKeys api, RequestHandler<?> handler, ApiMessage request) {
+    private static <T extends ApiMessage> T responseTo(ApiKeys api, RequestHandler<?> handler, ApiMessage request) {
         return new FakeContext(api, handler.maxVersion())
                 .handledBy(handler, request)
                 .response();
     }
 
     private List<DescribeConfigsResourceResult> describe() {
-        DescribeConfigsResponseData response = answer(
+        DescribeConfigsResponseData response = responseTo(
                 ApiKeys.DESCRIBE_CONFIGS,
                 new DescribeConfigsHandler(store, null, dynamic::current, 0),
                 new DescribeConfigsRequestData()
@@ -148,7 +148,7 @@ class HiddenSecretsTest {
 
         // When
         AlterConfigsResponseData response =
-                answer(ApiKeys.ALTER_CONFIGS, new AlterConfigsHandler(alteration, dynamic::current), request);
+                responseTo(ApiKeys.ALTER_CONFIGS, new AlterConfigsHandler(alteration, dynamic::current), request);
 
         // Then
         assertFalse(request.toString().contains(SECRET), request::toString);

@@ -36,14 +36,14 @@ class ProduceVerificationTest {
     private static final int PRODUCER = 42;
 
     private TestBroker broker;
-    private final Deque<Consumer<Errors>> questions = new ArrayDeque<>();
+    private final Deque<Consumer<Errors>> requests = new ArrayDeque<>();
     private final AtomicLong freeHeapBytes = new AtomicLong(250_000);
 
     @BeforeEach
     void start(@TempDir Path logDir) throws Exception {
         broker = new TestBroker(logDir, Map.of("auto.create.topics.enable", "false"));
         broker.cluster.create("orders", 1);
-        broker.verifierInUse = (transactionalId, producerId, epoch, partitions, done) -> questions.add(error -> {
+        broker.verifierInUse = (transactionalId, producerId, epoch, partitions, done) -> requests.add(error -> {
             Map<TopicPartition, Errors> outcomes = new HashMap<>();
             partitions.forEach(tp -> outcomes.put(tp, error));
             done.accept(outcomes);
@@ -84,13 +84,13 @@ class ProduceVerificationTest {
         return produce(11, "t", batch(PRODUCER, 0, sequence, true));
     }
 
-    private static ProduceResponseData.PartitionProduceResponse answer(FakeContext context) {
+    private static ProduceResponseData.PartitionProduceResponse responseTo(FakeContext context) {
         ProduceResponseData response = context.awaited().response();
         return response.responses().get(0).partitionResponses().get(0);
     }
 
     private static Errors error(FakeContext context) {
-        return Errors.forCode(answer(context).errorCode());
+        return Errors.forCode(responseTo(context).errorCode());
     }
 
     private void marker(int epoch) {
@@ -117,15 +117,15 @@ class ProduceVerificationTest {
         FakeContext first = produce(0);
         assertNull(first.response);
         assertEquals(0, logEndOffset());
-        questions.remove().accept(Errors.NONE);
+        requests.remove().accept(Errors.NONE);
 
         // Then
-        assertEquals(0, answer(first).baseOffset());
+        assertEquals(0, responseTo(first).baseOffset());
         assertEquals(Errors.NONE, error(produce(2)));
-        assertTrue(questions.isEmpty());
+        assertTrue(requests.isEmpty());
         marker(0);
         assertNull(produce(4).response);
-        assertEquals(1, questions.size());
+        assertEquals(1, requests.size());
     }
 
     @Test
@@ -140,13 +140,13 @@ class ProduceVerificationTest {
         FakeContext second = produceCompressed(PRODUCER, 1);
 
         // Then
-        assertEquals(1, questions.size());
+        assertEquals(1, requests.size());
         FakeContext third = produceCompressed(PRODUCER, 2);
         FakeContext other = produceCompressed(7, 0);
-        assertEquals(1, questions.size());
+        assertEquals(1, requests.size());
         assertEquals(Errors.REQUEST_TIMED_OUT, error(third));
         assertEquals(Errors.REQUEST_TIMED_OUT, error(other));
-        questions.remove().accept(Errors.NONE);
+        requests.remove().accept(Errors.NONE);
         assertEquals(List.of(Errors.NONE, Errors.NONE), List.of(error(first), error(second)));
         assertEquals(250_000, freeHeapBytes.get());
         assertEquals(Errors.NONE, error(produceCompressed(PRODUCER, 2)));
@@ -166,14 +166,14 @@ class ProduceVerificationTest {
         FakeContext second = produce(2);
         FakeContext third = produce(4);
         FakeContext other = produce(11, null, batch(7, 0, 0, false));
-        assertEquals(0, answer(other).baseOffset());
-        assertEquals(1, questions.size());
-        questions.remove().accept(Errors.NONE);
+        assertEquals(0, responseTo(other).baseOffset());
+        assertEquals(1, requests.size());
+        requests.remove().accept(Errors.NONE);
 
         // Then
-        assertEquals(2, answer(first).baseOffset());
-        assertEquals(4, answer(second).baseOffset());
-        assertEquals(6, answer(third).baseOffset());
+        assertEquals(2, responseTo(first).baseOffset());
+        assertEquals(4, responseTo(second).baseOffset());
+        assertEquals(6, responseTo(third).baseOffset());
     }
 
     @Test
@@ -192,16 +192,16 @@ class ProduceVerificationTest {
         }
         assertEquals(Errors.INVALID_PRODUCER_EPOCH, refused(11, Errors.INVALID_PRODUCER_EPOCH));
         FakeContext told = produce(0);
-        questions.remove().accept(Errors.NETWORK_EXCEPTION);
+        requests.remove().accept(Errors.NETWORK_EXCEPTION);
         assertEquals(
                 "Unable to verify the partition has been added to the transaction. Underlying error: NETWORK_EXCEPTION",
-                answer(told).errorMessage());
+                responseTo(told).errorMessage());
         assertEquals(0, logEndOffset());
     }
 
     private Errors refused(int version, Errors outcome) {
         FakeContext context = produce(version, "t", batch(PRODUCER, 0, 0, true));
-        questions.remove().accept(outcome);
+        requests.remove().accept(outcome);
         return error(context);
     }
 
@@ -212,7 +212,7 @@ class ProduceVerificationTest {
         marker(0);
 
         // When
-        questions.remove().accept(Errors.NONE);
+        requests.remove().accept(Errors.NONE);
 
         // Then
         assertEquals(Errors.INVALID_TXN_STATE, error(zombie));
@@ -224,20 +224,20 @@ class ProduceVerificationTest {
         // Given: nothing is known of the producer here
         FakeContext first = produce(10);
         FakeContext second = produce(12);
-        questions.remove().accept(Errors.NETWORK_EXCEPTION);
+        requests.remove().accept(Errors.NETWORK_EXCEPTION);
         assertEquals(Errors.NOT_ENOUGH_REPLICAS, error(first));
         assertEquals(Errors.NOT_ENOUGH_REPLICAS, error(second));
 
         // When: the second comes again before the first
         FakeContext overtaking = produce(12);
-        questions.remove().accept(Errors.NONE);
+        requests.remove().accept(Errors.NONE);
         assertEquals(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, error(overtaking));
         FakeContext again = produce(10);
-        questions.remove().accept(Errors.NONE);
+        requests.remove().accept(Errors.NONE);
 
         // Then
-        assertEquals(0, answer(again).baseOffset());
-        assertEquals(2, answer(produce(12)).baseOffset());
+        assertEquals(0, responseTo(again).baseOffset());
+        assertEquals(2, responseTo(produce(12)).baseOffset());
     }
 
     @Test
@@ -251,7 +251,7 @@ class ProduceVerificationTest {
 
         // Then
         assertEquals(Errors.KAFKA_STORAGE_ERROR, error(waiting));
-        questions.remove().accept(Errors.NONE);
+        requests.remove().accept(Errors.NONE);
     }
 
     @Test
@@ -264,7 +264,7 @@ class ProduceVerificationTest {
                 Errors.INVALID_PRODUCER_ID_MAPPING,
                 error(produce(11, "t", batch(PRODUCER, 0, 0, true), batch(7, 0, 0, true))));
         assertEquals(0, logEndOffset());
-        assertTrue(questions.isEmpty());
+        assertTrue(requests.isEmpty());
         assertEquals(Errors.NONE, error(produce(11, "t", batch(PRODUCER, 0, 0, false))));
         assertFalse(
                 broker.replicaManager.partition("orders", 0).activeProducers().isEmpty());

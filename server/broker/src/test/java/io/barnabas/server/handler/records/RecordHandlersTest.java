@@ -57,7 +57,7 @@ class RecordHandlersTest {
         broker.close();
     }
 
-    private FakeContext ask(ApiKeys api, int version, ApiMessage request) {
+    private FakeContext send(ApiKeys api, int version, ApiMessage request) {
         return new FakeContext(api, version).handledBy(broker.handlers.forId(api.id), request);
     }
 
@@ -69,10 +69,10 @@ class RecordHandlersTest {
         broker.cluster.create("orders", 1);
 
         // When / Then
-        FakeContext fine = ask(ApiKeys.PRODUCE, 9, produce(0, "orders", 0));
+        FakeContext fine = send(ApiKeys.PRODUCE, 9, produce(0, "orders", 0));
         assertTrue(fine.withoutResponse);
         assertTrue(fine.released);
-        assertNotNull(ask(ApiKeys.PRODUCE, 9, produce(0, "orders", 5)).closeReason);
+        assertNotNull(send(ApiKeys.PRODUCE, 9, produce(0, "orders", 5)).closeReason);
     }
 
     @Test
@@ -82,9 +82,9 @@ class RecordHandlersTest {
         broker.cluster.create("__consumer_offsets", 1);
 
         // When / Then
-        assertEquals(Errors.INVALID_REQUIRED_ACKS, produceError(ask(ApiKeys.PRODUCE, 9, produce(2, "orders", 0))));
+        assertEquals(Errors.INVALID_REQUIRED_ACKS, produceError(send(ApiKeys.PRODUCE, 9, produce(2, "orders", 0))));
         ProduceRequestData internal = produce(1, "__consumer_offsets", 0);
-        assertEquals(Errors.INVALID_TOPIC_EXCEPTION, produceError(ask(ApiKeys.PRODUCE, 9, internal)));
+        assertEquals(Errors.INVALID_TOPIC_EXCEPTION, produceError(send(ApiKeys.PRODUCE, 9, internal)));
         FakeContext admin = new FakeContext(ApiKeys.PRODUCE, 9)
                 .clientId("__admin_client")
                 .handledBy(broker.handlers.forId(ApiKeys.PRODUCE.id), produce(1, "__consumer_offsets", 0));
@@ -128,18 +128,18 @@ class RecordHandlersTest {
     void shouldAnswerAnIncrementalFetchWithNewsOnly() {
         // Given
         Uuid id = broker.cluster.create("orders", 2);
-        ask(ApiKeys.PRODUCE, 9, produce(1, "orders", 0));
-        FetchResponseData full = ask(ApiKeys.FETCH, 13, fetch(0, 0, id, 0, 1)).response();
+        send(ApiKeys.PRODUCE, 9, produce(1, "orders", 0));
+        FetchResponseData full = send(ApiKeys.FETCH, 13, fetch(0, 0, id, 0, 1)).response();
         assertEquals(2, full.responses().get(0).partitions().size());
         assertTrue(full.sessionId() > 0);
 
         // When
-        ask(ApiKeys.PRODUCE, 9, produce(1, "orders", 1));
+        send(ApiKeys.PRODUCE, 9, produce(1, "orders", 1));
         FetchRequestData next = fetch(full.sessionId(), 1, id);
         var moved = new FetchRequestData.FetchTopic().setTopicId(id);
         moved.partitions().add(position(0).setFetchOffset(1));
         next.topics().add(moved);
-        FetchResponseData news = ask(ApiKeys.FETCH, 13, next).response();
+        FetchResponseData news = send(ApiKeys.FETCH, 13, next).response();
 
         // Then
         assertEquals(1, news.responses().get(0).partitions().size());
@@ -150,7 +150,7 @@ class RecordHandlersTest {
     @Test
     void shouldRefuseAFetchOfAnUnknownSessionAsAWhole() {
         FetchResponseData response =
-                ask(ApiKeys.FETCH, 13, fetch(12345, 1, new Uuid(1, 1))).response();
+                send(ApiKeys.FETCH, 13, fetch(12345, 1, new Uuid(1, 1))).response();
         assertEquals(Errors.FETCH_SESSION_ID_NOT_FOUND.code(), response.errorCode());
         assertEquals(0, response.responses().size());
     }
@@ -163,7 +163,7 @@ class RecordHandlersTest {
         // When
         FetchRequestData request = fetch(0, -1, id, 7);
         request.topics().add(topic(new Uuid(4, 4), 0));
-        FetchResponseData response = ask(ApiKeys.FETCH, 13, request).response();
+        FetchResponseData response = send(ApiKeys.FETCH, 13, request).response();
 
         // Then
         var unknownPartition = response.responses().get(0).partitions().get(0);
@@ -181,10 +181,10 @@ class RecordHandlersTest {
         Uuid id = broker.cluster.create("orders", 1);
 
         // When / Then
-        FetchResponseData plain = ask(ApiKeys.FETCH, 13, fetch(0, -1, id, 0)).response();
+        FetchResponseData plain = send(ApiKeys.FETCH, 13, fetch(0, -1, id, 0)).response();
         assertNull(plain.responses().get(0).partitions().get(0).abortedTransactions());
         FetchRequestData request = fetch(0, -1, id, 0).setIsolationLevel((byte) 1);
-        FetchResponseData committed = ask(ApiKeys.FETCH, 13, request).response();
+        FetchResponseData committed = send(ApiKeys.FETCH, 13, request).response();
         assertEquals(List.of(), committed.responses().get(0).partitions().get(0).abortedTransactions());
     }
 
@@ -196,7 +196,7 @@ class RecordHandlersTest {
 
         // When
         FetchRequestData request = fetch(0, -1, id, 0).setReplicaId(-2).setIsolationLevel((byte) 1);
-        FetchResponseData response = ask(ApiKeys.FETCH, 13, request).response();
+        FetchResponseData response = send(ApiKeys.FETCH, 13, request).response();
 
         // Then
         assertNotNull(response.responses().get(0).partitions().get(0).abortedTransactions());
@@ -214,7 +214,7 @@ class RecordHandlersTest {
                     .build();
             ProduceRequestData request = produce(1, "orders", 0);
             request.topicData().get(0).partitionData().get(0).setRecords(message);
-            assertEquals(Errors.NONE, produceError(ask(ApiKeys.PRODUCE, 2 * magic, request)));
+            assertEquals(Errors.NONE, produceError(send(ApiKeys.PRODUCE, 2 * magic, request)));
         }
 
         // Then
@@ -273,7 +273,7 @@ class RecordHandlersTest {
         FetchRequestData request = fetch(0, -1, Uuid.ZERO_UUID, 0).setReplicaId(replicaId);
         request.topics().get(0).setTopic("orders");
         FetchResponseData response =
-                ask(ApiKeys.FETCH, version, request).awaited().response();
+                send(ApiKeys.FETCH, version, request).awaited().response();
         return response.responses().get(0).partitions().get(0);
     }
 
@@ -320,7 +320,7 @@ class RecordHandlersTest {
 
     private Errors listOffsetsError(int version, long timestamp) {
         ListOffsetsResponseData response =
-                ask(ApiKeys.LIST_OFFSETS, version, listOffsets(timestamp, 0)).response();
+                send(ApiKeys.LIST_OFFSETS, version, listOffsets(timestamp, 0)).response();
         return Errors.forCode(response.topics().get(0).partitions().get(0).errorCode());
     }
 
@@ -328,24 +328,24 @@ class RecordHandlersTest {
     void shouldAnswerTheOldestListOffsetsWithBoundariesAndRefusePartitionsNamedTwice() {
         // Given
         broker.cluster.create("orders", 1);
-        ask(ApiKeys.PRODUCE, 9, produce(1, "orders", 0));
+        send(ApiKeys.PRODUCE, 9, produce(1, "orders", 0));
 
         // When / Then
         ListOffsetsRequestData request = listOffsets(-1, 0);
         request.topics().get(0).partitions().get(0).setMaxNumOffsets(5);
-        ListOffsetsResponseData old = ask(ApiKeys.LIST_OFFSETS, 0, request).response();
+        ListOffsetsResponseData old = send(ApiKeys.LIST_OFFSETS, 0, request).response();
         assertEquals(List.of(1L, 0L), old.topics().get(0).partitions().get(0).oldStyleOffsets());
         request.topics().get(0).partitions().get(0).setTimestamp(1000);
-        ListOffsetsResponseData before = ask(ApiKeys.LIST_OFFSETS, 0, request).response();
+        ListOffsetsResponseData before = send(ApiKeys.LIST_OFFSETS, 0, request).response();
         assertEquals(
                 List.of(), before.topics().get(0).partitions().get(0).oldStyleOffsets(), "written long after that");
         request.topics().get(0).partitions().get(0).setTimestamp(-3);
-        ListOffsetsResponseData newer = ask(ApiKeys.LIST_OFFSETS, 0, request).response();
+        ListOffsetsResponseData newer = send(ApiKeys.LIST_OFFSETS, 0, request).response();
         assertEquals(
                 Errors.UNSUPPORTED_VERSION.code(),
                 newer.topics().get(0).partitions().get(0).errorCode());
         ListOffsetsResponseData twice =
-                ask(ApiKeys.LIST_OFFSETS, 5, listOffsets(-1, 0, 0)).response();
+                send(ApiKeys.LIST_OFFSETS, 5, listOffsets(-1, 0, 0)).response();
         twice.topics()
                 .get(0)
                 .partitions()

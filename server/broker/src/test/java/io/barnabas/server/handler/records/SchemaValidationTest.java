@@ -36,7 +36,7 @@ class SchemaValidationTest {
 
     private TestBroker broker;
     private final Set<Integer> known = new HashSet<>(Set.of(KNOWN));
-    private final Map<Integer, CompletableFuture<SchemaIds.Result>> questions = new HashMap<>();
+    private final Map<Integer, CompletableFuture<SchemaIds.Result>> requests = new HashMap<>();
     private final AtomicLong freeHeapBytes = new AtomicLong(Long.MAX_VALUE);
 
     @BeforeEach
@@ -50,8 +50,8 @@ class SchemaValidationTest {
             }
 
             @Override
-            public CompletableFuture<Result> ask(SchemaId id) {
-                return questions.computeIfAbsent(id.id(), question -> new CompletableFuture<>());
+            public CompletableFuture<Result> query(SchemaId id) {
+                return requests.computeIfAbsent(id.id(), question -> new CompletableFuture<>());
             }
         };
         setValidation("true");
@@ -90,11 +90,11 @@ class SchemaValidationTest {
                 .handledBy(broker.handlers.forId(ApiKeys.PRODUCE.id), request);
     }
 
-    private void answer(int id, SchemaIds.Result answer) {
-        if (answer == SchemaIds.Result.EXISTS) {
+    private void respond(int id, SchemaIds.Result result) {
+        if (result == SchemaIds.Result.EXISTS) {
             known.add(id);
         }
-        questions.remove(id).complete(answer);
+        requests.remove(id).complete(result);
     }
 
     private static ProduceResponseData.PartitionProduceResponse result(FakeContext context) {
@@ -119,7 +119,7 @@ class SchemaValidationTest {
         assertNull(second.response);
 
         // When
-        answer(NEW, SchemaIds.Result.EXISTS);
+        respond(NEW, SchemaIds.Result.EXISTS);
 
         // Then
         assertEquals(1, result(first).baseOffset());
@@ -135,7 +135,7 @@ class SchemaValidationTest {
         // When
         FakeContext first = produce("a", -1, batch(42, 0, NEW));
         FakeContext second = produce("b", -1, batch(7, 0, NEW));
-        answer(NEW, SchemaIds.Result.EXISTS);
+        respond(NEW, SchemaIds.Result.EXISTS);
 
         // Then
         assertEquals(Errors.NONE, error(first));
@@ -149,7 +149,7 @@ class SchemaValidationTest {
         FakeContext invalid = produce("a", -1, batch(-1, -1, NEW));
         FakeContext valid = produce("a", -1, batch(-1, -1, KNOWN));
         FakeContext unacknowledged = produce("b", 0, batch(-1, -1, NEW));
-        answer(NEW, SchemaIds.Result.UNKNOWN);
+        respond(NEW, SchemaIds.Result.UNKNOWN);
 
         // Then
         assertEquals(Errors.INVALID_RECORD, error(invalid));
@@ -166,7 +166,7 @@ class SchemaValidationTest {
     void shouldNotWriteALaterBatchBeforeOneThatIsRetried() {
         // Given
         FakeContext first = produce("a", -1, batch(42, 0, NEW));
-        answer(NEW, SchemaIds.Result.NONE);
+        respond(NEW, SchemaIds.Result.NONE);
         assertEquals(Errors.NOT_ENOUGH_REPLICAS, error(first));
 
         // When
@@ -193,7 +193,7 @@ class SchemaValidationTest {
 
         // Then
         assertEquals(0, result(other).baseOffset());
-        answer(NEW, SchemaIds.Result.EXISTS);
+        respond(NEW, SchemaIds.Result.EXISTS);
         assertEquals(1, result(waiting).baseOffset());
         assertEquals(2, result(behind).baseOffset());
     }

@@ -63,7 +63,7 @@ class AclHandlersTest {
         };
     }
 
-    private <T extends ApiMessage> T ask(ApiKeys api, ApiMessage request) {
+    private <T extends ApiMessage> T send(ApiKeys api, ApiMessage request) {
         return new FakeContext(api, 3)
                 .aclStore(store)
                 .handledBy(handler(api), request)
@@ -107,15 +107,15 @@ class AclHandlersTest {
     @Test
     void shouldCreateDescribeAndDelete() {
         // When
-        CreateAclsResponseData created = ask(
+        CreateAclsResponseData created = send(
                 ApiKeys.CREATE_ACLS,
                 new CreateAclsRequestData()
                         .setCreations(List.of(
                                 creation(ResourceType.TOPIC, "orders", PatternType.LITERAL, "User:alice"),
                                 creation(ResourceType.TOPIC, "ord", PatternType.PREFIXED, "User:alice"),
                                 creation(ResourceType.USER, "User:bob", PatternType.LITERAL, "User:alice"))));
-        DescribeAclsResponseData described = ask(ApiKeys.DESCRIBE_ACLS, everything());
-        DeleteAclsResponseData deleted = ask(
+        DescribeAclsResponseData described = send(ApiKeys.DESCRIBE_ACLS, everything());
+        DeleteAclsResponseData deleted = send(
                 ApiKeys.DELETE_ACLS,
                 new DeleteAclsRequestData()
                         .setFilters(List.of(
@@ -134,7 +134,7 @@ class AclHandlersTest {
                         .map(DeleteAclsFilterResult::matchingAcls)
                         .map(List::size)
                         .toList());
-        DescribeAclsResponseData rest = ask(ApiKeys.DESCRIBE_ACLS, everything());
+        DescribeAclsResponseData rest = send(ApiKeys.DESCRIBE_ACLS, everything());
         assertEquals(
                 List.of("User:bob"),
                 rest.resources().stream()
@@ -144,7 +144,7 @@ class AclHandlersTest {
 
     @Test
     void shouldAnswerForEachAclWhyItCannotBeCreated() {
-        CreateAclsResponseData created = ask(
+        CreateAclsResponseData created = send(
                 ApiKeys.CREATE_ACLS,
                 new CreateAclsRequestData()
                         .setCreations(List.of(

@@ -58,18 +58,18 @@ class ScramCredentialHandlersTest {
         return request;
     }
 
-    private FakeContext ask(String changes) {
+    private FakeContext send(String changes) {
         return new FakeContext(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, 0).handledBy(alterHandler, alteration(changes));
     }
 
     private String alter(String changes) {
-        AlterUserScramCredentialsResponseData response = ask(changes).response();
+        AlterUserScramCredentialsResponseData response = send(changes).response();
         return response.results().stream()
                 .map(result -> result.user() + "=" + Errors.forCode(result.errorCode()) + ":" + result.errorMessage())
                 .collect(Collectors.joining("; "));
     }
 
-    private FakeContext askAbout(String... users) {
+    private FakeContext requestFor(String... users) {
         List<UserName> names = users == null
                 ? null
                 : Arrays.stream(users).map(user -> new UserName().setName(user)).toList();
@@ -78,7 +78,7 @@ class ScramCredentialHandlersTest {
     }
 
     private String describe(String... users) {
-        DescribeUserScramCredentialsResponseData response = askAbout(users).response();
+        DescribeUserScramCredentialsResponseData response = requestFor(users).response();
         assertEquals(Errors.NONE.code(), response.errorCode());
         return response.results().stream()
                 .map(result -> result.user() + "="

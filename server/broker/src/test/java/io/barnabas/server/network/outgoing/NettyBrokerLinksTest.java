@@ -98,7 +98,7 @@ class NettyBrokerLinksTest {
         return links.open(2, new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "127.0.0.1", port), "1");
     }
 
-    private static void ask(BrokerLink link, Outcomes outcomes, int timeoutMs) {
+    private static void send(BrokerLink link, Outcomes outcomes, int timeoutMs) {
         link.send(new ControlledShutdownRequestData().setBrokerId(1), V3, timeoutMs, outcomes);
     }
 
@@ -113,9 +113,9 @@ class NettyBrokerLinksTest {
                 : shutDown(request))) {
             BrokerLink link = to(peer.port());
             Outcomes outcomes = new Outcomes();
-            ask(link, outcomes, PATIENCE_MS);
+            send(link, outcomes, PATIENCE_MS);
             link.send(new AlterPartitionRequestData(), V3, PATIENCE_MS, outcomes);
-            ask(link, outcomes, PATIENCE_MS);
+            send(link, outcomes, PATIENCE_MS);
 
             assertEquals(7, ((ControlledShutdownResponseData) outcomes.next().response()).errorCode());
             assertEquals(9, ((AlterPartitionResponseData) outcomes.next().response()).errorCode());
@@ -147,7 +147,7 @@ class NettyBrokerLinksTest {
             BrokerLink link = to(peer.port());
             Outcomes outcomes = new Outcomes();
             link.send(metadata, version, PATIENCE_MS, outcomes);
-            ask(link, outcomes, PATIENCE_MS);
+            send(link, outcomes, PATIENCE_MS);
 
             assertEquals(0, ((UpdateMetadataResponseData) outcomes.next().response()).errorCode());
             assertEquals(7, ((ControlledShutdownResponseData) outcomes.next().response()).errorCode());
@@ -205,7 +205,7 @@ class NettyBrokerLinksTest {
                 BrokerLink link =
                         some.open(2, new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "localhost", port), "1");
                 Outcomes outcomes = new Outcomes();
-                ask(link, outcomes, PATIENCE_MS);
+                send(link, outcomes, PATIENCE_MS);
                 Outcome outcome = outcomes.next();
 
                 assertEquals(Cause.REFUSED, outcome.why(), transport.name());
@@ -226,10 +226,10 @@ class NettyBrokerLinksTest {
                     new EndPoint(listener, SecurityProtocol.PLAINTEXT, "127.0.0.1", peer.port()));
             BrokerLink link = to(formerPort);
             Outcomes outcomes = new Outcomes();
-            ask(link, outcomes, PATIENCE_MS);
+            send(link, outcomes, PATIENCE_MS);
             assertEquals(Cause.REFUSED, outcomes.next().why());
 
-            ask(link, outcomes, PATIENCE_MS);
+            send(link, outcomes, PATIENCE_MS);
 
             assertEquals(7, ((ControlledShutdownResponseData) outcomes.next().response()).errorCode());
         }
@@ -240,7 +240,7 @@ class NettyBrokerLinksTest {
         BrokerLink unknown =
                 links.open(2, new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "no-such-host.invalid", 9092), "1");
         Outcomes outcomes = new Outcomes();
-        ask(unknown, outcomes, PATIENCE_MS);
+        send(unknown, outcomes, PATIENCE_MS);
         assertEquals(Cause.UNREACHABLE, outcomes.next().why());
         assertTrue(refused.isEmpty());
     }
@@ -251,14 +251,14 @@ class NettyBrokerLinksTest {
         try (ScriptedPeer peer = new ScriptedPeer(request -> asked.incrementAndGet() <= 2 ? null : shutDown(request))) {
             BrokerLink link = to(peer.port());
             Outcomes outcomes = new Outcomes();
-            ask(link, outcomes, PATIENCE_MS);
-            ask(link, outcomes, 100);
+            send(link, outcomes, PATIENCE_MS);
+            send(link, outcomes, 100);
             long beginNs = System.nanoTime();
             assertEquals(Cause.TIMED_OUT, outcomes.next().why());
             assertEquals(Cause.TIMED_OUT, outcomes.next().why(), "the connection is of no use for the other either");
             assertTrue(System.nanoTime() - beginNs < TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS) / 2);
 
-            ask(link, outcomes, PATIENCE_MS);
+            send(link, outcomes, PATIENCE_MS);
             assertNull(outcomes.next().failure());
             assertEquals(2, peer.connections());
         }
@@ -269,7 +269,7 @@ class NettyBrokerLinksTest {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             // Given
             BrokerLink link = to(server.getLocalPort());
-            ask(link, new Outcomes(), PATIENCE_MS);
+            send(link, new Outcomes(), PATIENCE_MS);
             try (Socket socket = server.accept()) {
                 socket.setSoTimeout(PATIENCE_MS);
                 DataInputStream in = new DataInputStream(socket.getInputStream());
@@ -286,7 +286,7 @@ class NettyBrokerLinksTest {
 
     @Test
     void shouldNotTakeWhatIsNoAnswer() throws Exception {
-        List<ScriptedPeer.Answer> nonsense = List.of(
+        List<ScriptedPeer.Responder> nonsense = List.of(
                 request -> new byte[] {-1, -1, -1, -1},
                 request -> new byte[] {127, -1, -1, -1, 0, 0, 0, 0},
                 request -> new byte[] {0, 0, 0, 0},
@@ -299,7 +299,7 @@ class NettyBrokerLinksTest {
             try (ScriptedPeer peer = new ScriptedPeer(nonsense.get(i))) {
                 BrokerLink link = to(peer.port());
                 Outcomes outcomes = new Outcomes();
-                ask(link, outcomes, PATIENCE_MS);
+                send(link, outcomes, PATIENCE_MS);
                 if (i == nonsense.size() - 1) {
                     // A valid response with extra bytes after it. They can only affect the next request.
                     assertNull(outcomes.next().failure());
@@ -327,16 +327,16 @@ class NettyBrokerLinksTest {
         try (ScriptedPeer peer = new ScriptedPeer(request -> null)) {
             BrokerLink link = to(peer.port());
             Outcomes outcomes = new Outcomes();
-            ask(link, outcomes, PATIENCE_MS);
+            send(link, outcomes, PATIENCE_MS);
             assertNotNull(peer.requests.poll(PATIENCE_MS, TimeUnit.MILLISECONDS));
 
             link.close();
             assertEquals(Cause.CLOSED, outcomes.next().why());
-            ask(link, outcomes, PATIENCE_MS);
+            send(link, outcomes, PATIENCE_MS);
             assertEquals(Cause.CLOSED, outcomes.next().why());
 
             links.close();
-            ask(link, outcomes, PATIENCE_MS);
+            send(link, outcomes, PATIENCE_MS);
             assertEquals(Cause.CLOSED, outcomes.next().why(), "even when its event loop is gone");
         }
     }
@@ -348,10 +348,10 @@ class NettyBrokerLinksTest {
                 new ScriptedPeer(request -> asked.incrementAndGet() == 1 ? new byte[0] : shutDown(request))) {
             BrokerLink link = to(peer.port());
             Outcomes outcomes = new Outcomes();
-            ask(link, outcomes, PATIENCE_MS);
+            send(link, outcomes, PATIENCE_MS);
             assertEquals(Cause.DISCONNECTED, outcomes.next().why());
 
-            ask(link, outcomes, PATIENCE_MS);
+            send(link, outcomes, PATIENCE_MS);
             assertNull(outcomes.next().failure());
         }
     }
@@ -361,7 +361,7 @@ class NettyBrokerLinksTest {
         ScriptedPeer peer = new ScriptedPeer(NettyBrokerLinksTest::shutDown);
         BrokerLink link = to(peer.port());
         Outcomes outcomes = new Outcomes();
-        ask(link, outcomes, PATIENCE_MS);
+        send(link, outcomes, PATIENCE_MS);
         assertNull(outcomes.next().failure());
 
         peer.close();
@@ -374,9 +374,9 @@ class NettyBrokerLinksTest {
             BrokerLink link = to(peer.port());
             Outcomes outcomes = new Outcomes();
             for (int i = 0; i < NettyBrokerLink.MAX_OUTSTANDING; i++) {
-                ask(link, outcomes, PATIENCE_MS);
+                send(link, outcomes, PATIENCE_MS);
             }
-            assertThrows(IllegalStateException.class, () -> ask(link, outcomes, PATIENCE_MS));
+            assertThrows(IllegalStateException.class, () -> send(link, outcomes, PATIENCE_MS));
         }
     }
 }

@@ -22,17 +22,17 @@ import java.util.concurrent.LinkedBlockingQueue;
 final class ScriptedPeer implements AutoCloseable {
     private final ServerSocket server;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
-    private final Answer answer;
+    private final Responder responder;
     final BlockingQueue<RequestHeader> requests = new LinkedBlockingQueue<>();
 
     /** What is written for a request: null for nothing yet, an empty array to close the connection. */
     @FunctionalInterface
-    interface Answer {
+    interface Responder {
         byte[] to(RequestHeader request);
     }
 
-    ScriptedPeer(Answer answer) throws IOException {
-        this.answer = answer;
+    ScriptedPeer(Responder responder) throws IOException {
+        this.responder = responder;
         this.server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         daemon(this::accept);
     }
@@ -72,7 +72,7 @@ final class ScriptedPeer implements AutoCloseable {
                 in.readFully(frame);
                 RequestHeader header = RequestHeader.read(new MessageReader(ByteBuffer.wrap(frame)));
                 requests.add(header);
-                byte[] reply = answer.to(header);
+                byte[] reply = responder.to(header);
                 if (reply != null && reply.length == 0) {
                     return;
                 }

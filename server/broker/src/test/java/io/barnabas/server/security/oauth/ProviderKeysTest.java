@@ -31,7 +31,7 @@ class ProviderKeysTest {
 
     private final ManualTime time = new ManualTime();
     private final Semaphore requests = new Semaphore(0);
-    private volatile CompletableFuture<String> answer;
+    private volatile CompletableFuture<String> response;
     private HttpServer provider;
     private VerificationKeyResolver keys;
 
@@ -40,7 +40,7 @@ class ProviderKeysTest {
         provider = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         provider.createContext("/", exchange -> {
             requests.release();
-            byte[] body = answer.join().getBytes(UTF_8);
+            byte[] body = response.join().getBytes(UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
@@ -54,14 +54,14 @@ class ProviderKeysTest {
 
     @AfterEach
     void stop() {
-        answer.complete("{}");
+        response.complete("{}");
         provider.stop(0);
     }
 
     private void publish(String id) throws JoseException {
         JsonWebKey key = EcJwkGenerator.generateJwk(EllipticCurves.P256);
         key.setKeyId(id);
-        answer = CompletableFuture.completedFuture(new JsonWebKeySet(key).toJson());
+        response = CompletableFuture.completedFuture(new JsonWebKeySet(key).toJson());
     }
 
     private boolean isKnown(String id) {
@@ -98,7 +98,7 @@ class ProviderKeysTest {
     @Test
     void shouldKeepItsKeysIfAFetchFails() {
         // When
-        answer = CompletableFuture.completedFuture("not JSON");
+        response = CompletableFuture.completedFuture("not JSON");
         time.pass(REFRESH_MS, TimeUnit.MILLISECONDS);
         // Then
         assertTrue(isKnown("first"));
@@ -119,7 +119,7 @@ class ProviderKeysTest {
     @Test
     void shouldStopWaitingForAProviderThatHangs() throws InterruptedException {
         // Given
-        answer = new CompletableFuture<>();
+        response = new CompletableFuture<>();
         time.pass(ProviderKeys.MIN_FETCH_INTERVAL_MS, TimeUnit.MILLISECONDS);
         new Thread(() -> isKnown("unknown")).start();
         requests.acquire();

@@ -45,7 +45,7 @@ final class Partitions {
                         .setPartitionData(List.of(
                                 new PartitionProduceData().setIndex(partition).setRecords(batch))));
         try (WireClient client = new WireClient(broker.port(), "accident")) {
-            var answer = ((ProduceResponseData) client.ask(request, PRODUCE_VERSION))
+            var answer = ((ProduceResponseData) client.sendRequest(request, PRODUCE_VERSION))
                     .responses()
                     .find(TOPIC)
                     .partitionResponses()
@@ -68,7 +68,7 @@ final class Partitions {
                 FetchRequestData request = new FetchRequestData()
                         .setReplicaId(-1)
                         .setTopics(List.of(new FetchTopic().setTopic(TOPIC).setPartitions(List.of(from))));
-                var answer = ((FetchResponseData) client.ask(request, FETCH_VERSION))
+                var answer = ((FetchResponseData) client.sendRequest(request, FETCH_VERSION))
                         .responses()
                         .get(0)
                         .partitions()

@@ -83,7 +83,7 @@ final class AdminArea implements Area {
                                 .setConfigs(configs))
                         .iterator()));
         int version = choices.between(4, 7);
-        return Step.ask(request, version, response -> {
+        return Step.send(request, version, response -> {
             CreateTopicsResponseData created = (CreateTopicsResponseData) response;
             if (created.topics().iterator().next().errorCode() == 0 && !request.validateOnly()) {
                 existing.add(topic);
@@ -96,7 +96,7 @@ final class AdminArea implements Area {
         DeleteTopicsRequestData request =
                 new DeleteTopicsRequestData().setTimeoutMs(TIMEOUT_MS).setTopicNames(List.of(topic));
         int version = choices.between(1, 5);
-        return side -> side.ask(request, version);
+        return side -> side.send(request, version);
     }
 
     private Step extend(String topic) {
@@ -109,7 +109,7 @@ final class AdminArea implements Area {
                 .setValidateOnly(choices.percent(20))
                 .setTopics(new CreatePartitionsTopicCollection(List.of(wanted).iterator()));
         int version = choices.between(0, 3);
-        return side -> side.ask(request, version);
+        return side -> side.send(request, version);
     }
 
     private Step changeSome(String topic) {
@@ -129,7 +129,7 @@ final class AdminArea implements Area {
                 .setValidateOnly(choices.percent(20))
                 .setResources(new IncrementalAlterConfigsRequestData.AlterConfigsResourceCollection(
                         List.of(resource).iterator()));
-        return side -> side.ask(request, 1);
+        return side -> side.send(request, 1);
     }
 
     private Step changeAll(String topic) {
@@ -147,7 +147,7 @@ final class AdminArea implements Area {
                 .setResources(new AlterConfigsRequestData.AlterConfigsResourceCollection(
                         List.of(resource).iterator()));
         int version = choices.between(0, 2);
-        return side -> side.ask(request, version);
+        return side -> side.send(request, version);
     }
 
     private Step describe(String topic) {
@@ -158,14 +158,14 @@ final class AdminArea implements Area {
                         .setResourceName(topic)
                         .setConfigurationKeys(choices.percent(50) ? null : KEYS)));
         int version = choices.between(1, 4);
-        return side -> side.ask(request, version);
+        return side -> side.send(request, version);
     }
 
     private Step metadata(String topic) {
         MetadataRequestData request =
                 new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName(topic)));
         int version = choices.between(1, 12);
-        return side -> side.ask(request, version);
+        return side -> side.send(request, version);
     }
 
     /** @param anyValue whether one value may be a bad one */

@@ -87,7 +87,7 @@ final class ClassicMember {
     /** Returns whether the member could keep its assignment. Otherwise it has joined again. */
     boolean heartbeat() {
         short error =
-                script.ask(heartbeatRequest(), 4, new HeartbeatResponseData()).errorCode();
+                script.send(heartbeatRequest(), 4, new HeartbeatResponseData()).errorCode();
         if (error == Errors.REBALANCE_IN_PROGRESS.code()) {
             rejoin();
             return false;
@@ -102,7 +102,7 @@ final class ClassicMember {
     }
 
     private boolean joinAndSync() {
-        JoinGroupResponseData joined = script.ask(joinRequest(), joinVersion, new JoinGroupResponseData());
+        JoinGroupResponseData joined = script.send(joinRequest(), joinVersion, new JoinGroupResponseData());
         Script.requireNoError(joined.errorCode(), joinRequest());
         generation = joined.generationId();
         SyncGroupRequestData sync = syncRequest();
@@ -110,7 +110,7 @@ final class ClassicMember {
             sync.setAssignments(
                     List.of(new SyncGroupRequestAssignment().setMemberId(id).setAssignment(payload(everything()))));
         }
-        SyncGroupResponseData synced = script.ask(sync, 3, new SyncGroupResponseData());
+        SyncGroupResponseData synced = script.send(sync, 3, new SyncGroupResponseData());
         if (synced.errorCode() == Errors.REBALANCE_IN_PROGRESS.code()) {
             return false;
         }

@@ -75,7 +75,7 @@ final class CompactionArea implements Area {
                 .setResourceType((byte) TOPIC_RESOURCE)
                 .setResourceName(TOPIC)
                 .setConfigs(configs);
-        side.ask(
+        side.send(
                 new IncrementalAlterConfigsRequestData()
                         .setResources(new AlterConfigsResourceCollection(
                                 List.of(resource).iterator())),

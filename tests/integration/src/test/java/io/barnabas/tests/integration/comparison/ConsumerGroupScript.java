@@ -407,7 +407,9 @@ final class ConsumerGroupScript extends Script {
         ConsumerGroupDescribeRequestData request = new ConsumerGroupDescribeRequestData()
                 .setGroupIds(List.of(group))
                 .setIncludeAuthorizedOperations(true);
-        return ask(request, 1, new ConsumerGroupDescribeResponseData()).groups().get(0);
+        return send(request, 1, new ConsumerGroupDescribeResponseData())
+                .groups()
+                .get(0);
     }
 
     /** Notes the description of the group. Epochs and partitions are replaced by their relation to the group's and the target. */

@@ -81,7 +81,7 @@ final class ConsumerMember {
 
     /** Sends a heartbeat that must succeed, and adopts the epoch and the assignment of its response. */
     ConsumerGroupHeartbeatResponseData send(ConsumerGroupHeartbeatRequestData request) {
-        ConsumerGroupHeartbeatResponseData response = script.ask(request, 1, new ConsumerGroupHeartbeatResponseData());
+        ConsumerGroupHeartbeatResponseData response = script.send(request, 1, new ConsumerGroupHeartbeatResponseData());
         Script.requireNoError(response.errorCode(), request);
         epoch = response.memberEpoch();
         if (response.assignment() != null) {

@@ -117,7 +117,7 @@ final class Group {
     private boolean isWaitingFor(Side side, int count) {
         DescribeGroupsRequestData request = new DescribeGroupsRequestData().setGroups(List.of(name));
         DescribedGroup described = ((DescribeGroupsResponseData)
-                        side.ask(request, 1).response())
+                        side.send(request, 1).response())
                 .groups()
                 .get(0);
         return described.groupState().equals("PreparingRebalance")

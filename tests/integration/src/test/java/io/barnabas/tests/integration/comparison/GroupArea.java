@@ -60,7 +60,7 @@ final class GroupArea implements Area {
     private Step leave(Group group) {
         String member = group.leaver();
         int version = choices.between(0, 5);
-        return side -> side.ask(
+        return side -> side.send(
                 version < FIRST_LEAVE_BY_LIST
                         ? new LeaveGroupRequestData().setGroupId(group.name()).setMemberId(side.memberId(member))
                         : new LeaveGroupRequestData()
@@ -73,7 +73,7 @@ final class GroupArea implements Area {
         String member = group.someMember();
         int generation = group.someGeneration();
         int version = choices.between(0, 4);
-        return side -> side.ask(
+        return side -> side.send(
                 new HeartbeatRequestData()
                         .setGroupId(group.name())
                         .setMemberId(side.memberId(member))
@@ -91,7 +91,7 @@ final class GroupArea implements Area {
                 .setPartitionIndex(choices.between(0, topic.partitions() - (choices.percent(90) ? 1 : 0)))
                 .setCommittedOffset(choices.between(0, 100))
                 .setCommittedMetadata(choices.oneOf("", "m"));
-        return side -> side.ask(
+        return side -> side.send(
                 new OffsetCommitRequestData()
                         .setGroupId(group.name())
                         .setMemberId(simple ? "" : side.memberId(member))
@@ -113,22 +113,22 @@ final class GroupArea implements Area {
                                         .setName(topic.name())
                                         .setPartitionIndexes(List.of(0, 1))));
         int version = choices.between(FIRST_FETCH_BY_GROUP, 9);
-        return side -> side.ask(
+        return side -> side.send(
                 new OffsetFetchRequestData().setGroups(List.of(asked)).setRequireStable(choices.percent(50)), version);
     }
 
     private Step describe(Group group) {
         int version = choices.between(0, 5);
-        return side -> side.ask(new DescribeGroupsRequestData().setGroups(List.of(group.name(), "nobody")), version);
+        return side -> side.send(new DescribeGroupsRequestData().setGroups(List.of(group.name(), "nobody")), version);
     }
 
     private Step list() {
         int version = choices.between(0, 5);
-        return side -> side.ask(new ListGroupsRequestData(), version);
+        return side -> side.send(new ListGroupsRequestData(), version);
     }
 
     private Step delete(Group group) {
         int version = choices.between(0, 2);
-        return side -> side.ask(new DeleteGroupsRequestData().setGroupsNames(List.of(group.name())), version);
+        return side -> side.send(new DeleteGroupsRequestData().setGroupsNames(List.of(group.name())), version);
     }
 }

@@ -68,12 +68,12 @@ final class LogArea implements Area {
                 .setIsolationLevel((byte) choices.between(0, 1));
         if (version < FIRST_FETCH_BY_ID) {
             request.setTopics(List.of(new FetchTopic().setTopic(topic).setPartitions(List.of(from))));
-            return side -> side.ask(request, version);
+            return side -> side.send(request, version);
         }
         return side -> {
             Uuid id = side.topicId(topic);
             FetchTopic byId = new FetchTopic().setTopicId(id).setPartitions(List.of(from));
-            return side.ask(request.duplicate().setTopics(List.of(byId)), version)
+            return side.send(request.duplicate().setTopics(List.of(byId)), version)
                     .about(topic);
         };
     }
@@ -111,7 +111,7 @@ final class LogArea implements Area {
                 .setMaxBytes(WHOLE)
                 .setTopics(List.of(new FetchTopic().setTopic(topic).setPartitions(List.of(from))));
         FetchResponseData response =
-                (FetchResponseData) side.ask(request, FIRST_FETCH_BY_ID - 1).response();
+                (FetchResponseData) side.send(request, FIRST_FETCH_BY_ID - 1).response();
         return ((MemoryRecords) response.responses().get(0).partitions().get(0).records()).batches();
     }
 
@@ -132,7 +132,7 @@ final class LogArea implements Area {
         if (version >= 2) {
             request.setIsolationLevel((byte) choices.between(0, 1));
         }
-        return side -> side.ask(request, version);
+        return side -> side.send(request, version);
     }
 
     private Step deleteRecords(String topic, int partition) {
@@ -146,7 +146,7 @@ final class LogArea implements Area {
                                 .setPartitionIndex(partition)
                                 .setOffset(offset)))));
         int version = choices.between(0, 2);
-        return side -> side.ask(request, version);
+        return side -> side.send(request, version);
     }
 
     private Step endOfEpoch(String topic, int partition) {
@@ -160,12 +160,12 @@ final class LogArea implements Area {
                                         .setLeaderEpoch(choices.between(-1, 2)))))
                         .iterator()));
         int version = choices.between(2, 4);
-        return side -> side.ask(request, version);
+        return side -> side.send(request, version);
     }
 
     private Step producers(String topic, int partition) {
         DescribeProducersRequestData request = new DescribeProducersRequestData()
                 .setTopics(List.of(new TopicRequest().setName(topic).setPartitionIndexes(List.of(partition))));
-        return side -> side.ask(request, 0);
+        return side -> side.send(request, 0);
     }
 }

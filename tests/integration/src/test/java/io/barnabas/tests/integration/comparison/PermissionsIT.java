@@ -29,23 +29,24 @@ class PermissionsIT {
     @ValueSource(strings = {"kafka.security.authorizer.AclAuthorizer", "com.example.plugins.PrefixAuthorizer"})
     void shouldRequireThePermissionsThatApacheRequires(String authorizer) {
         CompletableFuture<Map<String, String>> apache =
-                CompletableFuture.supplyAsync(() -> answers(Product.APACHE, authorizer));
+                CompletableFuture.supplyAsync(() -> responses(Product.APACHE, authorizer));
         CompletableFuture<Map<String, String>> ours =
-                CompletableFuture.supplyAsync(() -> answers(Product.BARNABAS, authorizer));
+                CompletableFuture.supplyAsync(() -> responses(Product.BARNABAS, authorizer));
         CompletableFuture.allOf(apache, ours).join();
         List<String> differences = PermissionMatrix.differences(apache.join(), ours.join());
         assertTrue(
                 differences.isEmpty(), () -> differences.size() + " differences:\n" + String.join("\n", differences));
     }
 
-    private Map<String, String> answers(Product product, String authorizer) {
+    private Map<String, String> responses(Product product, String authorizer) {
         try (SecuredSide side = SecuredSide.started(product, work, authorizer)) {
             Map<String, Uuid> topicIds = Map.of("t", side.create("t"), "hidden", side.create("hidden"));
             side.prepareCoordinators();
             PermissionMatrix.CLIENTS.forEach(client -> side.allow(PermissionMatrix.acls(client)));
             side.awaitPermissions();
             return new PermissionMatrix(topicIds)
-                    .ask((client, api, version, request) -> side.ask(client, api.id, version, request.nioBuffer()));
+                    .sendRequest(
+                            (client, api, version, request) -> side.send(client, api.id, version, request.nioBuffer()));
         } catch (IOException | ReflectiveOperationException e) {
             throw new AssertionError(e);
         }

@@ -36,7 +36,7 @@ final class ProduceArea implements Area {
         InitProducerIdRequestData request =
                 new InitProducerIdRequestData().setTransactionalId(null).setTransactionTimeoutMs(60_000);
         int version = choices.between(0, 5);
-        return Step.ask(request, version, response -> {
+        return Step.send(request, version, response -> {
             producer.begin((InitProducerIdResponseData) response);
             world.producers().add(producer);
         });

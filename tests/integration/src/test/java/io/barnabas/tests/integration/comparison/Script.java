@@ -104,13 +104,13 @@ abstract class Script {
         notes.add(what + ": " + answer);
     }
 
-    <T extends ApiMessage> T ask(ApiMessage request, int version, T response) {
-        return side.connection(SHARED).ask(request, version, response);
+    <T extends ApiMessage> T send(ApiMessage request, int version, T response) {
+        return side.connection(SHARED).sendRequest(request, version, response);
     }
 
     /** Sends a request, and notes the error codes of its response. */
     <T extends ApiMessage> T check(String what, ApiMessage request, int version, T response) {
-        noteErrors(what, ask(request, version, response));
+        noteErrors(what, send(request, version, response));
         return response;
     }
 
@@ -165,7 +165,7 @@ abstract class Script {
             request.setStatesFilter(choices.oneOf(List.of(), List.of("stable"), List.of("Empty", "none")))
                     .setTypesFilter(choices.oneOf(List.of(), List.of("Consumer"), List.of("classic", "SHARE")));
         }
-        ListGroupsResponseData response = ask(request, version, new ListGroupsResponseData());
+        ListGroupsResponseData response = send(request, version, new ListGroupsResponseData());
         response.groups().removeIf(listed -> !listed.groupId().equals(group));
         noteWhole("version " + version + " of " + request, response);
     }
@@ -213,7 +213,7 @@ abstract class Script {
                 .setTopics(null);
         noteWhole(
                 "OffsetFetch " + what,
-                ask(new OffsetFetchRequestData().setGroups(List.of(asked)), 9, new OffsetFetchResponseData()));
+                send(new OffsetFetchRequestData().setGroups(List.of(asked)), 9, new OffsetFetchResponseData()));
     }
 
     void deleteOffset(TopicPartition partition) {

@@ -105,14 +105,14 @@ final class SecuredSide implements AutoCloseable {
     void prepareCoordinators() {
         Await.until("the coordinators have loaded", LIMIT, () -> {
             WireClient connection = connection(ADMIN);
-            connection.ask(new FindCoordinatorRequestData().setKey("g"), 1);
-            connection.ask(new FindCoordinatorRequestData().setKey("x").setKeyType((byte) 1), 1);
+            connection.sendRequest(new FindCoordinatorRequestData().setKey("g"), 1);
+            connection.sendRequest(new FindCoordinatorRequestData().setKey("x").setKeyType((byte) 1), 1);
             var groups = (DescribeGroupsResponseData)
-                    connection.ask(new DescribeGroupsRequestData().setGroups(List.of("g")), 1);
+                    connection.sendRequest(new DescribeGroupsRequestData().setGroups(List.of("g")), 1);
             var transactions = (DescribeTransactionsResponseData)
-                    connection.ask(new DescribeTransactionsRequestData().setTransactionalIds(List.of("x")), 0);
+                    connection.sendRequest(new DescribeTransactionsRequestData().setTransactionalIds(List.of("x")), 0);
             var producer = (InitProducerIdResponseData)
-                    connection.ask(new InitProducerIdRequestData().setTransactionalId(null), 1);
+                    connection.sendRequest(new InitProducerIdRequestData().setTransactionalId(null), 1);
             return producer.errorCode() == 0
                     && groups.groups().get(0).errorCode() == 0
                     && transactions.transactionStates().get(0).errorCode() == Errors.TRANSACTIONAL_ID_NOT_FOUND.code();
@@ -135,7 +135,7 @@ final class SecuredSide implements AutoCloseable {
     }
 
     /** Sends a request in the name of a user, and returns the response without its header. */
-    ByteBuffer ask(String user, short api, short version, ByteBuffer request) {
+    ByteBuffer send(String user, short api, short version, ByteBuffer request) {
         ApiMessage message = ApiKeys.forId(api).messageType.newRequest();
         message.read(new ByteBufferAccessor(request), version);
         if (ApiKeys.forId(api).clusterAction && connections.containsKey(user)) {
@@ -143,7 +143,7 @@ final class SecuredSide implements AutoCloseable {
             connections.remove(user).close();
         }
         try {
-            return MessageUtil.toByteBuffer(connection(user).ask(message, version), version);
+            return MessageUtil.toByteBuffer(connection(user).sendRequest(message, version), version);
         } catch (UncheckedIOException e) {
             connections.remove(user).close();
             throw new AssertionError(user + " gets no answer to " + message, e);
@@ -153,10 +153,10 @@ final class SecuredSide implements AutoCloseable {
     private WireClient connection(String user) {
         return connections.computeIfAbsent(user, missing -> {
             WireClient client = new WireClient(broker.port(), user);
-            client.ask(new SaslHandshakeRequestData().setMechanism("PLAIN"), 1);
+            client.sendRequest(new SaslHandshakeRequestData().setMechanism("PLAIN"), 1);
             byte[] login = ("\0" + user + "\0" + user).getBytes(StandardCharsets.UTF_8);
-            var response =
-                    (SaslAuthenticateResponseData) client.ask(new SaslAuthenticateRequestData().setAuthBytes(login), 2);
+            var response = (SaslAuthenticateResponseData)
+                    client.sendRequest(new SaslAuthenticateRequestData().setAuthBytes(login), 2);
             if (response.errorCode() != 0) {
                 throw new AssertionError("The login of " + user + " failed: " + response.errorMessage());
             }

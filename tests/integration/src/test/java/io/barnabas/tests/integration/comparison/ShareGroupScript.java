@@ -122,7 +122,7 @@ final class ShareGroupScript extends Script {
                 .setResourceType(GROUP_RESOURCE)
                 .setResourceName(group)
                 .setConfigurationKeys(List.of("share.auto.offset.reset"));
-        return ask(
+        return send(
                         new DescribeConfigsRequestData().setResources(List.of(resource)),
                         4,
                         new DescribeConfigsResponseData())
@@ -280,7 +280,7 @@ final class ShareGroupScript extends Script {
                         .setTopics(null)));
         note(
                 "topics with a state",
-                ask(all, choices.between(0, 1), new DescribeShareGroupOffsetsResponseData())
+                send(all, choices.between(0, 1), new DescribeShareGroupOffsetsResponseData())
                         .groups()
                         .get(0)
                         .topics()
@@ -340,7 +340,7 @@ final class ShareGroupScript extends Script {
     private DescribedGroup describe() {
         ShareGroupDescribeRequestData request =
                 new ShareGroupDescribeRequestData().setGroupIds(List.of(group)).setIncludeAuthorizedOperations(true);
-        return ask(request, 1, new ShareGroupDescribeResponseData()).groups().get(0);
+        return send(request, 1, new ShareGroupDescribeResponseData()).groups().get(0);
     }
 
     /** Notes the description of the group, without epochs and partitions. */

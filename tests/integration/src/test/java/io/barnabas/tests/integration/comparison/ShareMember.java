@@ -66,7 +66,7 @@ final class ShareMember {
 
     /** Sends a heartbeat that must succeed, and adopts the epoch and the assignment of its response. */
     void send(ShareGroupHeartbeatRequestData request) {
-        ShareGroupHeartbeatResponseData response = script.ask(request, 1, new ShareGroupHeartbeatResponseData());
+        ShareGroupHeartbeatResponseData response = script.send(request, 1, new ShareGroupHeartbeatResponseData());
         Script.requireNoError(response.errorCode(), request);
         epoch = response.memberEpoch();
         if (response.assignment() != null) {
@@ -132,13 +132,13 @@ final class ShareMember {
 
     ShareFetchResponseData send(ShareFetchRequestData request) {
         ShareFetchResponseData response =
-                script.side.connection(id).ask(request, version, new ShareFetchResponseData());
+                script.side.connection(id).sendRequest(request, version, new ShareFetchResponseData());
         advance(request.shareSessionEpoch(), response.errorCode());
         return response;
     }
 
     ShareAcknowledgeResponseData send(ShareAcknowledgeRequestData request) {
-        var response = script.side.connection(id).ask(request, version, new ShareAcknowledgeResponseData());
+        var response = script.side.connection(id).sendRequest(request, version, new ShareAcknowledgeResponseData());
         advance(request.shareSessionEpoch(), response.errorCode());
         return response;
     }

@@ -93,8 +93,8 @@ final class Side implements AutoCloseable {
         connections.clear();
         awaitLeader(topics);
         // The first request creates the offsets topic. The second succeeds once that topic is loaded.
-        ask(new FindCoordinatorRequestData().setKey("group"), 1);
-        ask(new DescribeGroupsRequestData().setGroups(List.of("group")), 1);
+        send(new FindCoordinatorRequestData().setKey("group"), 1);
+        send(new DescribeGroupsRequestData().setGroups(List.of("group")), 1);
     }
 
     /** Waits until the broker leads all partitions of the topics. */
@@ -105,7 +105,7 @@ final class Side implements AutoCloseable {
                         .toList());
         Await.until("the broker leads " + topics, LIMIT, () -> {
             MetadataResponseData metadata =
-                    (MetadataResponseData) connection("everybody").ask(request, 12);
+                    (MetadataResponseData) connection("everybody").sendRequest(request, 12);
             return metadata.brokers().size() == 1
                     && metadata.controllerId() == 0
                     && metadata.topics().stream()
@@ -115,23 +115,23 @@ final class Side implements AutoCloseable {
     }
 
     /** Sends a request on the shared connection. Requests that wait for each other need their own connections. */
-    Exchange ask(ApiMessage request, int version) {
-        return ask("everybody", request, version);
+    Exchange send(ApiMessage request, int version) {
+        return send("everybody", request, version);
     }
 
-    Exchange ask(String connection, ApiMessage request, int version) {
+    Exchange send(String connection, ApiMessage request, int version) {
         String asked = transcript.of(request, version);
         AtomicReference<Exchange> exchange = new AtomicReference<>();
         Await.until("an answer to " + asked, LIMIT, () -> {
-            exchange.set(askOnce(connection, asked, request, version));
+            exchange.set(sendOnce(connection, asked, request, version));
             return !NOT_YET.matcher(exchange.get().answer()).find();
         });
         return exchange.get();
     }
 
-    private Exchange askOnce(String connection, String asked, ApiMessage request, int version) {
+    private Exchange sendOnce(String connection, String asked, ApiMessage request, int version) {
         try {
-            ApiMessage response = connection(connection).ask(request, version);
+            ApiMessage response = connection(connection).sendRequest(request, version);
             return new Exchange(asked, transcript.of(response, version), response);
         } catch (UncheckedIOException e) {
             connections.remove(connection).close();
@@ -165,7 +165,8 @@ final class Side implements AutoCloseable {
     /** Returns the topic id that the broker reports in its metadata. */
     Uuid topicId(String topic) {
         MetadataResponseData metadata = (MetadataResponseData) connection("everybody")
-                .ask(new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName(topic))), 12);
+                .sendRequest(
+                        new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName(topic))), 12);
         return metadata.topics().iterator().next().topicId();
     }
 
@@ -178,7 +179,7 @@ final class Side implements AutoCloseable {
                                 .setPartitionIndex(partition)
                                 .setTimestamp(EARLIEST)))));
         ListOffsetsResponseData response =
-                (ListOffsetsResponseData) connection("everybody").ask(request, 7);
+                (ListOffsetsResponseData) connection("everybody").sendRequest(request, 7);
         return response.topics().get(0).partitions().get(0).offset();
     }
 

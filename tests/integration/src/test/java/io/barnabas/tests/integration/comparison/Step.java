@@ -12,11 +12,11 @@ interface Step {
     default void agreed(Exchange exchange) {}
 
     /** Returns a step that sends a request. If both brokers give the same response, it is passed to {@code agreed}. */
-    static Step ask(ApiMessage request, int version, Consumer<ApiMessage> agreed) {
+    static Step send(ApiMessage request, int version, Consumer<ApiMessage> agreed) {
         return new Step() {
             @Override
             public Exchange play(Side side) {
-                return side.ask(request, version);
+                return side.send(request, version);
             }
 
             @Override

@@ -114,6 +114,6 @@ final class World {
                                 .setReplicationFactor((short) 1)
                                 .setConfigs(configs))
                         .iterator()));
-        return side -> side.ask(request, 7);
+        return side -> side.send(request, 7);
     }
 }

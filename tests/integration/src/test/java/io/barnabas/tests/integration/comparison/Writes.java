@@ -42,7 +42,7 @@ final class Writes {
                                         .setIndex(partition)
                                         .setRecords(records))))
                         .iterator()));
-        return Step.ask(request, version, response -> {
+        return Step.send(request, version, response -> {
             PartitionProduceResponse written = ((ProduceResponseData) response)
                     .responses()
                     .iterator()

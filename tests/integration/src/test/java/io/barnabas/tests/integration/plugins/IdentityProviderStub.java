@@ -40,7 +40,7 @@ final class IdentityProviderStub implements AutoCloseable {
         generator.initialize(2048);
         keys = generator.generateKeyPair();
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/jwks", exchange -> answer(exchange, 200, keySet()));
+        server.createContext("/jwks", exchange -> respond(exchange, 200, keySet()));
         server.createContext("/token", this::onTokenRequest);
         server.start();
     }
@@ -87,20 +87,20 @@ final class IdentityProviderStub implements AutoCloseable {
         if (form.contains("uma-ticket")) {
             List<String> granted = grants.get(clientsByToken.getOrDefault(credential, ""));
             if (granted == null) {
-                answer(exchange, 403, "{\"error\":\"access_denied\"}");
+                respond(exchange, 403, "{\"error\":\"access_denied\"}");
             } else {
-                answer(exchange, 200, granted.toString());
+                respond(exchange, 200, granted.toString());
             }
             return;
         }
         String[] login = new String(Base64.getDecoder().decode(credential), UTF_8).split(":", 2);
         if (login[1].equals(login[0] + "-secret")) {
-            answer(
+            respond(
                     exchange,
                     200,
                     "{\"access_token\":\"" + issue(login[0]) + "\",\"expires_in\":" + lifetime.toSeconds() + "}");
         } else {
-            answer(exchange, 401, "{\"error\":\"invalid_client\"}");
+            respond(exchange, 401, "{\"error\":\"invalid_client\"}");
         }
     }
 
@@ -133,7 +133,7 @@ final class IdentityProviderStub implements AutoCloseable {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    private static void answer(HttpExchange exchange, int status, String json) throws IOException {
+    private static void respond(HttpExchange exchange, int status, String json) throws IOException {
         try (exchange) {
             byte[] body = json.getBytes(UTF_8);
             exchange.getResponseHeaders().set("Content-Type", "application/json");

@@ -180,7 +180,7 @@ abstract class LoginPluginChecks {
     }
 
     /** Sends the first message of a login to broker 1. */
-    SaslAuthenticateResponseData answerTo(String listener, String mechanism, String message) throws IOException {
+    SaslAuthenticateResponseData responseTo(String listener, String mechanism, String message) throws IOException {
         InetSocketAddress address = new InetSocketAddress("127.0.0.1", port(1, listener));
         try (DirectConnection connection = DirectConnection.open(address, (int) LIMIT.toMillis(), "test")) {
             connection.negotiate();
@@ -195,15 +195,15 @@ abstract class LoginPluginChecks {
         }
     }
 
-    private SaslAuthenticateResponseData answerToTicket(String ticket, String team) throws IOException {
-        return answerTo("INTERNAL", OAUTH, "n,,\1auth=Bearer " + ticket + "\1team=" + team + "\1\1");
+    private SaslAuthenticateResponseData responseToTicket(String ticket, String team) throws IOException {
+        return responseTo("INTERNAL", OAUTH, "n,,\1auth=Bearer " + ticket + "\1team=" + team + "\1\1");
     }
 
     @Test
     void shouldAskOnlyTheHandlerAboutPlainPasswords() throws Exception {
         assertEquals("alice@plain", nameOf("DIRECTORY", "PLAIN", "username=alice password=\"alice-directory\""));
 
-        SaslAuthenticateResponseData ofJaasUser = answerTo("DIRECTORY", "PLAIN", "\0bob\0file");
+        SaslAuthenticateResponseData ofJaasUser = responseTo("DIRECTORY", "PLAIN", "\0bob\0file");
         assertEquals(Errors.SASL_AUTHENTICATION_FAILED.code(), ofJaasUser.errorCode());
         assertEquals("Authentication failed: Invalid username or password", ofJaasUser.errorMessage());
     }
@@ -212,7 +212,7 @@ abstract class LoginPluginChecks {
     void shouldRefuseAPasswordIfTheHandlerThrows() throws IOException {
         assertEquals(
                 "Authentication failed: credentials for user could not be verified",
-                answerTo("DIRECTORY", "PLAIN", "\0throws\0throws-directory").errorMessage());
+                responseTo("DIRECTORY", "PLAIN", "\0throws\0throws-directory").errorMessage());
     }
 
     @Test
@@ -229,20 +229,20 @@ abstract class LoginPluginChecks {
         long hourMs = Duration.ofHours(1).toMillis();
         String ticket = "alice~" + (System.currentTimeMillis() + hourMs);
 
-        long lifetimeMs = answerToTicket(ticket, "red").sessionLifetimeMs();
+        long lifetimeMs = responseToTicket(ticket, "red").sessionLifetimeMs();
 
         assertTrue(lifetimeMs > 0 && lifetimeMs <= hourMs, "The session ends with the token: " + lifetimeMs);
         assertEquals(
                 "{\"status\":\"invalid_ticket\"}",
-                new String(answerToTicket("alice~1", "red").authBytes(), UTF_8));
+                new String(responseToTicket("alice~1", "red").authBytes(), UTF_8));
         assertEquals(
                 "Authentication failed: 1 extensions are invalid! They are: team: no such team",
-                answerToTicket(ticket, "none").errorMessage());
+                responseToTicket(ticket, "none").errorMessage());
     }
 
     @Test
     void shouldCloseTheConnectionIfTheValidatorThrows() {
-        assertThrows(IOException.class, () -> answerToTicket("alice~soon", "red"));
+        assertThrows(IOException.class, () -> responseToTicket("alice~soon", "red"));
     }
 
     @Test

@@ -53,20 +53,22 @@ class LoginPluginsIT extends LoginPluginChecks {
         setListeners(listeners + ",EXTRA://127.0.0.1:" + port(1, "EXTRA"));
         Await.until("the listener accepts a login", LIMIT, () -> {
             try {
-                return answerTo("EXTRA", "PLAIN", "\0nameless\0nameless-extra").errorCode() == 0;
+                return responseTo("EXTRA", "PLAIN", "\0nameless\0nameless-extra")
+                                .errorCode()
+                        == 0;
             } catch (ConnectException e) {
                 return false;
             }
         });
 
         // When both of its threads hang
-        assertThrows(EOFException.class, () -> answerTo("EXTRA", "PLAIN", "\0hangs\0x"));
-        assertThrows(EOFException.class, () -> answerTo("EXTRA", "PLAIN", "\0hangs\0x"));
+        assertThrows(EOFException.class, () -> responseTo("EXTRA", "PLAIN", "\0hangs\0x"));
+        assertThrows(EOFException.class, () -> responseTo("EXTRA", "PLAIN", "\0hangs\0x"));
 
         // Then
         awaitLog("The plugin " + EXAMPLES + "DirectoryPlainHandler did not answer within 6000 ms");
         assertEquals("bob@plain", nameOf("BUILTIN", "PLAIN", "username=bob password=file"));
-        assertEquals(0, answerTo("DIRECTORY", "PLAIN", "\0bob\0bob-directory").errorCode());
+        assertEquals(0, responseTo("DIRECTORY", "PLAIN", "\0bob\0bob-directory").errorCode());
         setListeners(listeners);
         Await.until("the handler is closed", LIMIT, () -> Files.exists(work.resolve("closed")));
     }
@@ -121,9 +123,10 @@ class LoginPluginsIT extends LoginPluginChecks {
                 new DescribeAclsRequest.Builder(acl.toFilter()).build().data();
         for (ClusterBroker broker : cluster.brokers()) {
             try (WireClient client = new WireClient(broker.port(), "test")) {
-                Await.until("the ACL is known", LIMIT, () -> !((DescribeAclsResponseData) client.ask(request, 3))
-                        .resources()
-                        .isEmpty());
+                Await.until(
+                        "the ACL is known", LIMIT, () -> !((DescribeAclsResponseData) client.sendRequest(request, 3))
+                                .resources()
+                                .isEmpty());
             }
         }
     }
@@ -131,8 +134,8 @@ class LoginPluginsIT extends LoginPluginChecks {
     @Test
     @Tag("thorough")
     void shouldNameThePluginThatThrows() throws IOException {
-        answerTo("DIRECTORY", "PLAIN", "\0throws\0x");
-        assertThrows(EOFException.class, () -> answerTo("DIRECTORY", "PLAIN", "\0nameless\0nameless-directory"));
+        responseTo("DIRECTORY", "PLAIN", "\0throws\0x");
+        assertThrows(EOFException.class, () -> responseTo("DIRECTORY", "PLAIN", "\0nameless\0nameless-directory"));
 
         awaitLog(EXAMPLES + "DirectoryPlainHandler failed: java.lang.IllegalStateException: The directory is down");
         awaitLog(EXAMPLES + "TeamPrincipalBuilder failed: java.lang.IllegalStateException: This user has no team");

@@ -45,7 +45,7 @@ class OpaAndQuotasIT {
 
     private final int saslPort = Ports.free();
     private final int brokerPort = Ports.free();
-    private final List<String> questions = new CopyOnWriteArrayList<>();
+    private final List<String> requests = new CopyOnWriteArrayList<>();
 
     @ParameterizedTest
     @EnumSource(Product.class)
@@ -61,7 +61,7 @@ class OpaAndQuotasIT {
             assertNull(failure(alice.send(new ProducerRecord<>("orders", "first"))), broker.process()::transcript);
             assertInstanceOf(
                     TopicAuthorizationException.class, failure(mallory.send(new ProducerRecord<>("orders", "stolen"))));
-            String question = questions.stream()
+            String question = requests.stream()
                     .filter(each -> each.contains("mallory-app"))
                     .findAny()
                     .orElseThrow();
@@ -104,7 +104,7 @@ class OpaAndQuotasIT {
     private void decide(HttpExchange exchange) throws IOException {
         try (exchange) {
             String question = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-            questions.add(question);
+            requests.add(question);
             byte[] answer = ("{\"result\":" + !question.contains("mallory") + "}").getBytes(UTF_8);
             exchange.sendResponseHeaders(200, answer.length);
             exchange.getResponseBody().write(answer);

@@ -37,11 +37,11 @@ class GroupLimitsTest {
             request.protocols()
                     .add(new JoinGroupRequestProtocol().setName("p" + i).setMetadata(new byte[metadataBytes]));
         }
-        List<JoinGroupResponseData> answers = new ArrayList<>();
+        List<JoinGroupResponseData> responses = new ArrayList<>();
         GroupRequest from = new GroupRequest(runner.timer.nowMs, (short) 9, "c", "/127.0.0.1");
-        runner.run(shard -> shard.joinGroup(from, request, answers::add));
-        assertEquals(1, answers.size());
-        return answers.get(0);
+        runner.run(shard -> shard.joinGroup(from, request, responses::add));
+        assertEquals(1, responses.size());
+        return responses.get(0);
     }
 
     @Test
