@@ -132,10 +132,10 @@ final class FetchSessionClient {
      * Updates the session from the top-level fields of the leader's response.
      *
      * @param error of the answer
-     * @param answeredSessionId of the answer
+     * @param responseSessionId of the response
      * @return whether the response is valid and its partitions can be processed
      */
-    boolean onResponse(Errors error, int answeredSessionId) {
+    boolean onResponse(Errors error, int responseSessionId) {
         if (error != Errors.NONE) {
             if (error == Errors.FETCH_SESSION_ID_NOT_FOUND) {
                 sessionId = NO_SESSION;
@@ -143,12 +143,12 @@ final class FetchSessionClient {
             epoch = INITIAL_EPOCH;
             return false;
         }
-        if (answeredSessionId == NO_SESSION) {
+        if (responseSessionId == NO_SESSION) {
             // The leader has no room for a session, or gave it up.
             sessionId = NO_SESSION;
             epoch = INITIAL_EPOCH;
         } else {
-            sessionId = answeredSessionId;
+            sessionId = responseSessionId;
             epoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
         }
         return true;

@@ -213,10 +213,10 @@ final class LogDirs {
     }
 
     /** Requests the roles from the controller while some of these logs await one. Call it once a second. */
-    void reportGaps(Collection<UnifiedLog> logs, Runnable askForRoles) {
+    void reportGaps(Collection<UnifiedLog> logs, Runnable requestRoles) {
         for (LogDir dir : online()) {
             if (dir.isGapReportDue(() -> logs.stream().map(UnifiedLog::repair).anyMatch(LogRepair::awaitsRole))) {
-                askForRoles.run();
+                requestRoles.run();
             }
         }
     }

@@ -45,7 +45,7 @@ public final class CoordinatorVerifier implements TransactionVerifier, AutoClose
      *
      * @param brokerId this broker
      * @param endPoints the address of a broker's inter-broker listener, null if the broker is not known to be alive
-     * @param protocol chooses the version; before 3.5 some brokers cannot verify, and questions to them are answered with NONE
+     * @param protocol chooses the version; before 3.5 some brokers cannot verify, and requests to them get NONE
      * @param requestTimeoutMs request.timeout.ms
      * @param metrics gets the values of {@code AddPartitionsToTxnManager}
      */
