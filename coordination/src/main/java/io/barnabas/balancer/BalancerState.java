@@ -12,7 +12,8 @@ import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /**
- * The balancer's persistent state, from which the next balancer continues or cleans up. Moves and throttles are stored before they are started or set.
+ * The balancer's persistent state, from which the next balancer continues or cleans up. Moves and throttles are stored before they are
+ * started or set.
  *
  * @param moves those that may be running
  * @param throttleRates the values of the rates that the balancer may have set, by broker
@@ -78,9 +79,7 @@ public record BalancerState(
         }
     }
 
-    /**
-     * Returns the lower-case name of a constant, as operators, the protocol and the znode write it.
-     */
+    /** Returns the lower-case name of a constant, as operators, the protocol and the znode write it. */
     public static String nameOf(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
     }

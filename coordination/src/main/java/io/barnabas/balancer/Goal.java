@@ -1,8 +1,6 @@
 package io.barnabas.balancer;
 
-/**
- * The reason why a partition moves. A goal never undoes one that comes before it here.
- */
+/** The reason why a partition moves. A goal never undoes one that comes before it here. */
 public enum Goal {
     /** A drained broker has no replicas. */
     DRAIN,

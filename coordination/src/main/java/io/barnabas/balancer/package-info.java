@@ -1,6 +1,4 @@
-/**
- * The balancer's state in ZooKeeper: its goals, drained brokers and running moves.
- */
+/** The balancer's state in ZooKeeper: its goals, drained brokers and running moves. */
 @NullMarked
 package io.barnabas.balancer;
 

@@ -15,11 +15,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides AlterPartition requests, which change the ISR (KIP-497, KIP-841, KIP-903). A leader proposes an in-sync set, and the controller accepts or refuses it.
+ * Decides AlterPartition requests, which change the ISR (KIP-497, KIP-841, KIP-903). A leader proposes an in-sync set, and the controller
+ * accepts or refuses it.
  *
- * <p>Versions 0 and 1 have no error for a replica that may not be in sync, such as one of a dead broker. A leader of Apache
- * Kafka 2.8 that is answered with an unknown error never changes the partition's in-sync set again. Such replicas are left
- * out of its proposal instead.
+ * <p>Versions 0 and 1 have no error for a replica that may not be in sync, such as one of a dead broker. A leader of Apache Kafka 2.8 that
+ * is answered with an unknown error never changes the partition's in-sync set again. Such replicas are left out of its proposal instead.
  */
 final class AlterPartition {
     /** First version that names topics by id. */
@@ -197,7 +197,8 @@ final class AlterPartition {
     }
 
     /**
-     * Whether the proposal equals the current state, as in a retry whose first response was lost. Leaders of old versions ignore an answer without a new epoch.
+     * Whether the proposal equals the current state, as in a retry whose first response was lost. Leaders of old versions ignore an answer
+     * without a new epoch.
      */
     private boolean sameAlready(TopicPartition partition, Proposal proposal) {
         LeaderAndIsr now = context.registration(partition).orElseThrow().leaderAndIsr();

@@ -44,7 +44,8 @@ final class BrokerChanges {
     }
 
     /**
-     * Loads the cluster state into a new controller, and schedules the repairs. Only the partitions that need a decision are sent at once. The full state follows later.
+     * Loads the cluster state into a new controller, and schedules the repairs. Only the partitions that need a decision are sent at once.
+     * The full state follows later.
      */
     Decision onStartup(ClusterState state) {
         List<Notice> notices = new ArrayList<>();
@@ -77,7 +78,8 @@ final class BrokerChanges {
     }
 
     /**
-     * Reassesses the leaders and ISRs of the partitions that these unclean starts affect. The marks are deleted in a later write, when all states are safely in the store.
+     * Reassesses the leaders and ISRs of the partitions that these unclean starts affect. The marks are deleted in a later write, when all
+     * states are safely in the store.
      */
     Decision onUncleanStarts(List<UncleanStart> starts) {
         Set<Integer> brokers = new TreeSet<>();
@@ -107,9 +109,7 @@ final class BrokerChanges {
         return repair(context.partitionsWhere(partition -> !live.containsKey(partition.leader())));
     }
 
-    /**
-     * Repairs those of the partitions that are still offline. The tracker may have let a leader stay.
-     */
+    /** Repairs those of the partitions that are still offline. The tracker may have let a leader stay. */
     Decision onLeaderless(Set<TopicPartition> partitions) {
         Set<TopicPartition> offline = new TreeSet<>(partitions);
         offline.removeIf(partition -> context.state(partition) != PartitionState.OFFLINE);
@@ -172,8 +172,9 @@ final class BrokerChanges {
     }
 
     /**
-     * Removes the brokers that have stopped or restarted. A new broker epoch means that the broker has restarted. It may have lost records that were not flushed. So it
-     * first leaves its in-sync sets and leaderships as if it had failed, and is added as a new broker after that.
+     * Removes the brokers that have stopped or restarted. A new broker epoch means that the broker has restarted. It may have lost records
+     * that were not flushed. So it first leaves its in-sync sets and leaderships as if it had failed, and is added as a new broker after
+     * that.
      */
     private Decision onBrokersGone(List<BrokerRegistration> live, Set<Integer> gone, Set<Integer> bounced) {
         Set<Integer> left = new TreeSet<>(gone);
@@ -281,9 +282,7 @@ final class BrokerChanges {
                 List.of(new ControllerEvent.ReplicaAvailabilityChanged(broker, lost, found)));
     }
 
-    /**
-     * Reassesses the partitions whose replicas went offline or online with their log directory, on a live broker.
-     */
+    /** Reassesses the partitions whose replicas went offline or online with their log directory, on a live broker. */
     Decision onReplicaAvailabilityChanged(ControllerEvent.ReplicaAvailabilityChanged event) {
         Set<TopicPartition> concerned = new TreeSet<>(event.lost());
         concerned.addAll(event.found());

@@ -34,14 +34,10 @@ public record ClusterCounts(
         private static final Deletions NONE = new Deletions(0, 0);
     }
 
-    /**
-     * The counts of a cluster of which nothing is known: all 0.
-     */
+    /** The counts of a cluster of which nothing is known: all 0. */
     public static final ClusterCounts NONE = new ClusterCounts(0, 0, 0, 0, 0, Deletions.NONE, Deletions.NONE);
 
-    /**
-     * Counts the brokers, topics and partitions in the context. The cost is proportional to the number of partitions.
-     */
+    /** Counts the brokers, topics and partitions in the context. The cost is proportional to the number of partitions. */
     public static ClusterCounts of(ControllerContext context) {
         int partitions = 0;
         int offline = 0;
@@ -74,9 +70,7 @@ public record ClusterCounts(
                 blockedDeletions(context));
     }
 
-    /**
-     * Whether the preferred replica leads. A replica that a reassignment adds need not lead before it is in sync.
-     */
+    /** Whether the preferred replica leads. A replica that a reassignment adds need not lead before it is in sync. */
     private static boolean isPreferred(PartitionImage state) {
         ReplicaAssignment assignment = state.assignment();
         int preferred = assignment.replicas().isEmpty()

@@ -101,9 +101,7 @@ public final class ControllerBrokerRequestBatch {
         return context.registration(partition).isPresent() && !context.isQueuedForDeletion(partition.topic());
     }
 
-    /**
-     * Whether a reassignment adds this replica and it is not in the ISR yet. It may not exist on its broker then.
-     */
+    /** Whether a reassignment adds this replica and it is not in the ISR yet. It may not exist on its broker then. */
     private boolean isStillToCome(TopicPartition partition, int broker) {
         return context.assignment(partition).orElseThrow().addingReplicas().contains(broker)
                 && !context.registration(partition)

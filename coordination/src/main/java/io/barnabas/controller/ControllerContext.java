@@ -35,9 +35,7 @@ public final class ControllerContext {
     private final FullStates fullStates = new FullStates();
     private final ReplicaTrust trust = new ReplicaTrust();
     private final Set<Integer> shuttingDown = new TreeSet<>();
-    /**
-     * The live brokers that are not shutting down.
-     */
+    /** The live brokers that are not shutting down. */
     private final Set<Integer> staying = new TreeSet<>();
     /** Replicas in failed log directories, by broker. A restarted broker begins without any. */
     private final Map<Integer, Set<TopicPartition>> offlineDirs = new TreeMap<>();
@@ -50,9 +48,7 @@ public final class ControllerContext {
      * yet.
      */
     private final Map<TopicPartition, Set<Integer>> completing = new TreeMap<>();
-    /**
-     * The content of {@code /admin/reassign_partitions} when it was last read.
-     */
+    /** The content of {@code /admin/reassign_partitions} when it was last read. */
     private final Map<TopicPartition, List<Integer>> legacyReassignments = new TreeMap<>();
 
     private int controllerEpoch;
@@ -162,8 +158,8 @@ public final class ControllerContext {
     /**
      * Records what brokers have published, and which partitions each unclean start affects.
      *
-     * @param lastOwnEpoch see {@link ClusterState}. Later controllers were Apache's. They delete no marks, but have dealt with
-     *     a start in their own way, and it may be months ago
+     * @param lastOwnEpoch see {@link ClusterState}. Later controllers were Apache's. They delete no marks, but have dealt with a start in
+     *     their own way, and it may be months ago
      */
     void observe(BrokerStarts starts, int lastOwnEpoch) {
         trust.onStarts(starts);
@@ -283,9 +279,7 @@ public final class ControllerContext {
         return isReplicaOnline(replica, partition) && !trust.isUnverified(replica, partition);
     }
 
-    /**
-     * Whether the replica's broker is alive or shutting down, and its log directory has not failed.
-     */
+    /** Whether the replica's broker is alive or shutting down, and its log directory has not failed. */
     public boolean isReplicaPresent(int replica, TopicPartition partition) {
         return isLiveOrShuttingDown(replica) && !isOnOfflineDir(replica, partition);
     }

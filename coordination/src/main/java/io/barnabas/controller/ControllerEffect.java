@@ -25,9 +25,7 @@ public sealed interface ControllerEffect {
         void on(CompareLogs effect);
     }
 
-    /**
-     * Opens the channel to a broker, so that requests can be sent to it.
-     */
+    /** Opens the channel to a broker, so that requests can be sent to it. */
     record AddBroker(BrokerRegistration broker) implements ControllerEffect {
         @Override
         public void accept(Visitor visitor) {
@@ -51,9 +49,7 @@ public sealed interface ControllerEffect {
         }
     }
 
-    /**
-     * Requests the log ends of these partitions from their candidates. The answers come back as {@link ControllerEvent.LogsReported}.
-     */
+    /** Requests the log ends of these partitions from their candidates. The answers come back as {@link ControllerEvent.LogsReported}. */
     record CompareLogs(Set<TopicPartition> partitions) implements ControllerEffect {
         @Override
         public void accept(Visitor visitor) {

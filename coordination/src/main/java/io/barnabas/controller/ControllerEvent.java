@@ -42,9 +42,7 @@ public sealed interface ControllerEvent {
         }
     }
 
-    /**
-     * Follow-up: brokers have started uncleanly, so their replicas must not count as complete any more.
-     */
+    /** Follow-up: brokers have started uncleanly, so their replicas must not count as complete any more. */
     record UncleanStarts(List<UncleanStart> starts) implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
@@ -108,7 +106,8 @@ public sealed interface ControllerEvent {
     }
 
     /**
-     * The response to a request that was sent to one registration of a broker. It is dropped if the broker has registered again since, because it would be taken for the response to a newer request.
+     * The response to a request that was sent to one registration of a broker. It is dropped if the broker has registered again since,
+     * because it would be taken for the response to a newer request.
      */
     record ResponseOf(int brokerId, long brokerEpoch, ControllerEvent response) implements ControllerEvent {
         @Override
@@ -193,9 +192,7 @@ public sealed interface ControllerEvent {
         }
     }
 
-    /**
-     * A leader requests another ISR.
-     */
+    /** A leader requests another ISR. */
     record AlterPartitionReceived(AlterPartitionRequestData request, short version) implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
@@ -203,9 +200,7 @@ public sealed interface ControllerEvent {
         }
     }
 
-    /**
-     * Leaders that predate AlterPartition have changed the ISR and written these states themselves.
-     */
+    /** Leaders that predate AlterPartition have changed the ISR and written these states themselves. */
     record IsrChangeNotification(Set<String> notifications, Map<TopicPartition, PartitionRegistration> states)
             implements ControllerEvent {
         @Override
@@ -249,9 +244,7 @@ public sealed interface ControllerEvent {
         }
     }
 
-    /**
-     * These topics allow unclean elections: a replica outside the ISR may lead if no other is left.
-     */
+    /** These topics allow unclean elections: a replica outside the ISR may lead if no other is left. */
     record UncleanLeaderElectionEnabled(Set<String> topics, Map<TopicPartition, List<ReportedLog>> reports)
             implements ControllerEvent {
         @Override

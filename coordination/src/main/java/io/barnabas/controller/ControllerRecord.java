@@ -17,9 +17,7 @@ public sealed interface ControllerRecord {
     /** Applies the change. */
     void replay(ControllerContext context);
 
-    /**
-     * A record that must be in the store, fenced by the controller epoch, before it is replayed.
-     */
+    /** A record that must be in the store, fenced by the controller epoch, before it is replayed. */
     sealed interface Persisted extends ControllerRecord {
         /** Calls the visitor's method for this kind of record. */
         void accept(Visitor visitor);
@@ -44,9 +42,7 @@ public sealed interface ControllerRecord {
         }
     }
 
-    /**
-     * A record that is not written to the store: it is already there, or it matters only during this controller's term.
-     */
+    /** A record that is not written to the store: it is already there, or it matters only during this controller's term. */
     sealed interface Observed extends ControllerRecord {}
 
     /** A partition has its first leader. */
@@ -238,9 +234,7 @@ public sealed interface ControllerRecord {
         }
     }
 
-    /**
-     * A new topic, or further partitions of a topic, were found in the store.
-     */
+    /** A new topic, or further partitions of a topic, were found in the store. */
     record TopicObserved(TopicAssignment topic) implements Observed {
         @Override
         public void replay(ControllerContext context) {

@@ -104,9 +104,7 @@ final class ControllerRequests {
         return live;
     }
 
-    /**
-     * Encodes UpdateMetadata with the live brokers, and those of these partitions that still exist and have a state.
-     */
+    /** Encodes UpdateMetadata with the live brokers, and those of these partitions that still exist and have a state. */
     EncodedUpdateMetadata metadata(Set<TopicPartition> partitions) {
         Map<String, List<PartitionImage>> topics = new LinkedHashMap<>();
         for (TopicPartition partition : partitions) {
@@ -120,8 +118,9 @@ final class ControllerRequests {
     }
 
     /**
-     * Encodes UpdateMetadata with all metadata, marked as complete if possible. Topics that are missing in it no longer exist. Apache's brokers ignore this flag from a controller in
-     * ZooKeeper mode. They start without metadata anyway, unless they only lost their session.
+     * Encodes UpdateMetadata with all metadata, marked as complete if possible. Topics that are missing in it no longer exist. Apache's
+     * brokers ignore this flag from a controller in ZooKeeper mode. They start without metadata anyway, unless they only lost their
+     * session.
      */
     EncodedUpdateMetadata fullMetadata() {
         Map<String, List<PartitionImage>> topics = new TreeMap<>();
@@ -173,9 +172,7 @@ final class ControllerRequests {
                 broker.id(), metadata.withBrokerEpoch(broker.epoch()), protocol.updateMetadataVersion());
     }
 
-    /**
-     * Builds one StopReplica request. Before version 3 it builds one for the replicas to delete and one for those that only stop.
-     */
+    /** Builds one StopReplica request. Before version 3 it builds one for the replicas to delete and one for those that only stop. */
     List<ControllerEffect> stopReplica(BrokerRegistration broker, Map<TopicPartition, Boolean> partitions) {
         short version = protocol.stopReplicaVersion();
         List<ControllerEffect> effects = new ArrayList<>();

@@ -22,9 +22,7 @@ public record Decision(List<ControllerRecord> records, List<Notice> notices, Lis
         followUps = List.copyOf(followUps);
     }
 
-    /**
-     * Returns a decision that records these changes of leaders or ISRs, and sends them to the brokers.
-     */
+    /** Returns a decision that records these changes of leaders or ISRs, and sends them to the brokers. */
     static Decision ofLeadership(List<ControllerRecord> changed) {
         return changed.isEmpty()
                 ? NONE

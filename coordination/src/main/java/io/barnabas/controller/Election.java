@@ -10,16 +10,12 @@ import java.util.function.IntPredicate;
 public final class Election {
     private Election() {}
 
-    /**
-     * Chooses the first live replica of those that are complete, after the leader has failed.
-     */
+    /** Chooses the first live replica of those that are complete, after the leader has failed. */
     public static Optional<Integer> offline(List<Integer> assignment, Collection<Integer> complete, IntPredicate live) {
         return first(assignment, complete, live);
     }
 
-    /**
-     * Chooses the first live target replica in the ISR, for a reassignment.
-     */
+    /** Chooses the first live target replica in the ISR, for a reassignment. */
     public static Optional<Integer> reassign(List<Integer> target, Collection<Integer> isr, IntPredicate live) {
         return first(target, isr, live);
     }
@@ -30,9 +26,7 @@ public final class Election {
         return first(assignment.subList(0, Math.min(1, assignment.size())), isr, live);
     }
 
-    /**
-     * Chooses the first live replica in the ISR whose broker is not shutting down.
-     */
+    /** Chooses the first live replica in the ISR whose broker is not shutting down. */
     public static Optional<Integer> controlledShutdown(
             List<Integer> assignment, Collection<Integer> isr, IntPredicate live, Set<Integer> shuttingDown) {
         return first(assignment, isr, r -> live.test(r) && !shuttingDown.contains(r));

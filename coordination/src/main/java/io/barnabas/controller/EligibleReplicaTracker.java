@@ -199,7 +199,8 @@ public final class EligibleReplicaTracker {
     }
 
     /**
-     * Whether min.insync.replicas may have been lowered since the eligible replicas were written. After two writes, the value in between is unknown.
+     * Whether min.insync.replicas may have been lowered since the eligible replicas were written. After two writes, the value in between is
+     * unknown.
      */
     private boolean mayHaveBeenLowered(TopicPartition partition, EligibleReplicas known, MinIsrSettings settings) {
         int writes = settings.version(partition.topic(), known.leader()) - known.configVersion();
@@ -217,7 +218,8 @@ public final class EligibleReplicaTracker {
     }
 
     /**
-     * Returns the effective min.insync.replicas under this leader. It is 1 for one of Apache's brokers: its default is unknown, and before 3.7 it commits records below the minimum.
+     * Returns the effective min.insync.replicas under this leader. It is 1 for one of Apache's brokers: its default is unknown, and before
+     * 3.7 it commits records below the minimum.
      */
     private int minIsr(TopicPartition partition, int leader, List<Integer> replicas, MinIsrSettings settings) {
         return trust.isOurs(leader)

@@ -45,9 +45,7 @@ public final class FullStates {
         }
     }
 
-    /**
-     * Forgets a broker that has got the full state, or is gone.
-     */
+    /** Forgets a broker that has got the full state, or is gone. */
     void remove(int broker) {
         waiting.remove(broker);
         registered.remove(broker);
@@ -72,8 +70,8 @@ public final class FullStates {
     }
 
     /**
-     * Whether the broker must get the full state before it leads this partition of an internal topic. A coordinator must know all topics. It takes a missing one for deleted, and would complete a transaction without
-     * writing its markers there. Apache's brokers do the same.
+     * Whether the broker must get the full state before it leads this partition of an internal topic. A coordinator must know all topics.
+     * It takes a missing one for deleted, and would complete a transaction without writing its markers there. Apache's brokers do the same.
      */
     boolean holdsBackLeadership(TopicPartition partition, int leader) {
         return waiting.contains(leader) && InternalTopics.contains(partition.topic());

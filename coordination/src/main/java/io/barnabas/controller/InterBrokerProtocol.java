@@ -62,9 +62,7 @@ public record InterBrokerProtocol(int release, int iv) {
         return isAtLeast(208, 0);
     }
 
-    /**
-     * The version of a follower's Fetch.
-     */
+    /** The version of a follower's Fetch. */
     public short fetchVersion() {
         if (isAtLeast(309, 0)) {
             return 17;
@@ -75,9 +73,7 @@ public record InterBrokerProtocol(int release, int iv) {
         return (short) (isAtLeast(301, 0) ? 13 : isAtLeast(207, 1) ? 12 : isAtLeast(203, 1) ? 11 : 10);
     }
 
-    /**
-     * The version of a follower's ListOffsets.
-     */
+    /** The version of a follower's ListOffsets. */
     public short listOffsetsVersion() {
         if (isAtLeast(300, 1)) {
             return (short) (isAtLeast(309, 0) ? 9 : isAtLeast(305, 0) ? 8 : 7);
@@ -85,9 +81,7 @@ public record InterBrokerProtocol(int release, int iv) {
         return (short) (isAtLeast(208, 0) ? 6 : isAtLeast(202, 1) ? 5 : 4);
     }
 
-    /**
-     * The version of a follower's OffsetForLeaderEpoch.
-     */
+    /** The version of a follower's OffsetForLeaderEpoch. */
     public short offsetForLeaderEpochVersion() {
         return (short) (isAtLeast(208, 0) ? 4 : isAtLeast(203, 1) ? 3 : 2);
     }

@@ -97,9 +97,7 @@ public final class KafkaController {
         return alterPartition.verdicts(request, version);
     }
 
-    /**
-     * Builds the AlterPartition response after the replay.
-     */
+    /** Builds the AlterPartition response after the replay. */
     public AlterPartitionResponseData alterPartitionResponse(
             AlterPartitionRequestData request, short version, Optional<List<Errors>> verdicts) {
         return alterPartition.respond(request, version, verdicts);

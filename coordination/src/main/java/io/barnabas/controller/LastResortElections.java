@@ -32,9 +32,7 @@ final class LastResortElections {
         this.trust = context.trust();
     }
 
-    /**
-     * Elects a leader by the first two steps, which need no log ends.
-     */
+    /** Elects a leader by the first two steps, which need no log ends. */
     Optional<LeaderAndIsr> atOnce(TopicPartition partition, LeaderAndIsr now) {
         Optional<LeaderAndIsr> eligible = eligible(partition, now);
         if (eligible.isPresent() && !awaitsLeader(partition, now)) {
@@ -46,9 +44,7 @@ final class LastResortElections {
                 : Optional.empty();
     }
 
-    /**
-     * Elects an eligible replica (the first step), even if the last leader is awaited.
-     */
+    /** Elects an eligible replica (the first step), even if the last leader is awaited. */
     Optional<LeaderAndIsr> eligible(TopicPartition partition, LeaderAndIsr now) {
         EligibleReplicas known = trust.eligible(partition);
         return Election.offline(
@@ -58,9 +54,7 @@ final class LastResortElections {
                 .map(leader -> now.newLeaderAndIsr(leader, List.of(leader)));
     }
 
-    /**
-     * Whether the election waits for the last leader. It does so only while Apache would wait too: no replica of the ISR is online.
-     */
+    /** Whether the election waits for the last leader. It does so only while Apache would wait too: no replica of the ISR is online. */
     private boolean awaitsLeader(TopicPartition partition, LeaderAndIsr now) {
         EligibleReplicas known = trust.eligible(partition);
         return known != null
@@ -77,7 +71,8 @@ final class LastResortElections {
     }
 
     /**
-     * Whether the log ends of these replicas should be requested. After a restore of ZooKeeper even a single one is, because the new epoch must be above that log's.
+     * Whether the log ends of these replicas should be requested. After a restore of ZooKeeper even a single one is, because the new epoch
+     * must be above that log's.
      */
     private boolean areWorthQuerying(TopicPartition partition, List<Integer> replicas) {
         return (replicas.size() > 1 || trust.isRestored(partition))
@@ -133,7 +128,8 @@ final class LastResortElections {
     }
 
     /**
-     * Chooses the leader of an unclean election (the fourth step). It needs a report for each replica whose log is compared, even one that only notes a missing response.
+     * Chooses the leader of an unclean election (the fourth step). It needs a report for each replica whose log is compared, even one that
+     * only notes a missing response.
      */
     Optional<Integer> unclean(TopicPartition partition, LeaderAndIsr now, List<ReportedLog> reports) {
         List<Integer> asked = toQuery(partition, true);

@@ -80,7 +80,8 @@ final class LeaderElections {
     }
 
     /**
-     * Elects the preferred leaders that the old znode requests. The znode is deleted whatever the result is: it is a one-time request and not retried.
+     * Elects the preferred leaders that the old znode requests. The znode is deleted whatever the result is: it is a one-time request and
+     * not retried.
      */
     Decision onLegacyPreferredElection(Set<TopicPartition> partitions) {
         List<ControllerRecord> changed = states.electPreferred(new TreeSet<>(partitions));
@@ -134,7 +135,8 @@ final class LeaderElections {
     }
 
     /**
-     * Raises the leader epoch of partitions whose min.insync.replicas was lowered. A new leader epoch is enough: the tracker then writes what is left of the eligible replicas.
+     * Raises the leader epoch of partitions whose min.insync.replicas was lowered. A new leader epoch is enough: the tracker then writes
+     * what is left of the eligible replicas.
      */
     Decision onMinIsrLowered(Collection<TopicPartition> partitions) {
         return Decision.ofLeadership(states.changes(partitions, (partition, now) -> Optional.of(now.newEpoch())));
@@ -163,9 +165,7 @@ final class LeaderElections {
                 List.of(new ControllerEvent.ReassignmentsProgressed(changed)));
     }
 
-    /**
-     * Takes over the ISR changes that leaders without AlterPartition have written themselves, and sends them to all brokers.
-     */
+    /** Takes over the ISR changes that leaders without AlterPartition have written themselves, and sends them to all brokers. */
     Decision onIsrChanges(ControllerEvent.IsrChangeNotification event) {
         List<ControllerRecord> records = new ArrayList<>();
         Set<TopicPartition> told = new TreeSet<>();

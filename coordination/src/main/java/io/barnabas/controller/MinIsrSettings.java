@@ -35,9 +35,7 @@ public record MinIsrSettings(Map<ConfigEntity, Setting> znodes) {
                 .orElse(inServerProperties);
     }
 
-    /**
-     * Returns a number that grows by one with every write to one of the {@link #sources}.
-     */
+    /** Returns a number that grows by one with every write to one of the {@link #sources}. */
     int version(String topic, int broker) {
         return sources(topic, broker).stream()
                 .mapToInt(source -> znodes.getOrDefault(source, ABSENT).version())

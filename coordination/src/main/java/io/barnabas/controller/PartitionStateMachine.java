@@ -17,9 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Decides the leaders and ISRs of partitions. Changes nothing: it reads the context and returns records.
- */
+/** Decides the leaders and ISRs of partitions. Changes nothing: it reads the context and returns records. */
 final class PartitionStateMachine {
     private final ControllerContext context;
     private final InterBrokerProtocol protocol;
@@ -33,9 +31,7 @@ final class PartitionStateMachine {
         this.lastResort = new LastResortElections(context);
     }
 
-    /**
-     * Elects the first leaders: all online replicas form the ISR, and the first of them leads. Partitions without any stay NEW.
-     */
+    /** Elects the first leaders: all online replicas form the ISR, and the first of them leads. Partitions without any stay NEW. */
     List<ControllerRecord> initialize(Collection<TopicPartition> partitions) {
         List<ControllerRecord> records = new ArrayList<>();
         for (TopicPartition partition : partitions) {
@@ -230,10 +226,7 @@ final class PartitionStateMachine {
         return Election.preferredReplica(context.replicas(partition), now.isr(), r -> context.canLead(r, partition));
     }
 
-    /**
-     * Moves leaderships and in-sync memberships away from a broker that is shutting down, if another replica can take
-     * over.
-     */
+    /** Moves leaderships and in-sync memberships away from a broker that is shutting down, if another replica can take over. */
     List<ControllerRecord> moveAway(int broker, Collection<TopicPartition> partitions) {
         Set<Integer> leaving = new TreeSet<>(context.shuttingDownBrokers());
         leaving.add(broker);

@@ -144,9 +144,7 @@ final class Reassignment {
         return begin(begun, superseded, List.of());
     }
 
-    /**
-     * Starts the reassignments in Kafka's old znode. Their brokers need not be running, and reassignments in progress continue.
-     */
+    /** Starts the reassignments in Kafka's old znode. Their brokers need not be running, and reassignments in progress continue. */
     Decision onLegacy(Map<TopicPartition, List<Integer>> targets) {
         Map<TopicPartition, ReplicaAssignment> begun = new TreeMap<>();
         Set<TopicPartition> dropped = new TreeSet<>();
@@ -355,9 +353,7 @@ final class Reassignment {
                 : new Decision(records, List.of(), List.of(new ControllerEvent.ReassignmentsCompleted()));
     }
 
-    /**
-     * Ends the wait for these failed brokers to delete their removed replicas.
-     */
+    /** Ends the wait for these failed brokers to delete their removed replicas. */
     List<ControllerRecord> onBrokerFailure(Collection<Integer> brokers) {
         List<ControllerRecord> records = new ArrayList<>();
         context.completingReassignments().forEach((partition, removing) -> brokers.stream()

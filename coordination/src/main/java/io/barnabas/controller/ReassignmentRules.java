@@ -40,9 +40,7 @@ final class ReassignmentRules {
         return Optional.empty();
     }
 
-    /**
-     * Formats ids as Scala prints its collections, because operators compare these texts.
-     */
+    /** Formats ids as Scala prints its collections, because operators compare these texts. */
     private static String list(String kind, Iterable<Integer> ids) {
         StringBuilder text = new StringBuilder(kind).append('(');
         ids.forEach(id ->

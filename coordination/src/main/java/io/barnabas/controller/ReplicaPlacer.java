@@ -22,7 +22,8 @@ import java.util.function.IntUnaryOperator;
  */
 public final class ReplicaPlacer {
     /**
-     * The most partitions that are placed at once. More do not fit into a znode of ZooKeeper's default size, and their assignment could fill the heap before that is checked.
+     * The most partitions that are placed at once. More do not fit into a znode of ZooKeeper's default size, and their assignment could
+     * fill the heap before that is checked.
      */
     private static final int MAX_PARTITIONS = 100_000;
 
@@ -143,9 +144,7 @@ public final class ReplicaPlacer {
         return (leaderIndex + 1 + (shift + step) % (brokers.size() - 1)) % brokers.size();
     }
 
-    /**
-     * Orders the brokers by taking one of each rack in turn, so that neighbours are in different racks.
-     */
+    /** Orders the brokers by taking one of each rack in turn, so that neighbours are in different racks. */
     private static List<Integer> rackAlternated(Collection<Candidate> candidates) {
         Map<String, List<Integer>> byRack = new TreeMap<>();
         candidates.stream().sorted(Comparator.comparingInt(Candidate::id)).forEach(c -> byRack.computeIfAbsent(

@@ -16,9 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tracks what the controller knows about the completeness of replicas, beyond the ISRs.
- */
+/** Tracks what the controller knows about the completeness of replicas, beyond the ISRs. */
 public final class ReplicaTrust {
     private final Map<TopicPartition, EligibleReplicas> eligible = new TreeMap<>();
 
@@ -28,17 +26,13 @@ public final class ReplicaTrust {
     /** The replicas of brokers that have just started uncleanly, until the states of their partitions show it. */
     private final Map<Integer, Set<TopicPartition>> justStarted = new HashMap<>();
 
-    /**
-     * The replicas that have just started uncleanly and whose logs were gone.
-     */
+    /** The replicas that have just started uncleanly and whose logs were gone. */
     private final Set<PartitionAndReplica> withoutLog = new HashSet<>();
 
     /** The latest registration of each broker that has been live for this controller. */
     private final Map<Integer, Long> lastEpochs = new HashMap<>();
 
-    /**
-     * The defaults of min.insync.replicas that brokers had before their unclean start.
-     */
+    /** The defaults of min.insync.replicas that brokers had before their unclean start. */
     private final Map<Integer, Integer> lastMinIsrDefaults = new HashMap<>();
 
     /** The partitions whose states have just turned out to be from a backup, until those states show it. */

@@ -3,8 +3,8 @@ package io.barnabas.controller;
 import io.barnabas.metadata.LogEnd;
 
 /**
- * A replica's report of where its log ends. It counts only while both epochs are current: later, the replica may have lost or
- * truncated records.
+ * A replica's report of where its log ends. It counts only while both epochs are current: later, the replica may have lost or truncated
+ * records.
  *
  * @param brokerEpoch of the registration that was asked
  * @param leaderEpoch in which the partition had no leader

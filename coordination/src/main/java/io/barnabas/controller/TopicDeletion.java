@@ -73,15 +73,14 @@ final class TopicDeletion {
     }
 
     /**
-     * Whether StopReplica may be sent to the broker now. A broker that only lost its session still knows the topic. It must hear of the deletion before that can finish.
+     * Whether StopReplica may be sent to the broker now. A broker that only lost its session still knows the topic. It must hear of the
+     * deletion before that can finish.
      */
     private boolean isReachable(int broker) {
         return context.isLiveOrShuttingDown(broker) && !context.fullStates().holdsBackAll(broker);
     }
 
-    /**
-     * Records which replicas a broker has deleted, and which it could not.
-     */
+    /** Records which replicas a broker has deleted, and which it could not. */
     Decision onStopReplicaResponse(int brokerId, Map<TopicPartition, Errors> outcome) {
         List<ControllerRecord> records = new ArrayList<>();
         new TreeMap<>(outcome).forEach((partition, error) -> {
@@ -97,9 +96,7 @@ final class TopicDeletion {
                 : new Decision(records, List.of(), List.of(new ResumeTopicDeletions()));
     }
 
-    /**
-     * Marks the running deletions on these failed brokers as ineligible.
-     */
+    /** Marks the running deletions on these failed brokers as ineligible. */
     List<ControllerRecord> onBrokerFailure(Collection<Integer> brokers) {
         List<ControllerRecord> records = new ArrayList<>();
         context.deletions().forEach((replica, state) -> {
@@ -111,7 +108,8 @@ final class TopicDeletion {
     }
 
     /**
-     * Marks the running deletions of replicas in a failed log directory as ineligible. They cannot be deleted until their broker is restarted.
+     * Marks the running deletions of replicas in a failed log directory as ineligible. They cannot be deleted until their broker is
+     * restarted.
      */
     List<ControllerRecord> onReplicasOffline(int broker, Collection<TopicPartition> partitions) {
         List<ControllerRecord> records = new ArrayList<>();

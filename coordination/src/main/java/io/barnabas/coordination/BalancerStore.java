@@ -29,8 +29,8 @@ public interface BalancerStore {
     CompletableFuture<Election> elect(@Nullable Term current);
 
     /**
-     * The term of office of one leader. After another election, all futures fail and nothing is written. Start a write only when the one before
-     * it has ended.
+     * The term of office of one leader. After another election, all futures fail and nothing is written. Start a write only when the one
+     * before it has ended.
      */
     interface Term {
         /** The state that was stored last. */
@@ -43,7 +43,8 @@ public interface BalancerStore {
         CompletableFuture<Map<TopicPartition, PartitionImage>> read(Set<TopicPartition> partitions);
 
         /**
-         * Changes the overrides of an entity, as {@link ConfigStore#alter} does. It also fails if the entity is a topic that does not exist.
+         * Changes the overrides of an entity, as {@link ConfigStore#alter} does. It also fails if the entity is a topic that does not
+         * exist.
          */
         CompletableFuture<?> alterConfig(ConfigEntity entity, UnaryOperator<Map<String, String>> change);
     }

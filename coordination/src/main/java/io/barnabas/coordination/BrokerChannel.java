@@ -15,14 +15,12 @@ public interface BrokerChannel {
     /**
      * Starts to send to a live broker at these endpoints, under this epoch. A new epoch replaces the old connection.
      *
-     * @param onOverflow called once, on any thread, if the broker does not answer for so many requests that it gets no
-     *     more: requests build on each other, so none may be left out. Add it again to start over
+     * @param onOverflow called once, on any thread, if the broker does not answer for so many requests that it gets no more: requests build
+     *     on each other, so none may be left out. Add it again to start over
      */
     void addBroker(BrokerRegistration broker, Runnable onOverflow);
 
-    /**
-     * Drops the queued requests of a broker that has stopped.
-     */
+    /** Drops the queued requests of a broker that has stopped. */
     void removeBroker(int brokerId);
 
     /**

@@ -22,9 +22,7 @@ public interface BrokerProbe {
         UNREACHABLE
     }
 
-    /**
-     * Checks the address without blocking. The future completes within about two seconds, on any thread, and never exceptionally.
-     */
+    /** Checks the address without blocking. The future completes within about two seconds, on any thread, and never exceptionally. */
     CompletableFuture<Finding> probe(EndPoint endPoint);
 
     /** A connection that is kept; closing it twice does nothing. */

@@ -107,9 +107,7 @@ public interface ClusterCoordination extends AutoCloseable {
      */
     BalancerStore balancerStore(int brokerId, Runnable onChange);
 
-    /**
-     * Returns the store of erasures. Each call gives a view with a listener of its own.
-     */
+    /** Returns the store of erasures. Each call gives a view with a listener of its own. */
     ErasureStore erasureStore();
 
     /** Offsets of consumers that keep them in the store. */
@@ -127,8 +125,8 @@ public interface ClusterCoordination extends AutoCloseable {
     void suspect(int brokerId);
 
     /**
-     * Notes that this broker starts to shut down. From now on it does not object to failure reports, and it does not register
-     * again when its registration disappears.
+     * Notes that this broker starts to shut down. From now on it does not object to failure reports, and it does not register again when
+     * its registration disappears.
      */
     void leave();
 

@@ -31,9 +31,7 @@ public interface Controller {
     /** ControlledShutdown (KIP-49): moves leadership away; the answer lists partitions this broker still leads. */
     CompletableFuture<ControlledShutdownResponseData> controlledShutdown(ControlledShutdownRequestData request);
 
-    /**
-     * Handles AlterPartition (KIP-497), with which a leader requests another ISR.
-     */
+    /** Handles AlterPartition (KIP-497), with which a leader requests another ISR. */
     CompletableFuture<AlterPartitionResponseData> alterPartition(AlterPartitionRequestData request, short version);
 
     /**

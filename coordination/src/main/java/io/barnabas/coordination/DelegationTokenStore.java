@@ -10,14 +10,10 @@ import java.util.function.UnaryOperator;
 public interface DelegationTokenStore {
     /** Receives the tokens on the store's thread, in order. It must not block. */
     interface Listener {
-        /**
-         * Receives all tokens. Called at first and whenever changes may have been missed.
-         */
+        /** Receives all tokens. Called at first and whenever changes may have been missed. */
         void onReload(Collection<DelegationToken> tokens);
 
-        /**
-         * Receives a token that this broker or another has created, changed or deleted. It is empty if it was deleted.
-         */
+        /** Receives a token that this broker or another has created, changed or deleted. It is empty if it was deleted. */
         void onChange(String tokenId, Optional<DelegationToken> token);
     }
 

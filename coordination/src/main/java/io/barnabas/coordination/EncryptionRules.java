@@ -15,14 +15,10 @@ import java.util.concurrent.CompletableFuture;
  * records, so Apache's broker would store them readable. A broker that is down is judged by its last registration.
  */
 public interface EncryptionRules {
-    /**
-     * The name of the encryption setting, for topics and for the default of all brokers.
-     */
+    /** The name of the encryption setting, for topics and for the default of all brokers. */
     String SETTING = "barnabas.encryption";
 
-    /**
-     * The feature that a broker with a master key lists in its {@link io.barnabas.metadata.BrokerStart}.
-     */
+    /** The feature that a broker with a master key lists in its {@link io.barnabas.metadata.BrokerStart}. */
     String FEATURE = "encryption";
 
     /**
@@ -68,9 +64,7 @@ public interface EncryptionRules {
      */
     record ClusterKeys(KeySample inUse, List<String> retired) {}
 
-    /**
-     * Reads the cluster's master keys. A broker needs them if it has no stored keys, or only those of retired master keys.
-     */
+    /** Reads the cluster's master keys. A broker needs them if it has no stored keys, or only those of retired master keys. */
     CompletableFuture<Optional<ClusterKeys>> masterKey();
 
     /**

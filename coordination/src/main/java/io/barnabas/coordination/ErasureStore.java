@@ -41,9 +41,7 @@ public interface ErasureStore {
             return report(broker).receipts().getOrDefault(partition, Receipt.NONE);
         }
 
-        /**
-         * Returns a number that rises with every change of any receipt.
-         */
+        /** Returns a number that rises with every change of any receipt. */
         public long revision() {
             return reports.values().stream().mapToLong(Report::revision).sum();
         }
@@ -54,8 +52,8 @@ public interface ErasureStore {
         }
 
         /**
-         * Whether all replicas were free of the keys at the same time. Receipts alone do not show that: a replica may confirm, lose its log, and
-         * copy the old records from a leader that confirms later.
+         * Whether all replicas were free of the keys at the same time. Receipts alone do not show that: a replica may confirm, lose its
+         * log, and copy the old records from a leader that confirms later.
          */
         public boolean isReconfirmedByAll() {
             long revision = revision();
@@ -72,14 +70,10 @@ public interface ErasureStore {
     /** The ids of the open erasures. */
     CompletableFuture<List<Uuid>> open();
 
-    /**
-     * Reads the key hashes of an erasure. Empty if it is not open.
-     */
+    /** Reads the key hashes of an erasure. Empty if it is not open. */
     CompletableFuture<Optional<KeyHashes>> keys(Uuid id);
 
-    /**
-     * Reads the progress of an erasure. Empty if there is no such erasure.
-     */
+    /** Reads the progress of an erasure. Empty if there is no such erasure. */
     CompletableFuture<Optional<Progress>> read(Uuid id);
 
     /** An erasure {@link Erasure#withoutEndOffsets without its end offsets}, for one read. Empty if there is none. */
@@ -88,26 +82,24 @@ public interface ErasureStore {
     /** The summaries of the open erasures, and of the last thousand of each user that have ended; the oldest first. */
     CompletableFuture<List<Erasure>> all();
 
-    /**
-     * Reads the finished erasures, by topic. The result has every erasure that was done before the last {@link #open}.
-     */
+    /** Reads the finished erasures, by topic. The result has every erasure that was done before the last {@link #open}. */
     CompletableFuture<Map<String, FinishedErasures>> finished();
 
     /**
-     * Reads the topics as they are now, without end offsets. The future fails with UNKNOWN_TOPIC_OR_PARTITION if one is missing. An invalid name throws INVALID_TOPIC_EXCEPTION at once.
+     * Reads the topics as they are now, without end offsets. The future fails with UNKNOWN_TOPIC_OR_PARTITION if one is missing. An invalid
+     * name throws INVALID_TOPIC_EXCEPTION at once.
      */
     CompletableFuture<List<Erasure.Topic>> topics(Set<String> names);
 
     /** Stores a new erasure. It fails with INVALID_REQUEST if its user has too many open ones, or if the id is that of another one. */
     CompletableFuture<Void> create(Erasure erasure, KeyHashes keys);
 
-    /**
-     * The end offset that a partition's leader has reported in this leader epoch.
-     */
+    /** The end offset that a partition's leader has reported in this leader epoch. */
     record EndOffset(long offset, int leaderEpoch) {}
 
     /**
-     * Pins the end offsets of an erasure. Leaves out the partitions that have another leader epoch by now: a deposed leader does not have the newest records.
+     * Pins the end offsets of an erasure. Leaves out the partitions that have another leader epoch by now: a deposed leader does not have
+     * the newest records.
      */
     CompletableFuture<Void> pinEndOffsets(Progress seen, Map<TopicPartition, EndOffset> found);
 
@@ -122,7 +114,8 @@ public interface ErasureStore {
     CompletableFuture<Void> report(Progress seen, int broker, Report report);
 
     /**
-     * Ends an erasure, and deletes the hashes and their secret. An erasure that is done joins the {@link #finished} ones in the same transaction.
+     * Ends an erasure, and deletes the hashes and their secret. An erasure that is done joins the {@link #finished} ones in the same
+     * transaction.
      */
     CompletableFuture<Void> end(Progress seen, Erasure.State how, long nowMs);
 }

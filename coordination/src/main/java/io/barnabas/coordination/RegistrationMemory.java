@@ -10,16 +10,15 @@ import java.util.OptionalLong;
 public interface RegistrationMemory {
     OptionalLong lastBrokerEpoch();
 
-    /**
-     * Stores the broker epoch, as a best effort. If the write fails, the next restart only has to wait longer.
-     */
+    /** Stores the broker epoch, as a best effort. If the write fails, the next restart only has to wait longer. */
     void remember(long brokerEpoch);
 
     /** The counter of the changes of the cluster that the broker has seen; 0 if that is unknown. */
     long progress();
 
     /**
-     * Stores the counter of changes, as a best effort. A number that is too low can only hide that ZooKeeper was restored. May block on the disk.
+     * Stores the counter of changes, as a best effort. A number that is too low can only hide that ZooKeeper was restored. May block on the
+     * disk.
      */
     void rememberProgress(long count);
 }

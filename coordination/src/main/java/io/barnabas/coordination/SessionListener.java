@@ -5,9 +5,7 @@ public interface SessionListener {
     /** The connection is lost, but the session may still be alive. Stop making decisions that the store must confirm. */
     default void onSuspended() {}
 
-    /**
-     * Called when the broker has reconnected in the same session. Nothing was lost.
-     */
+    /** Called when the broker has reconnected in the same session. Nothing was lost. */
     default void onReconnected() {}
 
     /** The session has ended: this broker is neither registered nor the controller any more. */
@@ -22,8 +20,6 @@ public interface SessionListener {
      */
     default void onRegistrationEnded(long brokerEpoch) {}
 
-    /**
-     * Called when the broker has registered again, under a new broker epoch.
-     */
+    /** Called when the broker has registered again, under a new broker epoch. */
     default void onReregistered(long brokerEpoch) {}
 }

@@ -55,9 +55,7 @@ public interface TopicAdmin {
         void validate(String topic, Map<String, String> configs);
     }
 
-    /**
-     * Creates topics, whose names must be distinct. Returns a future for each name.
-     */
+    /** Creates topics, whose names must be distinct. Returns a future for each name. */
     Map<String, CompletableFuture<CreatedTopic>> createTopics(Collection<NewTopic> topics, boolean validateOnly);
 
     /** Marks topics for deletion; the controller then deletes them. The future's value is the topic's id, if any. */

@@ -35,9 +35,7 @@ public record BrokerRegistration(
         return Optional.empty();
     }
 
-    /**
-     * The address at which clients of that listener reach the broker, or null if it has no such listener.
-     */
+    /** The address at which clients of that listener reach the broker, or null if it has no such listener. */
     public @Nullable Node node(String listenerName) {
         EndPoint endPoint = endPoint(listenerName).orElse(null);
         return endPoint == null ? null : new Node(id, endPoint.host(), endPoint.port(), rack.orElse(null));

@@ -74,7 +74,8 @@ public record ConfigEntity(String path) {
     }
 
     /**
-     * The first part of the path: {@code topics}, {@code brokers}, {@code users}, {@code clients}, {@code ips}, {@code groups} or {@code features}.
+     * The first part of the path: {@code topics}, {@code brokers}, {@code users}, {@code clients}, {@code ips}, {@code groups} or
+     * {@code features}.
      */
     public String type() {
         return path.substring(0, path.indexOf('/'));

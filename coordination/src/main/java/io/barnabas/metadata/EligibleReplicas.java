@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The replicas that may have all committed records of a partition, besides its ISR (KIP-966). It exists only while
- * the partition has no leader or fewer in-sync replicas than its minimum, and only if that minimum is above 1. No record
- * is committed in that time, so a replica that has left the in-sync set stays complete.
+ * The replicas that may have all committed records of a partition, besides its ISR (KIP-966). It exists only while the partition has no
+ * leader or fewer in-sync replicas than its minimum, and only if that minimum is above 1. No record is committed in that time, so a replica
+ * that has left the in-sync set stays complete.
  *
  * @param leader the leader, or the last one if there is none
  * @param minIsr the smaller of that leader's min.insync.replicas and the number of replicas; 2 or more
  * @param configVersion the sum of the versions of the znodes that can set that leader's min.insync.replicas
  * @param eligible replicas outside the in-sync set that are known to be complete. They can be elected
- * @param unverified replicas that were complete, but may not be any more, usually after an unclean shutdown. They are in
- *     the in-sync set only if there is no leader
- * @param uncounted the unverified replicas that do not count towards {@link #minIsr} in an election: their log was gone at
- *     a start, or records may have been committed without them after a change of the setting or the assignment
+ * @param unverified replicas that were complete, but may not be any more, usually after an unclean shutdown. They are in the in-sync set
+ *     only if there is no leader
+ * @param uncounted the unverified replicas that do not count towards {@link #minIsr} in an election: their log was gone at a start, or
+ *     records may have been committed without them after a change of the setting or the assignment
  * @param awaitsLeader whether the last leader has stopped cleanly with records above its high watermark. See {@link CleanStop}
  */
 public record EligibleReplicas(
@@ -32,9 +32,7 @@ public record EligibleReplicas(
         uncounted = BrokerIds.copyOf(uncounted);
     }
 
-    /**
-     * Creates an instance in which all candidates count, and the last leader is not awaited.
-     */
+    /** Creates an instance in which all candidates count, and the last leader is not awaited. */
     public EligibleReplicas(
             int leader, int minIsr, int configVersion, List<Integer> eligible, List<Integer> unverified) {
         this(leader, minIsr, configVersion, eligible, unverified, List.of(), false);
@@ -46,16 +44,15 @@ public record EligibleReplicas(
     }
 
     /**
-     * Returns the candidates of a partition whose state is from a backup of ZooKeeper. Its last leader and its minimum are unknown, and any replica may be the most complete. A majority of them has to report their logs.
+     * Returns the candidates of a partition whose state is from a backup of ZooKeeper. Its last leader and its minimum are unknown, and any
+     * replica may be the most complete. A majority of them has to report their logs.
      */
     public static EligibleReplicas afterRestore(List<Integer> replicas, List<Integer> uncounted) {
         return new EligibleReplicas(
                 LeaderAndIsr.NO_LEADER, replicas.size() / 2 + 1, 0, List.of(), replicas, uncounted, false);
     }
 
-    /**
-     * Whether the partition's state is from a backup of ZooKeeper. See {@link #afterRestore}.
-     */
+    /** Whether the partition's state is from a backup of ZooKeeper. See {@link #afterRestore}. */
     public boolean isRestored() {
         return leader == LeaderAndIsr.NO_LEADER;
     }

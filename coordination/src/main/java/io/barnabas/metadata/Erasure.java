@@ -26,19 +26,13 @@ public record Erasure(
         State state,
         long createdMs,
         long endedMs) {
-    /**
-     * An end offset that is not pinned yet.
-     */
+    /** An end offset that is not pinned yet. */
     public static final long UNFIXED = -1;
 
-    /**
-     * The state of an erasure.
-     */
+    /** The state of an erasure. */
     public enum State {
         OPEN,
-        /**
-         * Every replica has confirmed the erasure.
-         */
+        /** Every replica has confirmed the erasure. */
         DONE,
         /** An operator has ended it without all receipts. */
         ABANDONED
@@ -59,9 +53,7 @@ public record Erasure(
      * @param problem why it fails, as a sentence; else empty
      */
     public record Receipt(long confirmedMs, long removedRecords, long readBytes, String problem) {
-        /**
-         * The receipt of a replica that has not begun.
-         */
+        /** The receipt of a replica that has not begun. */
         public static final Receipt NONE = new Receipt(-1, 0, 0, "");
 
         public boolean isConfirmed() {
@@ -73,12 +65,11 @@ public record Erasure(
      * The receipts of one broker's replicas.
      *
      * @param revision rises with each change of the receipts
-     * @param reconfirmedRevision the revision of the whole erasure at which the broker saw all receipts, and its own still held; -1 for none
+     * @param reconfirmedRevision the revision of the whole erasure at which the broker saw all receipts, and its own still held; -1 for
+     *     none
      */
     public record Report(SortedMap<TopicPartition, Receipt> receipts, long revision, long reconfirmedRevision) {
-        /**
-         * The report of a broker that has written nothing.
-         */
+        /** The report of a broker that has written nothing. */
         public static final Report NONE = new Report(Collections.emptySortedMap(), 0, -1);
     }
 
@@ -86,9 +77,7 @@ public record Erasure(
         return topics.stream().map(Topic::name).toList();
     }
 
-    /**
-     * The end offsets by partition, in their order.
-     */
+    /** The end offsets by partition, in their order. */
     public SortedMap<TopicPartition, Long> endOffsets() {
         SortedMap<TopicPartition, Long> all = new TreeMap<>();
         for (Topic topic : topics) {
@@ -99,9 +88,7 @@ public record Erasure(
         return all;
     }
 
-    /**
-     * Returns a copy with further end offsets pinned. One that is pinned never changes.
-     */
+    /** Returns a copy with further end offsets pinned. One that is pinned never changes. */
     public Erasure withEndOffsets(Map<TopicPartition, Long> found) {
         List<Topic> pinned = new ArrayList<>();
         for (Topic topic : topics) {

@@ -6,20 +6,21 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The erasures of one topic that every replica has confirmed. It outlives their receipts, and shows whether a log is older than one of them. Erasures can finish in any order. So a log knows those that were open when it confirmed by their ids, and the earlier ones by their count.
+ * The erasures of one topic that every replica has confirmed. It outlives their receipts, and shows whether a log is older than one of
+ * them. Erasures can finish in any order. So a log knows those that were open when it confirmed by their ids, and the earlier ones by their
+ * count.
  *
  * @param topicId {@link Uuid#ZERO_UUID} if the topic has none
  * @param count of all that have ever finished
  * @param last the newest ones, in the order in which they have finished
  */
 public record FinishedErasures(Uuid topicId, long count, List<Entry> last) {
-    /**
-     * The value for a topic without finished erasures.
-     */
+    /** The value for a topic without finished erasures. */
     public static final FinishedErasures NONE = new FinishedErasures(Uuid.ZERO_UUID, 0, List.of());
 
     /**
-     * The most erasures that are kept by id. A log that lacks an older one lacks one of these too, unless all of them have overtaken that one.
+     * The most erasures that are kept by id. A log that lacks an older one lacks one of these too, unless all of them have overtaken that
+     * one.
      */
     private static final int MAX_LAST = 20;
 
@@ -30,9 +31,7 @@ public record FinishedErasures(Uuid topicId, long count, List<Entry> last) {
      */
     public record Entry(Uuid id, int partitions) {}
 
-    /**
-     * Returns these erasures if they belong to the topic with this id, or else {@link #NONE}.
-     */
+    /** Returns these erasures if they belong to the topic with this id, or else {@link #NONE}. */
     public FinishedErasures of(Uuid id) {
         return topicId.equals(id) || topicId.equals(Uuid.ZERO_UUID) || id.equals(Uuid.ZERO_UUID) ? this : NONE;
     }

@@ -21,8 +21,8 @@ public record LeaderAndIsr(
     public static final byte RECOVERING = 1;
 
     /**
-     * The increase of the leader epoch in an election that has not heard from all candidates. So a replica whose log is that
-     * many epochs behind knows that the leader may lack acknowledged records, however late it returns.
+     * The increase of the leader epoch in an election that has not heard from all candidates. So a replica whose log is that many epochs
+     * behind knows that the leader may lack acknowledged records, however late it returns.
      */
     public static final int DOUBTFUL_EPOCH_GAP = 10_000;
 
@@ -51,9 +51,7 @@ public record LeaderAndIsr(
         return new LeaderAndIsr(newLeader, leaderEpoch + 1, newIsr, RECOVERING, partitionEpoch);
     }
 
-    /**
-     * Returns the state with a leader that may lack records, alone in the ISR. The leader epoch rises by {@link #DOUBTFUL_EPOCH_GAP}.
-     */
+    /** Returns the state with a leader that may lack records, alone in the ISR. The leader epoch rises by {@link #DOUBTFUL_EPOCH_GAP}. */
     public LeaderAndIsr newDoubtfulLeader(int newLeader) {
         return new LeaderAndIsr(
                 newLeader, leaderEpoch + DOUBTFUL_EPOCH_GAP, List.of(newLeader), leaderRecoveryState, partitionEpoch);

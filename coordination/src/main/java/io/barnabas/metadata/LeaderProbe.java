@@ -13,19 +13,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Builds the ListOffsets requests that show whether leaders really serve their partitions, and evaluates the responses. The metadata
- * cannot show it: it stays as it was when a broker is fenced, or when a leader cannot open its log. The console and the
- * doctor send the requests. Not thread-safe.
+ * Builds the ListOffsets requests that show whether leaders really serve their partitions, and evaluates the responses. The metadata cannot
+ * show it: it stays as it was when a broker is fenced, or when a leader cannot open its log. The console and the doctor send the requests.
+ * Not thread-safe.
  */
 public final class LeaderProbe {
-    /**
-     * The most partitions in one request. A larger request would hold up a network thread of the leader.
-     */
+    /** The most partitions in one request. A larger request would hold up a network thread of the leader. */
     private static final int MAX_IN_REQUEST = 10_000;
 
     private static final int CONSUMER = -1;
     /**
-     * The timestamp that requests the log start offset. Leaders know that without a read, and unlike the end also return it right after an election.
+     * The timestamp that requests the log start offset. Leaders know that without a read, and unlike the end also return it right after an
+     * election.
      */
     private static final long EARLIEST = -2;
 
@@ -77,9 +76,7 @@ public final class LeaderProbe {
         return requests;
     }
 
-    /**
-     * Records the errors in a response. A missing permission is no failure of the partition.
-     */
+    /** Records the errors in a response. A missing permission is no failure of the partition. */
     public void onResponse(int leader, ListOffsetsResponseData response) {
         response.topics().forEach(topic -> topic.partitions().forEach(partition -> {
             Errors error = Errors.forCode(partition.errorCode());
@@ -89,9 +86,7 @@ public final class LeaderProbe {
         }));
     }
 
-    /**
-     * Records that a request got no response.
-     */
+    /** Records that a request got no response. */
     public void onSilence(int leader, ListOffsetsRequestData request) {
         request.topics().forEach(topic -> topic.partitions()
                 .forEach(each -> fail(leader, Errors.REQUEST_TIMED_OUT, topic.name(), each.partitionIndex())));

@@ -21,7 +21,8 @@ import java.util.TreeMap;
  */
 public record LogEnd(int brokerId, int lastEpoch, long endOffset) {
     /**
-     * The replica id with which OffsetForLeaderEpoch requests the last epoch and the end offset from any replica. Apache's brokers do not know it.
+     * The replica id with which OffsetForLeaderEpoch requests the last epoch and the end offset from any replica. Apache's brokers do not
+     * know it.
      */
     public static final int QUERY_REPLICA_ID = -100;
 
@@ -44,9 +45,7 @@ public record LogEnd(int brokerId, int lastEpoch, long endOffset) {
         return request;
     }
 
-    /**
-     * Returns the log ends in a broker's response to a {@link #query}, without the partitions that have an error.
-     */
+    /** Returns the log ends in a broker's response to a {@link #query}, without the partitions that have an error. */
     public static Map<TopicPartition, LogEnd> fromResponse(int brokerId, OffsetForLeaderEpochResponseData response) {
         Map<TopicPartition, LogEnd> ends = new TreeMap<>();
         response.topics().forEach(topic -> topic.partitions().forEach(answer -> {

@@ -26,9 +26,7 @@ public final class MetadataDelta {
 
     /** The changes of one topic. */
     private static final class TopicDelta {
-        /**
-         * The topic before the changes; null if it is new, or has been removed.
-         */
+        /** The topic before the changes; null if it is new, or has been removed. */
         private final @Nullable TopicImage base;
         /** The new values by index. A partition that is being deleted is only left out of the next image. */
         private final Map<Integer, PartitionImage> partitions = new HashMap<>();

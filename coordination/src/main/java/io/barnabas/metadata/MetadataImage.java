@@ -71,9 +71,7 @@ public final class MetadataImage {
         return image == null ? Uuid.ZERO_UUID : image.topicId();
     }
 
-    /**
-     * A number that rises when a topic is created or deleted, or gets another id or partition count. It means nothing to other brokers.
-     */
+    /** A number that rises when a topic is created or deleted, or gets another id or partition count. It means nothing to other brokers. */
     public long topicsVersion() {
         return topicsVersion;
     }

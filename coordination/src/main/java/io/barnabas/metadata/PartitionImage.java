@@ -18,14 +18,10 @@ public record PartitionImage(
         @Nullable PartitionRegistration registration,
         List<Integer> offlineReplicas,
         long zxid) {
-    /**
-     * The highest partition number. Topics keep their partitions in arrays, so a huge number must not get in.
-     */
+    /** The highest partition number. Topics keep their partitions in arrays, so a huge number must not get in. */
     public static final int MAX_INDEX = 999_999;
 
-    /**
-     * The zxid of a state that was not read from ZooKeeper. It is later than every transaction.
-     */
+    /** The zxid of a state that was not read from ZooKeeper. It is later than every transaction. */
     public static final long NO_ZXID = Long.MAX_VALUE;
 
     /**
@@ -58,9 +54,7 @@ public record PartitionImage(
         return assignment.replicas();
     }
 
-    /**
-     * The leader's broker id, or {@link LeaderAndIsr#NO_LEADER}.
-     */
+    /** The leader's broker id, or {@link LeaderAndIsr#NO_LEADER}. */
     public int leader() {
         return registration == null
                 ? LeaderAndIsr.NO_LEADER

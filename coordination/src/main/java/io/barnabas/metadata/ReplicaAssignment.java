@@ -25,16 +25,12 @@ public record ReplicaAssignment(List<Integer> replicas, List<Integer> addingRepl
         return !addingReplicas.isEmpty() || !removingReplicas.isEmpty();
     }
 
-    /**
-     * The replicas after the running reassignment.
-     */
+    /** The replicas after the running reassignment. */
     public List<Integer> targetReplicas() {
         return without(replicas, removingReplicas);
     }
 
-    /**
-     * The replicas before the running reassignment.
-     */
+    /** The replicas before the running reassignment. */
     public List<Integer> originReplicas() {
         return without(replicas, addingReplicas);
     }

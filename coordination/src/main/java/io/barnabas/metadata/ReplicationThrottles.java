@@ -5,25 +5,15 @@ package io.barnabas.metadata;
  * and the broker has a rate. Rates are in bytes per second, and count only as dynamic settings.
  */
 public final class ReplicationThrottles {
-    /**
-     * The broker setting for the rate at which it sends as a leader.
-     */
+    /** The broker setting for the rate at which it sends as a leader. */
     public static final String LEADER_RATE = "leader.replication.throttled.rate";
-    /**
-     * The broker setting for the rate at which it fetches as a follower.
-     */
+    /** The broker setting for the rate at which it fetches as a follower. */
     public static final String FOLLOWER_RATE = "follower.replication.throttled.rate";
-    /**
-     * The broker setting for the rate of all copies between its log directories.
-     */
+    /** The broker setting for the rate of all copies between its log directories. */
     public static final String LOG_DIRS_RATE = "replica.alter.log.dirs.io.max.bytes.per.second";
-    /**
-     * The topic setting with the replicas from which a move may copy.
-     */
+    /** The topic setting with the replicas from which a move may copy. */
     public static final String LEADER_REPLICAS = "leader.replication.throttled.replicas";
-    /**
-     * The topic setting with the replicas that a move adds.
-     */
+    /** The topic setting with the replicas that a move adds. */
     public static final String FOLLOWER_REPLICAS = "follower.replication.throttled.replicas";
 
     private ReplicationThrottles() {}

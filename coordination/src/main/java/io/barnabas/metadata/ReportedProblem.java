@@ -20,9 +20,7 @@ import java.util.stream.Collectors;
 public record ReportedProblem(String kind, SortedMap<Integer, DescribedProblem> byBroker) {
     private static final int MAX_EXAMPLES = 5;
 
-    /**
-     * Merges the responses, which are by broker id, into one problem for each kind.
-     */
+    /** Merges the responses, which are by broker id, into one problem for each kind. */
     public static List<ReportedProblem> of(SortedMap<Integer, DescribeProblemsResponseData> responses) {
         Map<String, ReportedProblem> kinds = new LinkedHashMap<>();
         responses.forEach((id, answer) -> answer.problems().forEach(problem -> kinds.computeIfAbsent(

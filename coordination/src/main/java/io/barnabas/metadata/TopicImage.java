@@ -11,9 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class TopicImage {
     private final String name;
     private final Uuid topicId;
-    /**
-     * The partitions by number, with null for gaps. A broker can learn of a partition before those with lower numbers.
-     */
+    /** The partitions by number, with null for gaps. A broker can learn of a partition before those with lower numbers. */
     private final @Nullable PartitionImage[] byIndex;
 
     private final List<PartitionImage> partitions;

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param brokerEpoch of the registration that it came with
  * @param lastMinIsr min.insync.replicas in the server.properties of the previous process. A new machine may lack it
  * @param intact the replicas that it does not concern. The broker cannot list the others, because their disk may be gone
- * @param found the other replicas whose logs it has found; null stands for all: a log directory is offline and may
- *     have any, or they are too many to list
+ * @param found the other replicas whose logs it has found; null stands for all: a log directory is offline and may have any, or they are
+ *     too many to list
  */
 public record UncleanStart(
         String name,

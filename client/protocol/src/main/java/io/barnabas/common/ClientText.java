@@ -10,8 +10,8 @@ public final class ClientText {
     private ClientText() {}
 
     /**
-     * Shortens a name to at most {@link #MAX_CHARS} characters. A longer name ends with its hash code, so that it still
-     * differs from others. Null stays.
+     * Shortens a name to at most {@link #MAX_CHARS} characters. A longer name ends with its hash code, so that it still differs from
+     * others. Null stays.
      */
     public static String shorten(String name) {
         return name == null || name.length() <= MAX_CHARS

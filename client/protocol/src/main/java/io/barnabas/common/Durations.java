@@ -6,9 +6,7 @@ public final class Durations {
 
     private Durations() {}
 
-    /**
-     * Limits a duration to a century, so that neither the sum with a time nor the conversion to nanoseconds overflows.
-     */
+    /** Limits a duration to a century, so that neither the sum with a time nor the conversion to nanoseconds overflows. */
     public static long bounded(long durationMs) {
         return Math.min(durationMs, CENTURY_MS);
     }

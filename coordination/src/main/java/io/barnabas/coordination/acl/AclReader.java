@@ -31,9 +31,7 @@ final class AclReader {
             AccessControlEntry.EVERYBODY, AccessControlEntry.ANY_HOST, AclOperation.ALL, AclPermissionType.DENY));
 
     private static final Logger LOG = LoggerFactory.getLogger("kafka.security.authorizer.AclAuthorizer");
-    /**
-     * The most reads that are in flight at a time.
-     */
+    /** The most reads that are in flight at a time. */
     private static final int MAX_IN_FLIGHT = 1_000;
 
     private final MetadataStore store;

@@ -15,17 +15,13 @@ public final class AclRules {
 
     private AclRules() {}
 
-    /**
-     * Returns INVALID_REQUEST if the ACL cannot be stored in ZooKeeper, or else null.
-     */
+    /** Returns INVALID_REQUEST if the ACL cannot be stored in ZooKeeper, or else null. */
     static @Nullable ApiException fault(AclBinding acl) {
         ApiException general = faultForAnyAuthorizer(acl);
         return general == null ? error(whyNotStorable(acl)) : general;
     }
 
-    /**
-     * Returns INVALID_REQUEST if not even a third-party authorizer may get the ACL, or else null. Its principal can have any form.
-     */
+    /** Returns INVALID_REQUEST if not even a third-party authorizer may get the ACL, or else null. Its principal can have any form. */
     public static @Nullable ApiException faultForAnyAuthorizer(AclBinding acl) {
         ResourcePattern pattern = acl.pattern();
         if (pattern.resourceType() == ResourceType.CLUSTER && !pattern.name().equals(ResourceType.CLUSTER_NAME)) {

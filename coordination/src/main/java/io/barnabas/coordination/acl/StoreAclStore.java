@@ -44,9 +44,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StoreAclStore implements AclStore {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.security.authorizer.AclAuthorizer");
-    /**
-     * The most change requests that may wait while the store does not respond.
-     */
+    /** The most change requests that may wait while the store does not respond. */
     private static final int MAX_WAITING = 1_000;
 
     private final ScheduledExecutorService timer;
@@ -58,9 +56,7 @@ public final class StoreAclStore implements AclStore {
 
     private volatile Acls acls = Acls.EMPTY;
 
-    /**
-     * Creates a store whose metrics are not published.
-     */
+    /** Creates a store whose metrics are not published. */
     public StoreAclStore(MetadataStore store, Time time, ScheduledExecutorService timer, int changeTimeoutMs) {
         this(store, time, timer, new Metrics(), changeTimeoutMs);
     }

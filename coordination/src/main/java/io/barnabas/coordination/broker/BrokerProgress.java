@@ -31,13 +31,14 @@ final class BrokerProgress {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.KafkaServer");
 
     /**
-     * The shortest interval between writes. Every broker sees every change, so without it each change would cost ZooKeeper one write per broker.
+     * The shortest interval between writes. Every broker sees every change, so without it each change would cost ZooKeeper one write per
+     * broker.
      */
     private static final long MIN_WRITE_INTERVAL_MS = 1_000;
 
     /**
-     * The limit of the disk's lead over the znode that still counts as a restore. Each counter begins at a random number. So a disk that is further ahead has another counter: it was copied from another
-     * broker, or the znode was deleted and made again.
+     * The limit of the disk's lead over the znode that still counts as a restore. Each counter begins at a random number. So a disk that is
+     * further ahead has another counter: it was copied from another broker, or the znode was deleted and made again.
      */
     private static final long MAX_LEAD = 1L << 32;
 

@@ -48,9 +48,7 @@ import org.slf4j.LoggerFactory;
 final class BrokerRegistry {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.zk.KafkaZkClient");
     private static final int MAX_ATTEMPTS = 20;
-    /**
-     * The extra wait for the expiry of a session. ZooKeeper expires sessions on whole ticks, so a little after the session time-out.
-     */
+    /** The extra wait for the expiry of a session. ZooKeeper expires sessions on whole ticks, so a little after the session time-out. */
     private static final long EXPIRY_SLACK_MS = 6_000;
 
     private final MetadataStore store;
@@ -85,8 +83,7 @@ final class BrokerRegistry {
     /**
      * Sets the listener for the loss of this broker's registration.
      *
-     * @param listener called on the store's thread with the epoch of a registration that disappeared before its session
-     *     ended
+     * @param listener called on the store's thread with the epoch of a registration that disappeared before its session ended
      */
     void setVanishedListener(LongConsumer listener) {
         onVanished = listener;

@@ -14,19 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs one change of a znode at a time. Of concurrent changes, all but one would fail on its version. Thread-safe. */
 final class ChangeQueues {
-    /**
-     * The most changes that may wait, in all queues together.
-     */
+    /** The most changes that may wait, in all queues together. */
     static final int MAX_WAITING = 20_000;
-    /**
-     * The longest wait in a queue. After it, the client has given up.
-     */
+    /** The longest wait in a queue. After it, the client has given up. */
     static final long MAX_WAIT_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Time time;
-    /**
-     * The waiting changes, by key. A key is present while one of its changes runs. A change returns the future of its end.
-     */
+    /** The waiting changes, by key. A key is present while one of its changes runs. A change returns the future of its end. */
     private final Map<String, Queue<Supplier<CompletableFuture<?>>>> queues = new HashMap<>();
 
     private int waiting;
@@ -36,7 +30,8 @@ final class ChangeQueues {
     }
 
     /**
-     * Runs a change after the earlier ones of its key. The future fails with REQUEST_TIMED_OUT, without starting the change, if too many wait or if it has waited too long.
+     * Runs a change after the earlier ones of its key. The future fails with REQUEST_TIMED_OUT, without starting the change, if too many
+     * wait or if it has waited too long.
      */
     <T> CompletableFuture<T> run(String key, Supplier<CompletableFuture<T>> change) {
         long queuedNs = time.nanoseconds();
@@ -66,9 +61,7 @@ final class ChangeQueues {
         return new ApiException(Errors.REQUEST_TIMED_OUT, "Too many changes are made at the same time; try again.");
     }
 
-    /**
-     * Runs the changes of a key in order. It loops, because recursion would overflow the stack if many end at once.
-     */
+    /** Runs the changes of a key in order. It loops, because recursion would overflow the stack if many end at once. */
     private void runFrom(String key, @Nullable Supplier<CompletableFuture<?>> first) {
         for (Supplier<CompletableFuture<?>> change = first; change != null; change = next(key)) {
             CompletableFuture<?> ended = change.get();

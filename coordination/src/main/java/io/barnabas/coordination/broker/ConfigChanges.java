@@ -55,7 +55,8 @@ final class ConfigChanges {
     }
 
     /**
-     * Creates the missing folders, and makes all listeners read again. The follower must not create the folders: that would put its first listing behind the reads of the listeners.
+     * Creates the missing folders, and makes all listeners read again. The follower must not create the folders: that would put its first
+     * listing behind the reads of the listeners.
      */
     private CompletableFuture<Void> reload(MetadataStore store) {
         return StoreFutures.createMissing(store, ConfigChangeZNode.OUR_FOLDERS)

@@ -32,9 +32,7 @@ final class FeatureObstacles {
         this.features = features;
     }
 
-    /**
-     * Runs the search. See {@link io.barnabas.coordination.ClusterCoordination#featureObstacles}.
-     */
+    /** Runs the search. See {@link io.barnabas.coordination.ClusterCoordination#featureObstacles}. */
     CompletableFuture<Map<String, String>> find(boolean assigned) {
         return store.children(BrokerIdZNode.PARENT)
                 .thenCompose(names -> checkRegistered(List.copyOf(ClusterView.brokerIds(names))))
@@ -102,9 +100,7 @@ final class FeatureObstacles {
                 .ifPresent(id -> addForAll("broker " + id + " is down and has a replica of " + topic.topic()));
     }
 
-    /**
-     * Passes the assignment of each topic to the action. Skips the topics that do not exist or cannot be read.
-     */
+    /** Passes the assignment of each topic to the action. Skips the topics that do not exist or cannot be read. */
     static CompletableFuture<Void> readAssignments(
             MetadataStore store, List<String> topics, Consumer<TopicAssignment> action) {
         CompletableFuture<Void> chain = done();

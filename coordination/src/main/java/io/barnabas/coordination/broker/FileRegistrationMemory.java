@@ -9,9 +9,7 @@ import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Keeps the last broker epoch and the counter of changes in one file each. Put them into a log directory whose lock this process holds.
- */
+/** Keeps the last broker epoch and the counter of changes in one file each. Put them into a log directory whose lock this process holds. */
 public final class FileRegistrationMemory implements RegistrationMemory {
     /** Name of the file; Apache's broker leaves files it does not know alone. */
     public static final String FILE_NAME = ".broker_epoch";

@@ -22,9 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Reads and writes the nodes under {@link ErasureZNode#TOPICS}. An invalid one counts as empty, so it takes no log offline.
- */
+/** Reads and writes the nodes under {@link ErasureZNode#TOPICS}. An invalid one counts as empty, so it takes no log offline. */
 final class FinishedErasureNodes {
     private final MetadataStore store;
     private volatile Snapshot known = new Snapshot(-1, Map.of());
@@ -40,9 +38,7 @@ final class FinishedErasureNodes {
         this.store = store;
     }
 
-    /**
-     * Reads the finished erasures by topic. That takes only one request if none has finished since the last call.
-     */
+    /** Reads the finished erasures by topic. That takes only one request if none has finished since the last call. */
     CompletableFuture<Map<String, FinishedErasures>> read() {
         return store.exists(ErasureZNode.TOPICS, null).thenCompose(stat -> {
             long mzxid = stat.map(Stat::mzxid).orElse(-1L);

@@ -18,18 +18,15 @@ import org.jspecify.annotations.Nullable;
  * exist. Every broker keeps all of them in memory, and must be able to list them in one response of ZooKeeper.
  */
 final class GroupConfigWrites {
-    /**
-     * The room for all group ids, in bytes: half of ZooKeeper's default limit for a response.
-     */
+    /** The room for all group ids, in bytes: half of ZooKeeper's default limit for a response. */
     private static final int MAX_BYTES = 512 * 1024;
 
-    /**
-     * The bytes that a group counts in addition to its name, so that short names cannot cause many entries.
-     */
+    /** The bytes that a group counts in addition to its name, so that short names cannot cause many entries. */
     private static final int BYTES_PER_GROUP = 32;
 
     /**
-     * The length of the longest usual group id. Groups with longer ids may fill only half of the room. Otherwise 16 of them would leave none for others.
+     * The length of the longest usual group id. Groups with longer ids may fill only half of the room. Otherwise 16 of them would leave
+     * none for others.
      */
     private static final int MAX_USUAL_LENGTH = 255;
 

@@ -23,9 +23,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** The writes that publish a {@link BrokerStart}. They belong into the transaction of the registration. */
 public final class StartZNodes {
-    /**
-     * The folders that must exist, parents first.
-     */
+    /** The folders that must exist, parents first. */
     public static final List<String> FOLDERS = List.of(
             "/barnabas",
             BrokerProfileZNode.PARENT,

@@ -29,7 +29,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the balancer's election and state in the store. One transaction creates the leader's node and raises the version of the state. Every later write checks that version.
+ * Keeps the balancer's election and state in the store. One transaction creates the leader's node and raises the version of the state.
+ * Every later write checks that version.
  */
 final class StoreBalancerStore implements BalancerStore {
     private final MetadataStore store;

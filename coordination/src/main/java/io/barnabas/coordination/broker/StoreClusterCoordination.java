@@ -198,9 +198,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
         return started;
     }
 
-    /**
-     * Returns the controller, or null until it has been started. For the simulation's checks.
-     */
+    /** Returns the controller, or null until it has been started. For the simulation's checks. */
     public @Nullable StoreController controller() {
         return controller;
     }
@@ -311,7 +309,8 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     }
 
     /**
-     * Writes the notification of a failed log directory, with retries. If the reply to a notification is lost, it may be sent twice, which is harmless.
+     * Writes the notification of a failed log directory, with retries. If the reply to a notification is lost, it may be sent twice, which
+     * is harmless.
      */
     private void requestLeaderAndIsr(int brokerId, int attempts) {
         Write event = Write.createSequential(
@@ -398,9 +397,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
         });
     }
 
-    /**
-     * Gives up the leaderships and registers again, after other brokers or an operator have removed this broker's registration.
-     */
+    /** Gives up the leaderships and registers again, after other brokers or an operator have removed this broker's registration. */
     private void onRegistrationRemoved(long removedEpoch) {
         BrokerRegistration current = registration;
         if (current == null || leaving || closed) {

@@ -28,14 +28,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Keeps the dynamic configuration in {@code /config} in the store. A change and its notification are one transaction.
- */
+/** Keeps the dynamic configuration in {@code /config} in the store. A change and its notification are one transaction. */
 public final class StoreConfigStore implements ConfigStore {
     private static final Logger LOG = LoggerFactory.getLogger(StoreConfigStore.class);
     private static final int MAX_ATTEMPTS = 10;
     /**
-     * The most attempts of a change after version conflicts. A conflict means that another broker has written its change, and that broker may have many more in its queue.
+     * The most attempts of a change after version conflicts. A conflict means that another broker has written its change, and that broker
+     * may have many more in its queue.
      */
     private static final int MAX_ATTEMPTS_ON_CONFLICT = 200;
 
@@ -46,9 +45,7 @@ public final class StoreConfigStore implements ConfigStore {
     private final GroupConfigWrites groups;
     private final ChangeQueues queues;
 
-    /**
-     * Creates a store for commands, which add no listener. The timer then never starts its thread.
-     */
+    /** Creates a store for commands, which add no listener. The timer then never starts its thread. */
     public StoreConfigStore(MetadataStore store, Time time) {
         this(store, time, new SystemThreads().loop("coordination-timer"), new Metrics());
     }
@@ -143,7 +140,8 @@ public final class StoreConfigStore implements ConfigStore {
     }
 
     /**
-     * Returns an entity's settings for a listing, or none for a user with invalid data. That user must not keep the removed password of another one alive.
+     * Returns an entity's settings for a listing, or none for a user with invalid data. That user must not keep the removed password of
+     * another one alive.
      */
     private static Map<String, String> configsAmongAll(Stored stored) {
         try {
@@ -252,8 +250,8 @@ public final class StoreConfigStore implements ConfigStore {
     }
 
     /**
-     * Creates the folders that the entity's znodes need. users/alice/clients/app needs users/alice and users/alice/clients. The other folders are missing before the first
-     * broker has started.
+     * Creates the folders that the entity's znodes need. users/alice/clients/app needs users/alice and users/alice/clients. The other
+     * folders are missing before the first broker has started.
      */
     private CompletableFuture<Void> createFolders(ConfigEntity entity) {
         List<String> folders = new ArrayList<>();

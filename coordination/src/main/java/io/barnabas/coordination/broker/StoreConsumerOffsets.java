@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Keeps the offsets of old consumers in the store, with one node for each offset.
- */
+/** Keeps the offsets of old consumers in the store, with one node for each offset. */
 final class StoreConsumerOffsets implements ConsumerOffsets {
     private final MetadataStore store;
 

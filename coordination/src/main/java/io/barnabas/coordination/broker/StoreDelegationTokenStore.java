@@ -25,9 +25,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Keeps the delegation tokens in {@code /delegation_token} in the store. A change and its notification are one transaction.
- */
+/** Keeps the delegation tokens in {@code /delegation_token} in the store. A change and its notification are one transaction. */
 final class StoreDelegationTokenStore implements DelegationTokenStore {
     private static final int MAX_ATTEMPTS = 10;
 
@@ -35,9 +33,7 @@ final class StoreDelegationTokenStore implements DelegationTokenStore {
     private final ChangeFollower follower;
     private final ChangeQueues queues;
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
-    /**
-     * The listener; null until the tokens are followed.
-     */
+    /** The listener; null until the tokens are followed. */
     private volatile @Nullable Listener listener;
 
     StoreDelegationTokenStore(MetadataStore store, Time time, ScheduledExecutorService timer, Metrics metrics) {
@@ -82,9 +78,7 @@ final class StoreDelegationTokenStore implements DelegationTokenStore {
         return read(tokenId).thenAccept(token -> requireNonNull(listener).onChange(tokenId, token));
     }
 
-    /**
-     * Reads a token. One with invalid data is treated like a deleted one, so that it is refused.
-     */
+    /** Reads a token. One with invalid data is treated like a deleted one, so that it is refused. */
     private CompletableFuture<Optional<DelegationToken>> read(String tokenId) {
         return node(tokenId)
                 .thenApply(node -> node == null ? Optional.empty() : Unreadable.skip(() -> decode(tokenId, node)));

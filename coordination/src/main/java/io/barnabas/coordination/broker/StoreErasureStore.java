@@ -41,14 +41,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Keeps the erasures in the nodes of {@link ErasureZNode}. A cluster that has never erased anything has none of these nodes.
- */
+/** Keeps the erasures in the nodes of {@link ErasureZNode}. A cluster that has never erased anything has none of these nodes. */
 public final class StoreErasureStore implements ErasureStore {
     private static final Logger LOG = LoggerFactory.getLogger(StoreErasureStore.class);
-    /**
-     * The most erasures that may be open. A user gets at most half of the room that the others leave.
-     */
+    /** The most erasures that may be open. A user gets at most half of the room that the others leave. */
     private static final int MAX_OPEN = 200;
 
     private static final int MAX_ENDED_PER_USER = 1_000;
@@ -64,9 +60,7 @@ public final class StoreErasureStore implements ErasureStore {
 
     private final MetadataStore store;
 
-    /**
-     * The erasures that have ended, by id. They never change, so each is read once.
-     */
+    /** The erasures that have ended, by id. They never change, so each is read once. */
     private final Map<Uuid, Erasure> ended = new ConcurrentHashMap<>();
 
     /** The users whose request is being stored. Concurrent requests of one user would all pass the limit. */
@@ -117,9 +111,7 @@ public final class StoreErasureStore implements ErasureStore {
         return StoreFutures.orElse(store.children(path), Code.NO_NODE, List.of());
     }
 
-    /**
-     * Reads the nodes that exist, by path. Each has its own request, because they can be large.
-     */
+    /** Reads the nodes that exist, by path. Each has its own request, because they can be large. */
     private CompletableFuture<Map<String, Node>> nodes(List<String> paths) {
         return Futures.values(paths.stream()
                         .map(path -> StoreFutures.optional(store.get(path)))
@@ -284,7 +276,8 @@ public final class StoreErasureStore implements ErasureStore {
     }
 
     /**
-     * Fails with INVALID_REQUEST unless the stored erasure with this id is the same one. A client retries a request whose response it has lost.
+     * Fails with INVALID_REQUEST unless the stored erasure with this id is the same one. A client retries a request whose response it has
+     * lost.
      */
     private CompletableFuture<Void> throwIfOther(Erasure erasure) {
         return store.get(ErasureZNode.path(erasure.id())).thenAccept(node -> {

@@ -200,9 +200,7 @@ final class StoreTopicAdmin implements TopicAdmin {
         return new TopicAssignment(topic, topicId, partitions);
     }
 
-    /**
-     * Writes the topic and its configuration in one transaction, so that no reader sees one without the other.
-     */
+    /** Writes the topic and its configuration in one transaction, so that no reader sees one without the other. */
     private CompletableFuture<Void> write(NewTopic topic, TopicAssignment assignment) {
         String configPath = ConfigZNode.path(ConfigEntity.topic(topic.name()));
         byte[] configData = ConfigZNode.encode(ExtraTopicConfigs.select(topic.name(), topic.configs(), false));
@@ -273,9 +271,7 @@ final class StoreTopicAdmin implements TopicAdmin {
         });
     }
 
-    /**
-     * Watches the topic's deletion mark. The mark is the last znode that the controller deletes, and nothing else changes it.
-     */
+    /** Watches the topic's deletion mark. The mark is the last znode that the controller deletes, and nothing else changes it. */
     @Override
     public CompletableFuture<Void> awaitDeletion(String topic, long timeoutMs) {
         CompletableFuture<Void> ended = new CompletableFuture<>();

@@ -23,9 +23,7 @@ import java.util.function.BiPredicate;
 final class StoredPartitions {
     private StoredPartitions() {}
 
-    /**
-     * Reads these partitions. Leaves out those that are missing, and those that the filter refuses.
-     */
+    /** Reads these partitions. Leaves out those that are missing, and those that the filter refuses. */
     static CompletableFuture<Map<TopicPartition, PartitionImage>> read(
             MetadataStore store, Set<TopicPartition> wanted, BiPredicate<TopicPartition, TopicAssignment> filter) {
         List<TopicPartition> partitions = List.copyOf(wanted);

@@ -23,9 +23,7 @@ final class TopicRules {
         }
     }
 
-    /**
-     * Throws INVALID_TOPIC_EXCEPTION if the name differs from an existing one only in '.' and '_'. They would share metric names.
-     */
+    /** Throws INVALID_TOPIC_EXCEPTION if the name differs from an existing one only in '.' and '_'. They would share metric names. */
     static void throwIfColliding(String name, Collection<String> existing) {
         if (name.indexOf('.') < 0 && name.indexOf('_') < 0) {
             return;

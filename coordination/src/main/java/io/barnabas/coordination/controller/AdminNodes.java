@@ -29,8 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the znodes through which operators and brokers send requests to the controller: Kafka's old znodes for reassignments and elections, and the notifications of ISR changes and failed log directories. It reads
- * each one when the term begins and whenever its watch fires.
+ * Watches the znodes through which operators and brokers send requests to the controller: Kafka's old znodes for reassignments and
+ * elections, and the notifications of ISR changes and failed log directories. It reads each one when the term begins and whenever its watch
+ * fires.
  */
 final class AdminNodes {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.controller.KafkaController");
@@ -70,9 +71,7 @@ final class AdminNodes {
                         decoded(n, PreferredReplicaElectionZNode::decode).orElse(Set.of())))));
     }
 
-    /**
-     * Decodes a request in a znode. An invalid one is logged and ignored.
-     */
+    /** Decodes a request in a znode. An invalid one is logged and ignored. */
     private static <T> Optional<T> decoded(Node node, Function<byte[], T> decode) {
         try {
             return Optional.of(decode.apply(node.data()));

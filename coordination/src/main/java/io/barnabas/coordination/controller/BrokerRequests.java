@@ -18,9 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Sends the controller's requests to brokers, and turns the responses that matter into events.
- */
+/** Sends the controller's requests to brokers, and turns the responses that matter into events. */
 final class BrokerRequests {
     private final BrokerChannel channel;
     private final TermContext term;
@@ -81,9 +79,7 @@ final class BrokerRequests {
         }
     }
 
-    /**
-     * Submits an event if the response shows replicas in a failed log directory (KAFKA_STORAGE_ERROR), or ones that are online again.
-     */
+    /** Submits an event if the response shows replicas in a failed log directory (KAFKA_STORAGE_ERROR), or ones that are online again. */
     private void onLeaderAndIsrResponse(int brokerId, long epoch, LeaderAndIsrResponseData response) {
         Set<TopicPartition> online = new TreeSet<>();
         Set<TopicPartition> offline = new TreeSet<>();

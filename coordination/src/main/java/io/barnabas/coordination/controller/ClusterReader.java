@@ -111,7 +111,8 @@ final class ClusterReader {
     }
 
     /**
-     * Returns the brokers that have been registered for longer than a session time-out. The previous controller may have been dead for that long.
+     * Returns the brokers that have been registered for longer than a session time-out. The previous controller may have been dead for that
+     * long.
      */
     private Set<Integer> running(List<BrokerRegistration> brokers) {
         long informedUntilMs = time.milliseconds() - store.sessionTimeoutMs();

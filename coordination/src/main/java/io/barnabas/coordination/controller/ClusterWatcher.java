@@ -118,9 +118,7 @@ final class ClusterWatcher {
         readTopicsAndDeletions();
     }
 
-    /**
-     * Reads the topic names, and then the deletion marks. The order matters, because the mark of an unknown topic is removed.
-     */
+    /** Reads the topic names, and then the deletion marks. The order matters, because the mark of an unknown topic is removed. */
     void readTopicsAndDeletions() {
         readTopicNames(this::onDeletionsChanged);
     }
@@ -224,7 +222,8 @@ final class ClusterWatcher {
     }
 
     /**
-     * Treats a registered broker that does not respond as offline, so that it does not lead partitions without knowing it. When it responds again it gets the full state, like a broker that has just started.
+     * Treats a registered broker that does not respond as offline, so that it does not lead partitions without knowing it. When it responds
+     * again it gets the full state, like a broker that has just started.
      */
     void onUnreachable(BrokerRegistration broker) {
         unreachable.put(broker.id(), broker);

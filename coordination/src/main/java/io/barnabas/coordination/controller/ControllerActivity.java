@@ -22,9 +22,7 @@ enum ControllerActivity {
     LOG_DIR_CHANGE(11, "LogDirChange"),
     TOPIC_UNCLEAN_ELECTION_ENABLE(14, "TopicUncleanLeaderElectionEnable");
 
-    /**
-     * The activity of each type of event. Follow-ups have none, because they belong to the event that they follow.
-     */
+    /** The activity of each type of event. Follow-ups have none, because they belong to the event that they follow. */
     private static final Map<Class<? extends ControllerEvent>, ControllerActivity> BY_EVENT = Map.ofEntries(
             Map.entry(ControllerEvent.Startup.class, CONTROLLER_CHANGE),
             Map.entry(ControllerEvent.BrokerChange.class, BROKER_CHANGE),

@@ -34,9 +34,7 @@ final class ControllerElection {
         /** This broker may not become the controller; the reason is for the operator. */
         record Refused(String reason) implements Outcome {}
 
-        /**
-         * The controller left just now, or a response was lost: retry the election.
-         */
+        /** The controller left just now, or a response was lost: retry the election. */
         record Again() implements Outcome {}
     }
 

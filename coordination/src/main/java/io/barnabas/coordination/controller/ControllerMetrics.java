@@ -84,9 +84,7 @@ final class ControllerMetrics {
         return MetricName.of("kafka.controller", type, name);
     }
 
-    /**
-     * Counts an event that has to wait for those before it. Returns the time, for {@link #onBegin}.
-     */
+    /** Counts an event that has to wait for those before it. Returns the time, for {@link #onBegin}. */
     long onQueued() {
         waiting.incrementAndGet();
         return time.nanoseconds();
@@ -108,9 +106,7 @@ final class ControllerMetrics {
         }
     }
 
-    /**
-     * Notes that an event's changes are applied. Its follow-ups come next, and their time counts for it, too.
-     */
+    /** Notes that an event's changes are applied. Its follow-ups come next, and their time counts for it, too. */
     void onApplied(int followUps) {
         unfinished += followUps - 1;
         if (unfinished == 0) {
@@ -129,9 +125,7 @@ final class ControllerMetrics {
         activity = ControllerActivity.IDLE;
     }
 
-    /**
-     * Counts the record if it is an unclean election.
-     */
+    /** Counts the record if it is an unclean election. */
     void onRecord(ControllerRecord record) {
         if (record instanceof ControllerRecord.PartitionChanged changed && changed.unclean()) {
             uncleanElections.mark();

@@ -55,8 +55,8 @@ final class ControllerRecordWriter {
     }
 
     /**
-     * Writes the records, and completes when all are in the store. If it fails, some may still be there. Assignments are written first,
-     * so that no state refers to a reassignment that the topic does not contain.
+     * Writes the records, and completes when all are in the store. If it fails, some may still be there. Assignments are written first, so
+     * that no state refers to a reassignment that the topic does not contain.
      *
      * @param tracked the partitions that have a znode with eligible replicas
      */
@@ -74,9 +74,7 @@ final class ControllerRecordWriter {
         private final List<Supplier<CompletableFuture<?>>> others = new ArrayList<>();
         private final List<ControllerRecord.PartitionCreated> created = new ArrayList<>();
 
-        /**
-         * The writes of each changed partition, which share a transaction.
-         */
+        /** The writes of each changed partition, which share a transaction. */
         private final List<List<Write>> changes = new ArrayList<>();
 
         private final Set<TopicPartition> tracked;
@@ -191,8 +189,9 @@ final class ControllerRecordWriter {
     }
 
     /**
-     * Writes partition states in one transaction. A znode of eligible replicas that cannot be deleted must not hold up the state. It is invalid as soon as the state
-     * is written without it, and is overwritten when it is needed again. Each further attempt has one obstacle less.
+     * Writes partition states in one transaction. A znode of eligible replicas that cannot be deleted must not hold up the state. It is
+     * invalid as soon as the state is written without it, and is overwritten when it is needed again. Each further attempt has one obstacle
+     * less.
      */
     private CompletableFuture<Void> writeStates(List<Write> writes) {
         return fenced.multi(writes).exceptionallyCompose(thrown -> {
@@ -282,9 +281,7 @@ final class ControllerRecordWriter {
                 });
     }
 
-    /**
-     * Deletes the znode with a topic's extra settings. Checks first whether it exists, because few topics have one.
-     */
+    /** Deletes the znode with a topic's extra settings. Checks first whether it exists, because few topics have one. */
     private CompletableFuture<Void> removeExtraConfigs(String topic) {
         String path = ExtraTopicConfigZNode.path(topic);
         return store.exists(path, null)

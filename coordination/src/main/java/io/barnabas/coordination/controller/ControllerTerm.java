@@ -59,9 +59,7 @@ final class ControllerTerm {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.controller.KafkaController");
     private static final Logger STATE_CHANGES = LoggerFactory.getLogger("state.change.logger");
     private static final String FENCED = "another controller has been elected";
-    /**
-     * The most attempts to decide and write one event, before everything is read again.
-     */
+    /** The most attempts to decide and write one event, before everything is read again. */
     private static final int MAX_ATTEMPTS = 5;
 
     private static final Backoff RELOAD_BACKOFF = new Backoff(250, 30_000);
@@ -174,8 +172,8 @@ final class ControllerTerm {
     }
 
     /**
-     * Writes an id into a topic that has none. Tools that write assignments themselves remove the topic's id. A known topic gets its id back, because the log
-     * directories contain it and brokers refuse to load replicas with another id.
+     * Writes an id into a topic that has none. Tools that write assignments themselves remove the topic's id. A known topic gets its id
+     * back, because the log directories contain it and brokers refuse to load replicas with another id.
      */
     private CompletableFuture<TopicAssignment> identify(TopicAssignment topic, int version) {
         Uuid topicId = kafka().map(known -> known.context().image().topicId(topic.topic()))

@@ -110,9 +110,7 @@ final class DurabilityReader {
                         thread);
     }
 
-    /**
-     * Deletes the profile of a broker that has gone back to Apache Kafka. With it, the broker would count as ours whenever it is down.
-     */
+    /** Deletes the profile of a broker that has gone back to Apache Kafka. With it, the broker would count as ours whenever it is down. */
     private void dropIfForeign(BrokerRegistration broker, Map<Integer, Node> profiles) {
         Node profile = profiles.get(broker.id());
         if (profile != null && profile.stat().mzxid() < broker.epoch()) {
@@ -183,9 +181,7 @@ final class DurabilityReader {
                 .thenApply(nothing -> valid);
     }
 
-    /**
-     * Reads the clean stops of those of these brokers that have one.
-     */
+    /** Reads the clean stops of those of these brokers that have one. */
     CompletableFuture<Map<Integer, CleanStop>> readStops(Set<Integer> brokerIds) {
         return read(brokerIds, CleanStopZNode::path)
                 .thenCombineAsync(
@@ -212,9 +208,7 @@ final class DurabilityReader {
                         thread);
     }
 
-    /**
-     * Decodes min.insync.replicas from a configuration znode. Invalid data counts as 1, with which no replica is eligible.
-     */
+    /** Decodes min.insync.replicas from a configuration znode. Invalid data counts as 1, with which no replica is eligible. */
     private static MinIsrSettings.Setting minIsr(ConfigEntity source, Node node) {
         int version = node.stat().version();
         return Unreadable.skip(() -> {

@@ -13,9 +13,7 @@ import java.util.Optional;
 record ElectionSettings(
         TermContext term, UncleanElectionConfig uncleanElection, DurabilityReader durability, LogEndQueries logEnds) {
 
-    /**
-     * Checks for elections after the configuration of one topic has changed, or of all if it is empty.
-     */
+    /** Checks for elections after the configuration of one topic has changed, or of all if it is empty. */
     void onConfigChanged(Optional<String> topic) {
         checkMinIsr(topic);
         maybeElectUncleanly(term.kafka().uncleanElectionCandidates(topic));

@@ -19,8 +19,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of the store after the records of a decision could not be written. Any of their transactions may have been
- * applied. Only the znodes that they touch are read.
+ * The state of the store after the records of a decision could not be written. Any of their transactions may have been applied. Only the
+ * znodes that they touch are read.
  */
 final class FailedWrite {
     /** How the controller goes on. */

@@ -17,17 +17,11 @@ import java.util.function.IntConsumer;
  * requests are answered, so that they do not delay new leaders.
  */
 final class FullStatePacer {
-    /**
-     * The limit of the heap for metadata in requests without a response. No wave begins at or above it.
-     */
+    /** The limit of the heap for metadata in requests without a response. No wave begins at or above it. */
     static final long MAX_OUTSTANDING_BYTES = 64 << 20;
-    /**
-     * The longest time for which a broker that does not respond delays a wave.
-     */
+    /** The longest time for which a broker that does not respond delays a wave. */
     static final long MAX_WAIT_MS = 1_000;
-    /**
-     * The time without a response, while the memory is used up, after which a broker is treated as offline.
-     */
+    /** The time without a response, while the memory is used up, after which a broker is treated as offline. */
     static final long STALLED_MS = 60_000;
 
     private static final int WAVES = 8;

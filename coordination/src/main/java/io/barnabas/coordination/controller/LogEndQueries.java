@@ -23,20 +23,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Requests the log ends of leaderless partitions from their replicas. A replica reports its log end only when it has recovered its log and knows that there is no leader, so the request is retried. All methods run on the controller's thread.
+ * Requests the log ends of leaderless partitions from their replicas. A replica reports its log end only when it has recovered its log and
+ * knows that there is no leader, so the request is retried. All methods run on the controller's thread.
  */
 final class LogEndQueries {
     private static final short VERSION = 4;
     private static final long BACKOFF_MS = 200;
 
-    /**
-     * The time-out of one round of requests. A broker that hangs delays the partitions of the others for this long.
-     */
+    /** The time-out of one round of requests. A broker that hangs delays the partitions of the others for this long. */
     private static final long ROUND_MS = 2_000;
 
-    /**
-     * The time after which an unclean election goes by the replicas that have responded. It is meant to end an outage.
-     */
+    /** The time after which an unclean election goes by the replicas that have responded. It is meant to end an outage. */
     private static final long UNCLEAN_PATIENCE_MS = 5_000;
 
     private final BrokerChannel channel;
@@ -44,9 +41,7 @@ final class LogEndQueries {
     private final long candidateWaitMs;
     private final Set<TopicPartition> waiting = new TreeSet<>();
 
-    /**
-     * The deadlines of the waiting partitions that have had enough responses. Each completes when the other candidates are late.
-     */
+    /** The deadlines of the waiting partitions that have had enough responses. Each completes when the other candidates are late. */
     private final Map<TopicPartition, CompletableFuture<Void>> deadlines = new HashMap<>();
 
     private final List<CompletableFuture<?>> uncleanQueries = new ArrayList<>();
@@ -129,7 +124,8 @@ final class LogEndQueries {
     }
 
     /**
-     * Adds a placeholder with an unknown log end for each replica. The placeholders come last, so they count only if there is no report that is still current.
+     * Adds a placeholder with an unknown log end for each replica. The placeholders come last, so they count only if there is no report
+     * that is still current.
      */
     private Map<TopicPartition, List<ReportedLog>> withSilentReplicas(
             Set<TopicPartition> partitions, Map<TopicPartition, List<ReportedLog>> reports) {
@@ -151,9 +147,7 @@ final class LogEndQueries {
                 .leaderEpoch();
     }
 
-    /**
-     * Fails the queries for unclean elections, because the term starts over or ends.
-     */
+    /** Fails the queries for unclean elections, because the term starts over or ends. */
     void cancel() {
         uncleanQueries.forEach(
                 query -> query.completeExceptionally(new CoordinationException("the controller starts over")));

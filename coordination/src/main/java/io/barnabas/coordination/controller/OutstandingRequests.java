@@ -12,9 +12,7 @@ import java.util.TreeMap;
 /** The controller's requests that wait in the queues of the brokers, and the heap that their metadata takes. */
 final class OutstandingRequests {
     private final Map<Integer, Deque<SendRequest>> byBroker = new TreeMap<>();
-    /**
-     * The number of requests that refer to each encoded metadata. Brokers share it, so it counts once.
-     */
+    /** The number of requests that refer to each encoded metadata. Brokers share it, so it counts once. */
     private final IdentityHashMap<byte[], Integer> references = new IdentityHashMap<>();
 
     private long bytes;
@@ -27,9 +25,7 @@ final class OutstandingRequests {
         }
     }
 
-    /**
-     * Releases a request that has its response, and the earlier ones to that broker, which responds in order.
-     */
+    /** Releases a request that has its response, and the earlier ones to that broker, which responds in order. */
     void onResponse(SendRequest request) {
         Deque<SendRequest> queue = byBroker.get(request.brokerId());
         if (queue == null || !queue.stream().anyMatch(sent -> sent == request)) {

@@ -28,14 +28,13 @@ import org.slf4j.LoggerFactory;
  */
 final class Standby {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.controller.KafkaController");
-    /**
-     * The time for which changes are collected, so that they are read together.
-     */
+    /** The time for which changes are collected, so that they are read together. */
     private static final long COLLECT_MS = 50;
 
     private static final long RETRY_MS = 5_000;
     /**
-     * How long a new controller keeps its standby slot. Its successor in the slot reads everything, which should not compete with a failover.
+     * How long a new controller keeps its standby slot. Its successor in the slot reads everything, which should not compete with a
+     * failover.
      */
     private static final long KEEP_SLOT_MS = 1_000;
 
@@ -56,17 +55,13 @@ final class Standby {
         this.events = events;
     }
 
-    /**
-     * Becomes a standby as soon as a slot is free. Call when another broker is the controller.
-     */
+    /** Becomes a standby as soon as a slot is free. Call when another broker is the controller. */
     void start() {
         wanted = !unsupported;
         checkSlots();
     }
 
-    /**
-     * Drops the mirror, because its watch misses changes without a connection. The next {@link #start} reads everything again.
-     */
+    /** Drops the mirror, because its watch misses changes without a connection. The next {@link #start} reads everything again. */
     void stop() {
         wanted = false;
         dropMirror();
@@ -78,9 +73,7 @@ final class Standby {
         otherStandbyExists = false;
     }
 
-    /**
-     * Ends the standby role after a won election, and returns the mirror. It is empty unless this broker was a standby.
-     */
+    /** Ends the standby role after a won election, and returns the mirror. It is empty unless this broker was a standby. */
     TopicsMirror promote() {
         TopicsMirror promoted = mirror == null ? new TopicsMirror(store, events::put) : mirror;
         stop();
@@ -122,9 +115,7 @@ final class Standby {
         });
     }
 
-    /**
-     * Claims, keeps or releases a slot. A write changes a slot, whose watch then leads here again.
-     */
+    /** Claims, keeps or releases a slot. A write changes a slot, whose watch then leads here again. */
     private void onSlots(List<Optional<Stat>> slots) {
         ownsSlot = false;
         otherStandbyExists = false;

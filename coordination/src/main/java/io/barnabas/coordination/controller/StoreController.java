@@ -71,7 +71,8 @@ public final class StoreController implements Controller {
     private volatile int activeControllerId = -1;
     private String lastRefusal = "";
     /**
-     * Whether an election is running. Only one read and one watch of the controller's node may exist at a time, or each would cause several others.
+     * Whether an election is running. Only one read and one watch of the controller's node may exist at a time, or each would cause several
+     * others.
      */
     private boolean electing;
 
@@ -144,9 +145,7 @@ public final class StoreController implements Controller {
         });
     }
 
-    /**
-     * Resigns because the session is lost. The controller is inactive when this returns.
-     */
+    /** Resigns because the session is lost. The controller is inactive when this returns. */
     public void onSessionLost() {
         active = false;
         events.put(() -> {
@@ -157,9 +156,7 @@ public final class StoreController implements Controller {
         });
     }
 
-    /**
-     * Takes part in elections again, after the broker has registered again.
-     */
+    /** Takes part in elections again, after the broker has registered again. */
     public void onNewSession() {
         suspended = false;
         events.put(this::elect);
@@ -248,9 +245,7 @@ public final class StoreController implements Controller {
         return new AllocateProducerIdsResponseData().setErrorCode(error.code());
     }
 
-    /**
-     * Checks whether a changed configuration allows elections that were not allowed before.
-     */
+    /** Checks whether a changed configuration allows elections that were not allowed before. */
     public void onConfigChange(ConfigEntity entity) {
         boolean topic = entity.type().equals("topics");
         if (topic || entity.type().equals("brokers")) {
@@ -354,7 +349,8 @@ public final class StoreController implements Controller {
     }
 
     /**
-     * Logs, once, why this broker does not become the controller. The election is retried, so no restart is needed after the cause is fixed.
+     * Logs, once, why this broker does not become the controller. The election is retried, so no restart is needed after the cause is
+     * fixed.
      */
     private void refuse(String reason) {
         if (!reason.equals(lastRefusal)) {

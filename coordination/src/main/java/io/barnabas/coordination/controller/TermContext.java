@@ -13,14 +13,10 @@ interface TermContext {
     /** The current state. On the controller's thread only. */
     KafkaController kafka();
 
-    /**
-     * Runs work later, on the controller's thread.
-     */
+    /** Runs work later, on the controller's thread. */
     void execute(Runnable work);
 
-    /**
-     * Runs work after a delay in milliseconds, on the controller's thread.
-     */
+    /** Runs work after a delay in milliseconds, on the controller's thread. */
     void executeLater(Runnable work, long delayMs);
 
     /**
@@ -28,9 +24,7 @@ interface TermContext {
      */
     <T> void read(CompletableFuture<T> read, Consumer<T> then);
 
-    /**
-     * Queues an event, which is decided after those before it. Call on the controller's thread only.
-     */
+    /** Queues an event, which is decided after those before it. Call on the controller's thread only. */
     void submit(ControllerEvent event);
 
     /** Lets the term continue with work that waits for a condition; on the controller's thread only. */

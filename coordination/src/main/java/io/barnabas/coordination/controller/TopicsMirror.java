@@ -43,9 +43,7 @@ final class TopicsMirror {
     private final Set<String> unreadable = new TreeSet<>();
     private Set<String> changedPaths = new HashSet<>();
     private MetadataImage image = MetadataImage.EMPTY;
-    /**
-     * The end of the latest refresh. Refreshes run one after the other. After a failure all fail, because its marks are lost.
-     */
+    /** The end of the latest refresh. Refreshes run one after the other. After a failure all fail, because its marks are lost. */
     private CompletableFuture<Void> lastRefresh = CompletableFuture.completedFuture(null);
 
     /**
@@ -149,9 +147,7 @@ final class TopicsMirror {
         return done;
     }
 
-    /**
-     * Reads the znodes of topics. Each has its own request, because a single topic can fill a response.
-     */
+    /** Reads the znodes of topics. Each has its own request, because a single topic can fill a response. */
     private CompletableFuture<List<Optional<Node>>> readTopics(List<String> names) {
         return Futures.values(names.stream()
                 .map(name -> StoreFutures.optional(store.get(TopicZNode.path(name))))
@@ -197,9 +193,7 @@ final class TopicsMirror {
         }
     }
 
-    /**
-     * Decodes the state of a partition. With invalid data, the partition exists, but no leader can be elected.
-     */
+    /** Decodes the state of a partition. With invalid data, the partition exists, but no leader can be elected. */
     static PartitionRegistration decodeState(TopicPartition partition, Node node) {
         int version = node.stat().version();
         return Unreadable.skip(() -> TopicPartitionZNode.decode(partition, node.data(), version))

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Reads whether topics allow unclean elections. The first value found counts: the topic's, the controller broker's,
- * the cluster default, server.properties. It is read only when an election needs it.
+ * Reads whether topics allow unclean elections. The first value found counts: the topic's, the controller broker's, the cluster default,
+ * server.properties. It is read only when an election needs it.
  */
 final class UncleanElectionConfig {
     private static final String KEY = "unclean.leader.election.enable";

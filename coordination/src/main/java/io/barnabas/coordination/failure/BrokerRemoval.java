@@ -56,8 +56,8 @@ final class BrokerRemoval {
     }
 
     /**
-     * Removes a suspect's registration if the rules still allow it. Completes with REMOVE if it did, and with another verdict if the state has changed. Fails
-     * if the store refuses, or if a reply is lost and the result is unknown.
+     * Removes a suspect's registration if the rules still allow it. Completes with REMOVE if it did, and with another verdict if the state
+     * has changed. Fails if the store refuses, or if a reply is lost and the result is unknown.
      *
      * @param epoch the epoch of the failed broker's registration
      * @param waited see {@link FailureRules#on}
@@ -98,9 +98,7 @@ final class BrokerRemoval {
         });
     }
 
-    /**
-     * Reads the state for a verdict, the controller epoch first. A later election changes that, and then the deletion fails.
-     */
+    /** Reads the state for a verdict, the controller epoch first. A later election changes that, and then the deletion fails. */
     private CompletableFuture<Reading> read(int self) {
         CompletableFuture<Node> epoch = StoreFutures.orElse(store.get(ControllerEpochZNode.PATH), Code.NO_NODE, null);
         CompletableFuture<Node> controller = readController();

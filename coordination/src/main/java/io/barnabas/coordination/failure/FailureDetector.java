@@ -101,9 +101,7 @@ public final class FailureDetector {
         this.removal = new BrokerRemoval(store);
     }
 
-    /**
-     * Starts to check the other brokers, after this one has registered.
-     */
+    /** Starts to check the other brokers, after this one has registered. */
     public void onRegistered(BrokerRegistration own) {
         loop.execute(() -> {
             forget();
@@ -114,23 +112,17 @@ public final class FailureDetector {
         });
     }
 
-    /**
-     * Stops checking the other brokers, after this one's registration has ended.
-     */
+    /** Stops checking the other brokers, after this one's registration has ended. */
     public void onUnregistered() {
         loop.execute(this::forget);
     }
 
-    /**
-     * Stops objecting to reports about this broker, which is shutting down.
-     */
+    /** Stops objecting to reports about this broker, which is shutting down. */
     public void leave() {
         loop.execute(marks::leave);
     }
 
-    /**
-     * Checks a broker after a connection to it was refused or broke. See {@link ClusterCoordination#suspect}.
-     */
+    /** Checks a broker after a connection to it was refused or broke. See {@link ClusterCoordination#suspect}. */
     public void suspect(int brokerId) {
         if (hints.add(brokerId)) {
             loop.execute(() -> {
@@ -184,9 +176,7 @@ public final class FailureDetector {
         judgeAll();
     }
 
-    /**
-     * Whether the broker's address has changed. Brokers can change their listeners while they run.
-     */
+    /** Whether the broker's address has changed. Brokers can change their listeners while they run. */
     private boolean hasMoved(Peer peer, BrokerRegistration now) {
         return !endPoint(now).equals(Optional.of(peer.endPoint));
     }
@@ -209,9 +199,7 @@ public final class FailureDetector {
         });
     }
 
-    /**
-     * Keeps an idle connection to the broker. When it closes, the broker is checked at once.
-     */
+    /** Keeps an idle connection to the broker. When it closes, the broker is checked at once. */
     private void hold(Peer peer) {
         Runnable onEnd = loop.callback(() -> {
             if (isCurrent(peer)) {
@@ -440,9 +428,7 @@ public final class FailureDetector {
         return broker.endPoint(config.interBrokerListenerName());
     }
 
-    /**
-     * Probes a broker's address, and continues on the loop if that broker still has the same registration.
-     */
+    /** Probes a broker's address, and continues on the loop if that broker still has the same registration. */
     private void probe(Peer peer, Consumer<Finding> then) {
         environment.probe().probe(peer.endPoint).whenComplete(loop.callback((finding, thrown) -> {
             if (isCurrent(peer)) {

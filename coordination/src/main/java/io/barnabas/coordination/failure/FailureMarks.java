@@ -81,9 +81,7 @@ public final class FailureMarks {
         selfEpoch = BrokerRegistration.NO_EPOCH;
     }
 
-    /**
-     * Stops objecting to reports about this broker.
-     */
+    /** Stops objecting to reports about this broker. */
     void leave() {
         leaving = true;
     }

@@ -23,9 +23,7 @@ import java.util.TreeSet;
 final class FailureRules {
     private static final int WITNESSES = 2;
 
-    /**
-     * The decision about a suspect, with its reason.
-     */
+    /** The decision about a suspect, with its reason. */
     enum Verdict {
         /** It is not registered, or no broker reports it in its current epoch. */
         NOT_SUSPECTED,
@@ -66,7 +64,8 @@ final class FailureRules {
         }
 
         /**
-         * Whether the broker has a SPARED mark. The epoch does not matter, because the mark also protects the registrations after the removed one.
+         * Whether the broker has a SPARED mark. The epoch does not matter, because the mark also protects the registrations after the
+         * removed one.
          */
         boolean isSpared(int brokerId) {
             return marks.stream().anyMatch(m -> m.kind() == Kind.SPARED && m.brokerId() == brokerId);
@@ -89,9 +88,7 @@ final class FailureRules {
             return witnesses;
         }
 
-        /**
-         * Whether another broker reports this one, and it has not objected.
-         */
+        /** Whether another broker reports this one, and it has not objected. */
         boolean isSuspected(int brokerId) {
             return !objects(brokerId) && !witnesses(brokerId).isEmpty();
         }

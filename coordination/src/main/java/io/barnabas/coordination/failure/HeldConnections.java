@@ -140,9 +140,7 @@ final class HeldConnections {
             }
         }
 
-        /**
-         * Closes the connection without calling the listener. Returns false if it has already ended.
-         */
+        /** Closes the connection without calling the listener. Returns false if it has already ended. */
         boolean close() {
             synchronized (this) {
                 if (ended) {

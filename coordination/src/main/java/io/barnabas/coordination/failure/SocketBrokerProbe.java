@@ -13,9 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Probes an address with a plain TCP connection, on one of a few threads that end when they are idle.
- */
+/** Probes an address with a plain TCP connection, on one of a few threads that end when they are idle. */
 public final class SocketBrokerProbe implements BrokerProbe {
     private static final Logger LOG = LoggerFactory.getLogger(SocketBrokerProbe.class);
     private static final int TIMEOUT_MS = 1_500;

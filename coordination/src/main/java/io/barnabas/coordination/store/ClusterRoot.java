@@ -5,9 +5,7 @@ import io.barnabas.coordination.znode.ClusterIdZNode;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Finds out which cluster's znodes are at the path of zookeeper.connect. It writes nothing.
- */
+/** Finds out which cluster's znodes are at the path of zookeeper.connect. It writes nothing. */
 public final class ClusterRoot {
     private ClusterRoot() {}
 
@@ -21,7 +19,8 @@ public final class ClusterRoot {
     }
 
     /**
-     * Reads the cluster id as {@link #clusterId} does. The future fails with a {@link CoordinationException} if a broker would overwrite the znodes of another cluster.
+     * Reads the cluster id as {@link #clusterId} does. The future fails with a {@link CoordinationException} if a broker would overwrite
+     * the znodes of another cluster.
      */
     public static CompletableFuture<Optional<String>> inspect(MetadataStore store) {
         // Every broker of ours creates /barnabas/unclean_starts, and no cluster has that name at its top.

@@ -51,9 +51,7 @@ public final class FencedStore {
         return StoreFutures.orElse(multi(List.of(Write.create(path, null))), Code.NODE_EXISTS, null);
     }
 
-    /**
-     * Creates a znode unless it exists. It checks first, because ZooKeeper writes a line to its log for every refused write.
-     */
+    /** Creates a znode unless it exists. It checks first, because ZooKeeper writes a line to its log for every refused write. */
     public CompletableFuture<?> createMissing(String path, byte[] data) {
         return store.exists(path, null)
                 .thenCompose(stat -> stat.isPresent()

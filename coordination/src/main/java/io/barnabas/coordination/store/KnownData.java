@@ -34,9 +34,7 @@ public final class KnownData {
     private String newestPath = "/";
     private long newestZxid;
 
-    /**
-     * Sets the znode that identifies the data. See {@link MetadataStore#anchor}.
-     */
+    /** Sets the znode that identifies the data. See {@link MetadataStore#anchor}. */
     public synchronized void anchor(String path, Node node) {
         anchor = new Seen(path, node);
     }

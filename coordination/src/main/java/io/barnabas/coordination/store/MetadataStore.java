@@ -25,9 +25,7 @@ public interface MetadataStore extends AutoCloseable {
     /** Version that matches any version. A write with it needs a reason. */
     int ANY_VERSION = -1;
 
-    /**
-     * A node with its data and its versions.
-     */
+    /** A node with its data and its versions. */
     record Node(byte @Nullable [] data, Stat stat) {}
 
     /**
@@ -103,29 +101,24 @@ public interface MetadataStore extends AutoCloseable {
     interface SessionStateListener {
         void onSuspended();
 
-        /**
-         * Called when the client has reconnected in the same session. Watches survive.
-         */
+        /** Called when the client has reconnected in the same session. Watches survive. */
         void onReconnected();
 
         /** The session has ended, with its ephemeral nodes and watches. */
         void onLost();
 
-        /**
-         * Called when a new session has begun after a lost one.
-         */
+        /** Called when a new session has begun after a lost one. */
         void onNewSession(long sessionId);
     }
 
-    /**
-     * Reads a node. The future fails with NO_NODE if it does not exist.
-     */
+    /** Reads a node. The future fails with NO_NODE if it does not exist. */
     default CompletableFuture<Node> get(String path) {
         return get(path, null);
     }
 
     /**
-     * Reads a node and watches its data. The future fails with NO_NODE if it does not exist; only {@link #exists(String, Watch)} can watch a missing node.
+     * Reads a node and watches its data. The future fails with NO_NODE if it does not exist; only {@link #exists(String, Watch)} can watch
+     * a missing node.
      */
     CompletableFuture<Node> get(String path, @Nullable Watch watch);
 
@@ -150,9 +143,7 @@ public interface MetadataStore extends AutoCloseable {
     /** Returns the node's version numbers if it exists. The watch also fires when the node is created. */
     CompletableFuture<Optional<Stat>> exists(String path, @Nullable Watch watch);
 
-    /**
-     * Lists the names (not paths) of a node's children, in no order. The future fails with NO_NODE if it does not exist.
-     */
+    /** Lists the names (not paths) of a node's children, in no order. The future fails with NO_NODE if it does not exist. */
     default CompletableFuture<List<String>> children(String path) {
         return children(path, null);
     }

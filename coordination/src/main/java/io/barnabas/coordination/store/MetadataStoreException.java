@@ -9,9 +9,7 @@ import io.barnabas.coordination.CoordinationException;
 public final class MetadataStoreException extends CoordinationException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * The error code of the store.
-     */
+    /** The error code of the store. */
     public enum Code {
         NO_NODE,
         NODE_EXISTS,

@@ -13,9 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A folder of change notifications. These are sequential znodes that each name something that has changed. */
 public final class NotificationFolder {
-    /**
-     * The age after which notifications are deleted, as Apache Kafka's brokers do.
-     */
+    /** The age after which notifications are deleted, as Apache Kafka's brokers do. */
     public static final long LIFETIME_MS = TimeUnit.MINUTES.toMillis(15);
 
     private static final long NONE = -1;
@@ -98,9 +96,7 @@ public final class NotificationFolder {
         return Long.parseLong(name.substring(namePrefix.length()));
     }
 
-    /**
-     * Reads a notification and passes it to the handler. Fails also if it is deleted already, because its change is then unknown.
-     */
+    /** Reads a notification and passes it to the handler. Fails also if it is deleted already, because its change is then unknown. */
     CompletableFuture<Void> apply(String name) {
         return store.get(path(name)).thenCompose(node -> handler.handle(name, node.data()));
     }

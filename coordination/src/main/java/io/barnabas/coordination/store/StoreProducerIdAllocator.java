@@ -16,9 +16,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Takes blocks of producer ids from {@code /latest_producer_id_block}, with versioned writes.
- */
+/** Takes blocks of producer ids from {@code /latest_producer_id_block}, with versioned writes. */
 public final class StoreProducerIdAllocator implements ProducerIdAllocator {
     private static final int MAX_ATTEMPTS = 10;
     /** Producers that may wait for the next block; more are refused until it is there. */

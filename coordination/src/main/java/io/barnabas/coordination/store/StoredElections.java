@@ -20,7 +20,8 @@ public final class StoredElections {
     private StoredElections() {}
 
     /**
-     * Reads the eligible replicas of a partition, and which of its brokers run Barnabas. Empty if the store has no state of the partition, or one of another leader epoch.
+     * Reads the eligible replicas of a partition, and which of its brokers run Barnabas. Empty if the store has no state of the partition,
+     * or one of another leader epoch.
      */
     public static CompletableFuture<Optional<LeaderlessPartition.Stored>> read(
             MetadataStore store, LeaderlessPartition partition) {

@@ -7,9 +7,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Skips znodes with invalid data, and logs each once. The cluster continues without them until an operator repairs them.
- */
+/** Skips znodes with invalid data, and logs each once. The cluster continues without them until an operator repairs them. */
 public final class Unreadable {
     private static final int MAX_REMEMBERED = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger("kafka.controller.KafkaController");

@@ -18,23 +18,17 @@ public final class AclChangeZNode {
 
     private AclChangeZNode() {}
 
-    /**
-     * The folder of the notifications for patterns of this type.
-     */
+    /** The folder of the notifications for patterns of this type. */
     public static String folder(PatternType patternType) {
         return patternType == PatternType.PREFIXED ? "/kafka-acl-extended-changes" : "/kafka-acl-changes";
     }
 
-    /**
-     * The path with which a notification is created as a sequential node.
-     */
+    /** The path with which a notification is created as a sequential node. */
     public static String createPath(ResourcePattern pattern) {
         return folder(pattern.patternType()) + "/" + NAME_PREFIX;
     }
 
-    /**
-     * Encodes a notification. Literal patterns have the short form that brokers before 2.0 understand.
-     */
+    /** Encodes a notification. Literal patterns have the short form that brokers before 2.0 understand. */
     public static byte[] encode(ResourcePattern pattern) {
         if (pattern.patternType() == PatternType.LITERAL) {
             return (pattern.resourceType() + ":" + pattern.name()).getBytes(StandardCharsets.UTF_8);

@@ -57,9 +57,7 @@ public final class AclZNode {
         return folder(pattern.resourceType(), pattern.patternType()) + "/" + pattern.name();
     }
 
-    /**
-     * Encodes the entries of a pattern. The fields are in the order of Apache Kafka 3.9, which differs from earlier releases.
-     */
+    /** Encodes the entries of a pattern. The fields are in the order of Apache Kafka 3.9, which differs from earlier releases. */
     public static byte[] encode(Collection<AccessControlEntry> entries) {
         List<Map<String, String>> acls = new ArrayList<>();
         for (AccessControlEntry entry : entries) {

@@ -24,17 +24,11 @@ import org.jspecify.annotations.Nullable;
 public final class BalancerZNode {
     private static final String PARENT = "/barnabas/balancer";
 
-    /**
-     * The folders that must exist, parents first.
-     */
+    /** The folders that must exist, parents first. */
     public static final List<String> FOLDERS = List.of("/barnabas", PARENT);
-    /**
-     * The ephemeral node that names the broker that runs the balancer.
-     */
+    /** The ephemeral node that names the broker that runs the balancer. */
     public static final String LEADER = PARENT + "/leader";
-    /**
-     * The node with the {@link BalancerState}. Every election raises its version, which fences earlier leaders.
-     */
+    /** The node with the {@link BalancerState}. Every election raises its version, which fences earlier leaders. */
     public static final String STATE = PARENT + "/state";
 
     private static final int VERSION = 1;

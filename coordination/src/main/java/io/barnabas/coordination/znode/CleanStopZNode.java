@@ -8,9 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code /barnabas/clean_stops/BROKER}: the broker's last {@link CleanStop}. Each clean stop of the broker replaces or deletes it.
- */
+/** {@code /barnabas/clean_stops/BROKER}: the broker's last {@link CleanStop}. Each clean stop of the broker replaces or deletes it. */
 public final class CleanStopZNode {
     public static final String PARENT = "/barnabas/clean_stops";
 

@@ -5,9 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code /cluster/id}: the id of the cluster.
- */
+/** {@code /cluster/id}: the id of the cluster. */
 public final class ClusterIdZNode {
     public static final String PARENT = "/cluster";
     public static final String PATH = "/cluster/id";

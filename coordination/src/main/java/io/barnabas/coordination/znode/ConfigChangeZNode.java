@@ -10,14 +10,10 @@ import org.jspecify.annotations.Nullable;
 /** {@code /config/changes/config_change_NNNNNNNNNN}, sequential: whose configuration has changed. */
 public final class ConfigChangeZNode {
     public static final String PARENT = "/config/changes";
-    /**
-     * The folder of notifications for the types of entities in {@link ConfigZNode#OUR_PARENT}.
-     */
+    /** The folder of notifications for the types of entities in {@link ConfigZNode#OUR_PARENT}. */
     public static final String OUR_PARENT = ConfigZNode.OUR_PARENT + "/changes";
 
-    /**
-     * The folders that must exist, parents first.
-     */
+    /** The folders that must exist, parents first. */
     public static final List<String> OUR_FOLDERS = List.of("/barnabas", ConfigZNode.OUR_PARENT, OUR_PARENT);
 
     public static final String NAME_PREFIX = "config_change_";
@@ -31,9 +27,7 @@ public final class ConfigChangeZNode {
         return ConfigZNode.parent(entity.type()) + "/changes";
     }
 
-    /**
-     * The path with which a notification is created as a sequential node.
-     */
+    /** The path with which a notification is created as a sequential node. */
     public static String createPath(ConfigEntity entity) {
         return parent(entity) + "/" + NAME_PREFIX;
     }

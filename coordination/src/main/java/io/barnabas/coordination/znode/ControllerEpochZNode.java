@@ -8,9 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code /controller_epoch}: counts controllers. Its version is the fence of everything a controller writes. */
 public final class ControllerEpochZNode {
     public static final String PATH = "/controller_epoch";
-    /**
-     * The epoch that is written in a new cluster. The first controller has epoch 1.
-     */
+    /** The epoch that is written in a new cluster. The first controller has epoch 1. */
     public static final int INITIAL_EPOCH = 0;
 
     private ControllerEpochZNode() {}

@@ -12,9 +12,7 @@ public final class DelegationTokenChangeZNode {
 
     private DelegationTokenChangeZNode() {}
 
-    /**
-     * The path with which a notification is created as a sequential node.
-     */
+    /** The path with which a notification is created as a sequential node. */
     public static String createPath() {
         return PARENT + "/" + NAME_PREFIX;
     }

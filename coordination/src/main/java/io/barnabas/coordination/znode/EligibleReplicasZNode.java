@@ -13,9 +13,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code /barnabas/eligible_replicas/BUCKET/TOPIC-PARTITION}: the {@link EligibleReplicas} of a partition. It is written in one
- * transaction with the partition's state, and is <em>valid only if both nodes have the same mzxid</em>: Apache's
- * controllers write states without it.
+ * {@code /barnabas/eligible_replicas/BUCKET/TOPIC-PARTITION}: the {@link EligibleReplicas} of a partition. It is written in one transaction
+ * with the partition's state, and is <em>valid only if both nodes have the same mzxid</em>: Apache's controllers write states without it.
  */
 public final class EligibleReplicasZNode {
     public static final String PARENT = "/barnabas/eligible_replicas";

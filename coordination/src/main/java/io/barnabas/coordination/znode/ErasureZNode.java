@@ -22,21 +22,13 @@ import org.jspecify.annotations.Nullable;
 public final class ErasureZNode {
     private static final String PARENT = "/barnabas/erasure";
 
-    /**
-     * The folder with the secret and the hashes of each open erasure. It is set with every change, so that one watch is enough.
-     */
+    /** The folder with the secret and the hashes of each open erasure. It is set with every change, so that one watch is enough. */
     public static final String OPEN = PARENT + "/open";
-    /**
-     * The folder with a child for each erasure, which has one for the report of each broker.
-     */
+    /** The folder with a child for each erasure, which has one for the report of each broker. */
     public static final String REQUESTS = PARENT + "/requests";
-    /**
-     * The folder with the {@link FinishedErasures} of each topic that has some. It is set when one is written.
-     */
+    /** The folder with the {@link FinishedErasures} of each topic that has some. It is set when one is written. */
     public static final String TOPICS = PARENT + "/topics";
-    /**
-     * The folders that must exist, parents first.
-     */
+    /** The folders that must exist, parents first. */
     public static final List<String> FOLDERS = List.of("/barnabas", PARENT, REQUESTS, TOPICS, OPEN);
 
     private static final int VERSION = 1;
@@ -122,9 +114,7 @@ public final class ErasureZNode {
                 fields.number("ended"));
     }
 
-    /**
-     * Encodes a broker's report. The field names are short, because a broker can have thousands of receipts.
-     */
+    /** Encodes a broker's report. The field names are short, because a broker can have thousands of receipts. */
     public static byte[] encode(Report report) {
         Map<String, List<Map<String, Object>>> byTopic = new TreeMap<>();
         report.receipts().forEach((partition, receipt) -> {

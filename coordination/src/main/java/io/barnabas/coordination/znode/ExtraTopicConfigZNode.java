@@ -15,9 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class ExtraTopicConfigZNode {
     public static final String PARENT = "/barnabas/topic_config";
 
-    /**
-     * The folders that must exist before the first znode, parents first.
-     */
+    /** The folders that must exist before the first znode, parents first. */
     public static final List<String> FOLDERS = List.of("/barnabas", PARENT);
 
     private static final int VERSION = 1;

@@ -16,9 +16,7 @@ public final class FailureDetectionZNode {
     /** Parent of all marks. */
     public static final String PARENT = "/barnabas/failure_detection";
 
-    /**
-     * The folders that must exist, parents first.
-     */
+    /** The folders that must exist, parents first. */
     public static final List<String> FOLDERS = List.of("/barnabas", PARENT);
 
     private static final int VERSION = 1;
@@ -94,9 +92,7 @@ public final class FailureDetectionZNode {
         }
     }
 
-    /**
-     * Parses the name of a mark. Empty for an unknown name, because a later version may have others.
-     */
+    /** Parses the name of a mark. Empty for an unknown name, because a later version may have others. */
     public static Optional<Mark> parse(String name) {
         String[] parts = name.split("-");
         Optional<Kind> kind = Kind.of(parts[0]);

@@ -5,7 +5,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code /isr_change_notification/isr_change_NNNNNNNNNN}, sequential: leaders that predate AlterPartition (KIP-497) have changed the ISRs of these partitions themselves.
+ * {@code /isr_change_notification/isr_change_NNNNNNNNNN}, sequential: leaders that predate AlterPartition (KIP-497) have changed the ISRs
+ * of these partitions themselves.
  */
 public final class IsrChangeNotificationZNode {
     public static final String PARENT = PersistentZNodes.ISR_CHANGE_NOTIFICATION;

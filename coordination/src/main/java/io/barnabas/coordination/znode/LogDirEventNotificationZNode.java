@@ -16,9 +16,7 @@ public final class LogDirEventNotificationZNode {
 
     private LogDirEventNotificationZNode() {}
 
-    /**
-     * The path with which a notification is created as a sequential node.
-     */
+    /** The path with which a notification is created as a sequential node. */
     public static String createPath() {
         return PARENT + "/" + NAME_PREFIX;
     }

@@ -17,9 +17,7 @@ public final class MasterKeyZNode {
 
     private MasterKeyZNode() {}
 
-    /**
-     * Encodes the cluster's keys. Leaves out the oldest retired keys beyond {@value #MAX_RETIRED}.
-     */
+    /** Encodes the cluster's keys. Leaves out the oldest retired keys beyond {@value #MAX_RETIRED}. */
     public static byte[] encode(ClusterKeys keys) {
         List<String> retired = keys.retired();
         Map<String, Object> json = new LinkedHashMap<>();

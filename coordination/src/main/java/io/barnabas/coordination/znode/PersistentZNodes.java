@@ -4,13 +4,9 @@ import java.util.List;
 
 /** The znodes that every broker creates at startup if they are missing. */
 public final class PersistentZNodes {
-    /**
-     * The folder in which old brokers announce ISR changes to the controller.
-     */
+    /** The folder in which old brokers announce ISR changes to the controller. */
     public static final String ISR_CHANGE_NOTIFICATION = "/isr_change_notification";
-    /**
-     * The folder in which brokers announce failed log directories to the controller.
-     */
+    /** The folder in which brokers announce failed log directories to the controller. */
     public static final String LOG_DIR_EVENT_NOTIFICATION = "/log_dir_event_notification";
 
     private static final List<String> PATHS = List.of(

@@ -9,9 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProgressZNode {
     public static final String PARENT = "/barnabas/progress";
 
-    /**
-     * The node that the first broker to notice a restore writes. The counters that are older belong to the backup.
-     */
+    /** The node that the first broker to notice a restore writes. The counters that are older belong to the backup. */
     public static final String RESTORE = PARENT + "/restore";
 
     private ProgressZNode() {}

@@ -12,9 +12,7 @@ import java.util.Map;
 public final class StandbyZNode {
     private static final String PARENT = "/barnabas/controller_standbys";
 
-    /**
-     * The folders that must exist, parents first.
-     */
+    /** The folders that must exist, parents first. */
     public static final List<String> FOLDERS = List.of("/barnabas", PARENT);
 
     /** All slots. */

@@ -11,9 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code /brokers/topics/T/partitions/N/state}: the leader and the ISR of a partition. Its version is the partition epoch.
- */
+/** {@code /brokers/topics/T/partitions/N/state}: the leader and the ISR of a partition. Its version is the partition epoch. */
 public final class TopicPartitionZNode {
     private static final int VERSION = 1;
     private static final Pattern STATE_PATH =

@@ -13,24 +13,20 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code /barnabas/unclean_starts/BROKER-N}: the mark of an {@link UncleanStart}. The broker creates the
- * sequential node in the transaction of its registration, and the controller deletes it.
+ * {@code /barnabas/unclean_starts/BROKER-N}: the mark of an {@link UncleanStart}. The broker creates the sequential node in the transaction
+ * of its registration, and the controller deletes it.
  */
 public final class UncleanStartZNode {
     public static final String PARENT = "/barnabas/unclean_starts";
 
-    /**
-     * The size of a mark above which its lists of replicas are left out, so that the registration fits into one request.
-     */
+    /** The size of a mark above which its lists of replicas are left out, so that the registration fits into one request. */
     private static final int MAX_BYTES = 256 * 1024;
 
     private static final Pattern NAME = Pattern.compile("(\\d{1,9})-\\d+");
 
     private UncleanStartZNode() {}
 
-    /**
-     * The path with which a mark is created as a sequential node.
-     */
+    /** The path with which a mark is created as a sequential node. */
     public static String createPath(int brokerId) {
         return path(brokerId + "-");
     }
@@ -49,8 +45,8 @@ public final class UncleanStartZNode {
      * Encodes the mark of an unclean start.
      *
      * @param logDirs the directories that may have lost records, for operators
-     * @param lacksDisk whether a directory is empty, outdated or removed. If the logs are too many to list, this decides
-     *     whether none of them counts as found, or all
+     * @param lacksDisk whether a directory is empty, outdated or removed. If the logs are too many to list, this decides whether none of
+     *     them counts as found, or all
      */
     public static byte[] encode(
             List<String> logDirs,

@@ -61,9 +61,7 @@ final class ClientLogin {
                         : "The login with " + section + " failed: " + localFailure() + ". Correct the section.");
     }
 
-    /**
-     * Returns the reason why the login fails. It logs in once more, because ZooKeeper's client does not pass the reason on.
-     */
+    /** Returns the reason why the login fails. It logs in once more, because ZooKeeper's client does not pass the reason on. */
     private static @Nullable String localFailure() {
         try {
             new LoginContext(section(), new SaslClientCallbackHandler(null, "Client")).login();
@@ -81,9 +79,7 @@ final class ClientLogin {
         return System.getProperty(FILE_PROPERTY);
     }
 
-    /**
-     * Describes an error in the JAAS file. The JVM's message about a syntax error is replaced, because it may quote a password.
-     */
+    /** Describes an error in the JAAS file. The JVM's message about a syntax error is replaced, because it may quote a password. */
     private static @Nullable String reason(SecurityException e) {
         String text = e.getCause() == null ? e.getMessage() : e.getCause().getMessage();
         Matcher line = LINE.matcher(String.valueOf(text));

@@ -50,9 +50,7 @@ record Finding(boolean responds, int patienceMs, String reason, @Nullable String
         return reason + ". " + (advice == null ? usual : advice);
     }
 
-    /**
-     * Sends {@code srvr} to a connected server, to find out whether it serves.
-     */
+    /** Sends {@code srvr} to a connected server, to find out whether it serves. */
     static Finding probe(Socket socket, String name) throws IOException {
         String answer;
         try {

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Probes the servers to find out why a session has no connection. The client cannot tell: a server with older data than the client
- * has seen only closes the connection.
+ * Probes the servers to find out why a session has no connection. The client cannot tell: a server with older data than the client has seen
+ * only closes the connection.
  */
 final class OutageProbe {
     private static final int TIMEOUT_MS = 2_000;

@@ -55,9 +55,7 @@ public final class PrometheusProvider implements MetricsProvider {
         thread.scheduleAtFixedRate(metrics::tick, Meter.TICK_S, Meter.TICK_S, TimeUnit.SECONDS);
     }
 
-    /**
-     * Reads all metrics. Requests share a read that has not ended, so that no queue grows.
-     */
+    /** Reads all metrics. Requests share a read that has not ended, so that no queue grows. */
     private synchronized CompletableFuture<List<Metric>> read() {
         if (reading.isDone()) {
             reading = CompletableFuture.supplyAsync(metrics::read, thread);

@@ -28,9 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /** The values that a ZooKeeper server reports, with the names and labels of ZooKeeper's Prometheus provider. */
 final class RecordedMetrics implements MetricsContext {
-    /**
-     * The most keys of one metric. Clients choose some keys, such as the names of top-level znodes. Further ones are not recorded.
-     */
+    /** The most keys of one metric. Clients choose some keys, such as the names of top-level znodes. Further ones are not recorded. */
     static final int MAX_KEYS = 200;
 
     private static final Logger LOG = LoggerFactory.getLogger(RecordedMetrics.class);
@@ -51,18 +49,14 @@ final class RecordedMetrics implements MetricsContext {
     /** A counter or a summary, with or without keys. */
     private final class Recorder implements Counter, CounterSet, Summary, SummarySet {
         private final Map<String, Series> series = new ConcurrentHashMap<>();
-        /**
-         * The quantiles of a summary; empty for a counter.
-         */
+        /** The quantiles of a summary; empty for a counter. */
         private final List<Double> quantiles;
 
         Recorder(List<Double> quantiles) {
             this.quantiles = quantiles;
         }
 
-        /**
-         * Creates the only series of a metric without keys, so that it is shown before its first value.
-         */
+        /** Creates the only series of a metric without keys, so that it is shown before its first value. */
         Recorder withoutKeys() {
             series.computeIfAbsent(NO_KEY, this::newSeries);
             return this;

@@ -100,7 +100,8 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
         }
 
         /**
-         * Notes that the client is given up. Curator calls this only to inject an expiry. After a call of ours, a refused session is merely tried once more.
+         * Notes that the client is given up. Curator calls this only to inject an expiry. After a call of ours, a refused session is merely
+         * tried once more.
          */
         @Override
         public Testable getTestable() {
@@ -110,9 +111,7 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
     }
 
     private final Connector connector;
-    /**
-     * The lock that holds back the events of a new client until the old one's last is handled. Each client has its own event thread.
-     */
+    /** The lock that holds back the events of a new client until the old one's last is handled. Each client has its own event thread. */
     private final Object events = new Object();
 
     private volatile Runnable disconnectListener = () -> {};
@@ -176,7 +175,8 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
     }
 
     /**
-     * Forgets the session if a server has refused it. A client gives up after the session timeout or later. If a resuming one has ended earlier, a server has refused it.
+     * Forgets the session if a server has refused it. A client gives up after the session timeout or later. If a resuming one has ended
+     * earlier, a server has refused it.
      */
     private synchronized void forgetIfRefused() {
         boolean givenUp = client instanceof Client own && own.givenUp;

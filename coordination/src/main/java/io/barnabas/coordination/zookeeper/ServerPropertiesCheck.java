@@ -16,9 +16,7 @@ final class ServerPropertiesCheck {
 
     private static final String PROMETHEUS = "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
     private static final String METRICS_PORT = "metricsProvider.httpPort";
-    /**
-     * The accepted settings of the metrics. The last three tune a queue of ZooKeeper's provider. Ours has none.
-     */
+    /** The accepted settings of the metrics. The last three tune a queue of ZooKeeper's provider. Ours has none. */
     private static final String METRICS_KEYS = "metricsProvider\\.(className|httpHost|httpPort|exportJvmInfo"
             + "|numWorkerThreads|maxQueueSize|workerShutdownTimeoutMs)";
 

@@ -76,9 +76,7 @@ final class ServerSecurityCheck {
         }
     }
 
-    /**
-     * Refuses a TLS key whose letter case is wrong. ZooKeeper ignores a key with another case, such as Kafka's ssl.keystore.location.
-     */
+    /** Refuses a TLS key whose letter case is wrong. ZooKeeper ignores a key with another case, such as Kafka's ssl.keystore.location. */
     private void checkSpelling(String key) throws MistakeException {
         for (String known : TLS_KEYS) {
             if (known.equalsIgnoreCase(key) && !known.equals(key)) {

@@ -54,9 +54,7 @@ final class TlsProbe {
         }
     }
 
-    /**
-     * Completes the handshake, and checks whether the server serves.
-     */
+    /** Completes the handshake, and checks whether the server serves. */
     Finding probe(Socket socket, String server) throws IOException {
         SocketAddress address = socket.getRemoteSocketAddress();
         int timeoutMs = socket.getSoTimeout();
@@ -76,9 +74,7 @@ final class TlsProbe {
         }
     }
 
-    /**
-     * Explains a failed handshake. Returns null if the server has only closed the connection.
-     */
+    /** Explains a failed handshake. Returns null if the server has only closed the connection. */
     private @Nullable Finding explainHandshake(IOException failure, String server) {
         if (TlsStores.find(failure, CertificateExpiredException.class) != null) {
             return hopeless("the certificate of " + server + " has expired", "Renew it.");
@@ -112,7 +108,8 @@ final class TlsProbe {
     }
 
     /**
-     * Explains a connection that was closed in the handshake, by trying one without TLS. A server without TLS closes the connection. One that refuses the client certificate may do the same.
+     * Explains a connection that was closed in the handshake, by trying one without TLS. A server without TLS closes the connection. One
+     * that refuses the client certificate may do the same.
      */
     private Finding explainClosed(SocketAddress address, int timeoutMs, String server) throws IOException {
         try (Socket plain = new Socket()) {

@@ -46,13 +46,12 @@ public final class ZnodeAclMigration implements AutoCloseable {
     private static final Set<String> WITH_DATA = Set.of("/controller", "/controller_epoch", "/migration", "/feature");
 
     /**
-     * The root of our own znodes, such as the reports of the failure detectors. A client that can write those can remove brokers from the cluster.
+     * The root of our own znodes, such as the reports of the failure detectors. A client that can write those can remove brokers from the
+     * cluster.
      */
     private static final String OF_BARNABAS = "/barnabas";
 
-    /**
-     * The most requests that are in flight at a time.
-     */
+    /** The most requests that are in flight at a time. */
     private static final int BATCH = 500;
 
     private final ZooKeeperMetadataStore store;

@@ -12,9 +12,7 @@ import org.apache.zookeeper.data.ACL;
  * creator may change it, and everybody may read it unless it contains secrets.
  */
 final class ZnodeAcls implements ACLProvider {
-    /**
-     * The folder that stays open, because consumers of Kafka 0.8 write below it without logging in.
-     */
+    /** The folder that stays open, because consumers of Kafka 0.8 write below it without logging in. */
     private static final String CONSUMERS = "/consumers";
 
     private static final List<String> SENSITIVE =

@@ -19,9 +19,7 @@ public record ZooKeeperConfig(
         security = Map.copyOf(security);
     }
 
-    /**
-     * Describes the connection without the TLS settings, which contain passwords.
-     */
+    /** Describes the connection without the TLS settings, which contain passwords. */
     @Override
     public String toString() {
         return "ZooKeeperConfig[connect=" + connect + ", sessionTimeoutMs=" + sessionTimeoutMs + "]";

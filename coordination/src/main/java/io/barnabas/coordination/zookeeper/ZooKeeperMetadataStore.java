@@ -39,9 +39,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     private static final int RESPONSE_TIMEOUT_MS = 30_000;
     /** The room for each znode in the reply to a multi-read. A partition's state takes about 200 bytes. */
     private static final int BYTES_PER_READ = 2_048;
-    /**
-     * The fewest znodes for a multi-read; fewer are read one by one. So the tools of a small cluster never surprise an old server.
-     */
+    /** The fewest znodes for a multi-read; fewer are read one by one. So the tools of a small cluster never surprise an old server. */
     private static final int MIN_MULTI_READ = 8;
 
     private static final int MAX_LOST_NEW_REQUESTS = 2;
@@ -51,14 +49,13 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
 
     private final ZooKeeperSession session;
     /**
-     * The prefix of all paths, which this class adds itself. Curator's namespace would create it as a container znode, which ZooKeeper deletes when it is empty.
+     * The prefix of all paths, which this class adds itself. Curator's namespace would create it as a container znode, which ZooKeeper
+     * deletes when it is empty.
      */
     private final String chroot;
 
     private final RequestLimit limit;
-    /**
-     * Whether the server is older than 3.6. It closes the connection after a request that it does not know, so it gets no second one.
-     */
+    /** Whether the server is older than 3.6. It closes the connection after a request that it does not know, so it gets no second one. */
     private volatile boolean oldServer;
     /**
      * The number of 3.6 requests that lost their connection. The client misses an old server's refusal if that overtakes other responses.
@@ -66,9 +63,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     private final AtomicInteger lostNewRequests = new AtomicInteger();
 
     private volatile boolean newServer;
-    /**
-     * Whether znodes were found that are too large to be read together.
-     */
+    /** Whether znodes were found that are too large to be read together. */
     private volatile boolean largeNodes;
     /** The last change of a persistent watch. A repeated request must not overtake the next one. */
     private CompletableFuture<?> treeWatches = CompletableFuture.completedFuture(null);
@@ -120,9 +115,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
         });
     }
 
-    /**
-     * Reads znodes with one request. It is not retried: a response that is too large would break every connection.
-     */
+    /** Reads znodes with one request. It is not retried: a response that is too large would break every connection. */
     private CompletableFuture<List<Optional<Node>>> multiRead(List<String> paths) {
         return session.send(
                 paths.get(0),

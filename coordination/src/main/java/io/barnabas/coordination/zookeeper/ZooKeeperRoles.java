@@ -8,9 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Reads the roles of the servers in zookeeper.connect. It needs no session, so it also works without a quorum.
- */
+/** Reads the roles of the servers in zookeeper.connect. It needs no session, so it also works without a quorum. */
 public final class ZooKeeperRoles {
     private final ZooKeeperConfig config;
     private final ConnectString connect;
@@ -20,8 +18,8 @@ public final class ZooKeeperRoles {
     /**
      * The state of a server.
      *
-     * @param role ZooKeeper's word: {@code leader}, {@code follower}, {@code observer}, {@code standalone} or {@code read-only}.
-     *     Otherwise {@code no quorum}, {@code unreachable}, or {@code unknown} if it answers without naming one
+     * @param role ZooKeeper's word: {@code leader}, {@code follower}, {@code observer}, {@code standalone} or {@code read-only}. Otherwise
+     *     {@code no quorum}, {@code unreachable}, or {@code unknown} if it answers without naming one
      * @param responds false for {@code no quorum} and {@code unreachable}
      * @param reason why there is no role; may be empty
      */
@@ -39,18 +37,14 @@ public final class ZooKeeperRoles {
         this.timeoutMs = timeoutMs;
     }
 
-    /**
-     * Probes all servers at the same time, and waits for the results.
-     */
+    /** Probes all servers at the same time, and waits for the results. */
     public List<Server> read() {
         List<CompletableFuture<Server>> servers =
                 connect.addresses().stream().map(this::server).toList();
         return servers.stream().map(CompletableFuture::join).toList();
     }
 
-    /**
-     * Probes a server. Callers share a running probe, so a server takes one thread at most, even if the lookup of its name hangs.
-     */
+    /** Probes a server. Callers share a running probe, so a server takes one thread at most, even if the lookup of its name hangs. */
     private CompletableFuture<Server> server(InetSocketAddress address) {
         return probes.computeIfAbsent(address, this::probe);
     }

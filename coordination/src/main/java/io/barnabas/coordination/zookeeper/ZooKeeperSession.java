@@ -61,9 +61,7 @@ final class ZooKeeperSession implements AutoCloseable {
 
     private static final String NO_CONNECTION = "No connection to ZooKeeper.";
 
-    /**
-     * The handling of a request while there is no connection.
-     */
+    /** The handling of a request while there is no connection. */
     enum Delivery {
         /** It waits, and it is repeated if its reply is lost. For reads and other idempotent requests. */
         REPEATED,
@@ -228,9 +226,7 @@ final class ZooKeeperSession implements AutoCloseable {
                         client, (same, event) -> onReply.accept(event.getResultCode(), () -> reply.apply(event))));
     }
 
-    /**
-     * Sends a request whose response is no event of Curator, now or when there is a connection again.
-     */
+    /** Sends a request whose response is no event of Curator, now or when there is a connection again. */
     <T> CompletableFuture<T> send(String path, Delivery delivery, Call<T> call) {
         Request<T> request = new Request<>(path, delivery, call, new CompletableFuture<>());
         sendOrWait(request, -1);
@@ -255,7 +251,8 @@ final class ZooKeeperSession implements AutoCloseable {
     }
 
     /**
-     * Sends or queues a request, and returns false if neither is possible. The lock keeps Curator from changing its connection or session between the check and the operation.
+     * Sends or queues a request, and returns false if neither is possible. The lock keeps Curator from changing its connection or session
+     * between the check and the operation.
      */
     private synchronized <T> boolean trySendOrWait(Request<T> request, int lostConnection) throws Exception {
         int connection = connections;

@@ -163,9 +163,7 @@ public final class ZooKeeperShell extends ZooKeeperMain {
         }
     }
 
-    /**
-     * Prints an event of the session or of a watch, in the format of Apache Kafka 3.9's shell.
-     */
+    /** Prints an event of the session or of a watch, in the format of Apache Kafka 3.9's shell. */
     private void onEvent(WatchedEvent event) {
         if (getPrintWatches()) {
             System.out.println();

@@ -22,9 +22,6 @@ public interface Body {
         return true;
     }
 
-    /**
-     * Releases the body's resources. It is called once when no more parts are needed, also if the client has left
-     * early.
-     */
+    /** Releases the body's resources. It is called once when no more parts are needed, also if the client has left early. */
     default void close() {}
 }

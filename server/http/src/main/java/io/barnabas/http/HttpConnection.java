@@ -24,15 +24,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
 
     private static final long FIRST_REQUEST_MS = 10_000;
-    /**
-     * The idle time-out between requests. It exceeds the two minutes that Prometheus waits at most between two scrapes.
-     */
+    /** The idle time-out between requests. It exceeds the two minutes that Prometheus waits at most between two scrapes. */
     private static final long NEXT_REQUEST_MS = 150_000;
 
     private static final long RESPONSE_MS = 60_000;
     /**
-     * The delay before closing a connection whose content was too large. A client that still sends when its connection
-     * is closed does not get the response.
+     * The delay before closing a connection whose content was too large. A client that still sends when its connection is closed does not
+     * get the response.
      */
     private static final long REST_OF_CONTENT_MS = 2_000;
 

@@ -31,10 +31,7 @@ final class ResponseWriter {
     private final Connections connections;
     private final boolean headersOnly;
     private final boolean compress;
-    /**
-     * Whether the client speaks HTTP/1.1. A client of HTTP/1.0 finds the end of the response by the end of the
-     * connection.
-     */
+    /** Whether the client speaks HTTP/1.1. A client of HTTP/1.0 finds the end of the response by the end of the connection. */
     private final boolean understandsChunks;
 
     private final Consumer<Boolean> onResponded;

@@ -48,9 +48,7 @@ public final class LoadedPlugin<T> {
         this.instance = instance;
     }
 
-    /**
-     * Registers the configured plugin with the host, for its closing and for dynamic changes.
-     */
+    /** Registers the configured plugin with the host, for its closing and for dynamic changes. */
     void onConfigured() {
         host.addCloser(closer);
         if (instance instanceof Reconfigurable) {
@@ -63,16 +61,12 @@ public final class LoadedPlugin<T> {
         return guard.className();
     }
 
-    /**
-     * Calls the plugin through {@link Plugin#call}, and returns the result.
-     */
+    /** Calls the plugin through {@link Plugin#call}, and returns the result. */
     public <R> R call(Call<T, R> call) {
         return guard.call(() -> call.apply(instance));
     }
 
-    /**
-     * Calls the plugin through {@link Plugin#call}, without a result.
-     */
+    /** Calls the plugin through {@link Plugin#call}, without a result. */
     public void run(Action<T> action) {
         call(plugin -> {
             action.apply(plugin);
@@ -88,9 +82,7 @@ public final class LoadedPlugin<T> {
         run(LoadedPlugin::closeInstance);
     }
 
-    /**
-     * Closes a plugin that has a close method. Some of Apache's interfaces have a close method without being {@link AutoCloseable}.
-     */
+    /** Closes a plugin that has a close method. Some of Apache's interfaces have a close method without being {@link AutoCloseable}. */
     private static void closeInstance(Object plugin) throws Exception {
         if (plugin instanceof AutoCloseable closeable) {
             closeable.close();
@@ -103,7 +95,8 @@ public final class LoadedPlugin<T> {
 
     private final class Changes implements ReconfigurablePlugin {
         /**
-         * The settings that the plugin follows. They are cached, so that a plugin that hangs does not hold up the changes of other settings.
+         * The settings that the plugin follows. They are cached, so that a plugin that hangs does not hold up the changes of other
+         * settings.
          */
         private volatile Set<String> names;
 

@@ -49,9 +49,7 @@ public final class SchemaRegistryMain {
         }
     }
 
-    /**
-     * Loads Jackson and Netty while the topic is prepared. They take a third of a start without a class-data archive.
-     */
+    /** Loads Jackson and Netty while the topic is prepared. They take a third of a start without a class-data archive. */
     private static void loadLibrariesInBackground() {
         CompletableFuture.runAsync(() -> {
             new ObjectMapper().createObjectNode();

@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Reads the keys to erase. It refuses input that may have been changed on its way: the brokers would erase another key, and confirm
- * the erasure. No message contains a key.
+ * Reads the keys to erase. It refuses input that may have been changed on its way: the brokers would erase another key, and confirm the
+ * erasure. No message contains a key.
  */
 final class RecordKeys {
     private static final int MAX_FILE_BYTES = 32 << 20;

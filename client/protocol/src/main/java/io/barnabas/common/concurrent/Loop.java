@@ -139,16 +139,15 @@ public final class Loop implements Executor {
     }
 
     /**
-     * Returns a future that completes on the loop with the result of a future of the store. It fails with a {@link
-     * TimeoutException} after 15 seconds.
+     * Returns a future that completes on the loop with the result of a future of the store. It fails with a {@link TimeoutException} after
+     * 15 seconds.
      */
     public <T> CompletableFuture<T> adopt(CompletableFuture<T> future) {
         return adopt(future, TIMEOUT_MS, "ZooKeeper");
     }
 
     /**
-     * Returns a future that completes on the loop like the given one. It fails with a {@link TimeoutException} if the
-     * time passes first.
+     * Returns a future that completes on the loop like the given one. It fails with a {@link TimeoutException} if the time passes first.
      *
      * @param source who does not answer if the time passes
      */

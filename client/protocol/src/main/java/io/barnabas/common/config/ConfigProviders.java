@@ -100,8 +100,8 @@ public final class ConfigProviders {
     }
 
     /**
-     * Reads a provider's variables with one request for all keys of a path, because a vault may create a new user and
-     * password for each request.
+     * Reads a provider's variables with one request for all keys of a path, because a vault may create a new user and password for each
+     * request.
      */
     private static void read(Provider provider, String name, List<MatchResult> variables, Map<String, String> values) {
         variables.stream()

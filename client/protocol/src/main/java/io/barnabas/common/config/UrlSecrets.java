@@ -5,14 +5,11 @@ import java.util.regex.Pattern;
 /** Hides the secrets inside URLs: the login before {@code @}, and parameters with names such as {@code password} or {@code token}. */
 public final class UrlSecrets {
     /**
-     * Matches the login up to the last {@code @} of a URL, because people write this character and slashes into
-     * passwords without encoding them.
+     * Matches the login up to the last {@code @} of a URL, because people write this character and slashes into passwords without encoding
+     * them.
      */
     private static final Pattern LOGIN = Pattern.compile("^[^\\s\"]+(?=@)");
-    /**
-     * Matches the login in an address that a user wrote. The scheme may be missing, and a password may contain spaces
-     * and commas.
-     */
+    /** Matches the login in an address that a user wrote. The scheme may be missing, and a password may contain spaces and commas. */
     private static final Pattern LOGIN_IN_ADDRESS = Pattern.compile("(?s)^((?:\\w+://)?).*(?=@)");
 
     private static final Pattern PARAMETER = Pattern.compile(

@@ -15,16 +15,12 @@ public final class Histogram implements Metric {
     private static final long MAX_VALUE = (1L << 40) - 1;
     private static final int BUCKETS = bucketOf(MAX_VALUE) + 1;
     /**
-     * The ticks after which a new set of buckets begins: two and a half minutes, so that results are from the last two
-     * and a half to five.
+     * The ticks after which a new set of buckets begins: two and a half minutes, so that results are from the last two and a half to five.
      */
     private static final int TICKS_PER_SET = 30;
 
     private final double scale;
-    /**
-     * The buckets that take new values. They are created with the first value, because most histograms of an idle
-     * broker stay empty.
-     */
+    /** The buckets that take new values. They are created with the first value, because most histograms of an idle broker stay empty. */
     private volatile AtomicIntegerArray current;
 
     private volatile AtomicIntegerArray previous;

@@ -38,8 +38,8 @@ public final class Meter implements Metric {
     /**
      * Creates a meter with rates per this unit of time.
      *
-     * @param rateUnit the time that rates refer to. With nanoseconds, and a meter that counts nanoseconds, they are the part of
-     *     the time from 0 to 1
+     * @param rateUnit the time that rates refer to. With nanoseconds, and a meter that counts nanoseconds, they are the part of the time
+     *     from 0 to 1
      */
     public Meter(String unit, TimeUnit rateUnit) {
         this.unit = unit;

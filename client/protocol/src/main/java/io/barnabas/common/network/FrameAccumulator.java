@@ -88,8 +88,8 @@ public final class FrameAccumulator {
     }
 
     /**
-     * Lets frames of up to this size, including the length field, get a buffer of their whole size as soon as their
-     * length is known. Its bytes are then not copied while it grows. Only for trusted peers.
+     * Lets frames of up to this size, including the length field, get a buffer of their whole size as soon as their length is known. Its
+     * bytes are then not copied while it grows. Only for trusted peers.
      */
     public void believe(int bytes) {
         believedBytes = Math.max(believedBytes, bytes);

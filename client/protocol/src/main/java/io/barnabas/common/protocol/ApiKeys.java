@@ -108,10 +108,7 @@ public enum ApiKeys {
     /** The name by which our own clients introduce themselves in ApiVersions (KIP-511). */
     public static final String OWN_CLIENT_SOFTWARE = "barnabas-java";
 
-    /**
-     * The first API key of Barnabas's own APIs. It is far above Apache's numbers, and above those from 10,000 on that
-     * Confluent uses.
-     */
+    /** The first API key of Barnabas's own APIs. It is far above Apache's numbers, and above those from 10,000 on that Confluent uses. */
     private static final int FIRST_PRIVATE_ID = 30_000;
 
     private static final ApiKeys[] BY_ID = byId();

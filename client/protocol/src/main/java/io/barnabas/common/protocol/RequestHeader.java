@@ -19,8 +19,8 @@ public record RequestHeader(short apiKey, short apiVersion, int correlationId, S
     /**
      * Reads the header and leaves the reader at the body.
      *
-     * <p>The API and its version determine the header's version. For an unknown API only the first three numbers can be
-     * read, and {@link #isKnown()} is false.
+     * <p>The API and its version determine the header's version. For an unknown API only the first three numbers can be read, and
+     * {@link #isKnown()} is false.
      *
      * @throws SchemaException when the bytes are not a header
      */

@@ -49,16 +49,15 @@ public final class BatchReader implements AutoCloseable {
     /**
      * Creates a reader that is positioned before the first record.
      *
-     * @throws InvalidRecordException when the header claims a negative count or an unknown codec, or the compressed data
-     *     does not begin like one of its codec
+     * @throws InvalidRecordException when the header claims a negative count or an unknown codec, or the compressed data does not begin
+     *     like one of its codec
      */
     public BatchReader(RecordBatch batch, BufferSupplier buffers) {
         this(batch, buffers, LARGEST_ARRAY);
     }
 
     /**
-     * Creates a reader with a limit for the memory that a compressed batch takes. {@link
-     * #next} throws at a larger record.
+     * Creates a reader with a limit for the memory that a compressed batch takes. {@link #next} throws at a larger record.
      *
      * @param maxRecordBytes at least {@link BufferSupplier#BUFFER_SIZE}
      */
@@ -280,10 +279,7 @@ public final class BatchReader implements AutoCloseable {
         return offset;
     }
 
-    /**
-     * The record's time stamp in milliseconds since the epoch; the batch's append time where the broker sets
-     * timestamps; -1 for none.
-     */
+    /** The record's time stamp in milliseconds since the epoch; the batch's append time where the broker sets timestamps; -1 for none. */
     public long timestamp() {
         return timestamp;
     }

@@ -18,8 +18,8 @@ public final class EmptiedBatch {
     }
 
     /**
-     * Returns the batch without its records, marked as erased. The base time stamp has no other use without records, so
-     * it carries that mark to followers.
+     * Returns the batch without its records, marked as erased. The base time stamp has no other use without records, so it carries that
+     * mark to followers.
      */
     public static RecordBatch erased(RecordBatch source) {
         return of(source, ERASED_TIMESTAMP);

@@ -8,10 +8,7 @@ import java.nio.ByteBuffer;
  * a batch on request. The views that it returns are valid until the next move. Not thread-safe.
  */
 public final class FileBatchCursor {
-    /**
-     * The size of a read among large batches. It is enough for one header, because the bytes between headers are not
-     * worth reading.
-     */
+    /** The size of a read among large batches. It is enough for one header, because the bytes between headers are not worth reading. */
     private static final int SMALL_CHUNK = 64;
     /** The size of a read among small batches, which brings many headers. */
     private static final int LARGE_CHUNK = 8 * 1024;

@@ -19,8 +19,7 @@ public final class MemoryRecords implements Records {
     /**
      * Wraps a buffer without copying it.
      *
-     * @param buffer its remaining bytes are the batches; its position and limit may change afterwards, its bytes
-     *     belong to these records
+     * @param buffer its remaining bytes are the batches; its position and limit may change afterwards, its bytes belong to these records
      */
     public MemoryRecords(ByteBuffer buffer) {
         this.buffer = Objects.requireNonNull(buffer, "buffer").slice();

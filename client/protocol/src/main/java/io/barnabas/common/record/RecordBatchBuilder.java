@@ -87,11 +87,7 @@ public final class RecordBatchBuilder {
         return this;
     }
 
-    /**
-     * Sets the producer of the batch. It may change until the batch is built, because a producer can restart its
-     * sequence
-     * numbers.
-     */
+    /** Sets the producer of the batch. It may change until the batch is built, because a producer can restart its sequence numbers. */
     public RecordBatchBuilder producerState(long id, short epoch, int firstSequence) {
         throwIfBuilt();
         this.producerId = id;
@@ -218,8 +214,8 @@ public final class RecordBatchBuilder {
     }
 
     /**
-     * Extends the batch's range of offsets and sequence numbers beyond its last record. Compaction does this when it drops the
-     * records at the end of a batch.
+     * Extends the batch's range of offsets and sequence numbers beyond its last record. Compaction does this when it drops the records at
+     * the end of a batch.
      *
      * @param offset at least that of the last record
      * @throws IllegalArgumentException if it is below that, or too far from the base offset

@@ -6,8 +6,7 @@ package io.barnabas.common.record;
  */
 public final class RecordLimits {
     /**
-     * The divisor of the heap that gives the largest record. A reader such as the down-converter has several copies of
-     * a record at a time.
+     * The divisor of the heap that gives the largest record. A reader such as the down-converter has several copies of a record at a time.
      */
     private static final int HEAP_SHARES = 16;
 
@@ -16,17 +15,14 @@ public final class RecordLimits {
     static final int MAX_HEADERS = 1_000_000;
 
     /**
-     * The largest unpacked record. It starts as the size of the largest array, because a client may use all of its heap
-     * for one record, as Apache's does.
+     * The largest unpacked record. It starts as the size of the largest array, because a client may use all of its heap for one record, as
+     * Apache's does.
      */
     private static volatile int maxBytes = Integer.MAX_VALUE - 16;
 
     private RecordLimits() {}
 
-    /**
-     * Limits an unpacked record to a sixteenth of the heap in this process, and to at most 1 GiB. A broker calls it at
-     * its start.
-     */
+    /** Limits an unpacked record to a sixteenth of the heap in this process, and to at most 1 GiB. A broker calls it at its start. */
     public static void protectHeap() {
         maxBytes = MAX_BYTES_IN_BROKER;
     }

@@ -19,8 +19,8 @@ import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.table.types.logical.utils.LogicalTypeParser;
 
 /**
- * The facts about an INSERT that must stay the same for its checkpoints to be valid. Later versions must read its file, which
- * has the names of these components and those of {@link TopicFormat}.
+ * The facts about an INSERT that must stay the same for its checkpoints to be valid. Later versions must read its file, which has the names
+ * of these components and those of {@link TopicFormat}.
  *
  * @param plan Flink's plan, which includes views and options, with the types of the columns and the time zone
  * @param formats by topic, with null for an empty one. A later sample of the records could have other columns.

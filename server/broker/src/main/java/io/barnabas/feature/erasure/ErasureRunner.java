@@ -47,8 +47,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Follows the open erasures of the cluster. In each round it starts the work that is due and takes one step in the store: it pins end
- * offsets, writes this broker's receipts, reconfirms them when all replicas have one, or ends the erasure when all have reconfirmed. Without
- * open erasures it has no timer.
+ * offsets, writes this broker's receipts, reconfirms them when all replicas have one, or ends the erasure when all have reconfirmed.
+ * Without open erasures it has no timer.
  */
 public final class ErasureRunner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ErasureRunner.class);

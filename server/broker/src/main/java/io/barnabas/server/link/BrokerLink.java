@@ -20,8 +20,7 @@ public interface BrokerLink extends AutoCloseable {
      * Sends a request.
      *
      * @param version version to encode with
-     * @param timeoutMs milliseconds until the answer counts as lost; the connection is closed then, and every request on
-     *     it fails
+     * @param timeoutMs milliseconds until the answer counts as lost; the connection is closed then, and every request on it fails
      * @throws IllegalStateException if too many requests already wait for a response
      */
     void send(ApiMessage request, short version, int timeoutMs, ResponseHandler handler);

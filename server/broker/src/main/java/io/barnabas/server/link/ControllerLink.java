@@ -10,8 +10,8 @@ import java.util.function.Consumer;
  */
 public interface ControllerLink {
     /**
-     * Sends AlterPartition, ControlledShutdown or AllocateProducerIds, and retries until the controller responds or time is up. The
-     * version is the newest that inter.broker.protocol.version allows.
+     * Sends AlterPartition, ControlledShutdown or AllocateProducerIds, and retries until the controller responds or time is up. The version
+     * is the newest that inter.broker.protocol.version allows.
      *
      * @param timeoutMs milliseconds after which it is given up
      * @param onResponse the controller's answer; on any thread, must not block

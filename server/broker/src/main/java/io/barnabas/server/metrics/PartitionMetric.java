@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * A value that every partition of this broker has. There may be tens of thousands of partitions, so nothing is stored for
- * them.
+ * A value that every partition of this broker has. There may be tens of thousands of partitions, so nothing is stored for them.
  *
  * @param name without the tags of the partition
  * @param isInt whether Apache Kafka shows it as an {@link Integer} instead of a {@link Long}

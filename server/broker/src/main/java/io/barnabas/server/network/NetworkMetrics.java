@@ -148,8 +148,8 @@ public final class NetworkMetrics {
     }
 
     /**
-     * Updates the idle time and the kinds of connections. The thread that has called {@link #register} calls it before each {@link
-     * Metrics#tick}.
+     * Updates the idle time and the kinds of connections. The thread that has called {@link #register} calls it before each
+     * {@link Metrics#tick}.
      */
     public void update() {
         idleTime.update();

@@ -15,8 +15,8 @@ import java.util.List;
 /** Writes a response into one buffer and notes where in it the parts of files belong. For one response. */
 final class ResponseWriter extends MessageWriter {
     /**
-     * The most bytes of files that one response copies into its buffer. For a reader at the end of the log that costs less than
-     * sendfile and two more writes. What is copied takes memory until the reader has read it.
+     * The most bytes of files that one response copies into its buffer. For a reader at the end of the log that costs less than sendfile
+     * and two more writes. What is copied takes memory until the reader has read it.
      */
     static final int MAX_COPIED_BYTES = 64 * 1024;
 

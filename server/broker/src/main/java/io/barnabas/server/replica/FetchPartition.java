@@ -24,10 +24,7 @@ public final class FetchPartition implements ReadPosition {
     private int currentLeaderEpoch;
     private int lastFetchedEpoch;
     private long fetcherLogStartOffset;
-    /**
-     * The high watermark of the last response; -1 at first and after an error, so that the next response contains the
-     * partition.
-     */
+    /** The high watermark of the last response; -1 at first and after an error, so that the next response contains the partition. */
     private long sentHighWatermark = -1;
 
     private long sentLogStartOffset = -1;

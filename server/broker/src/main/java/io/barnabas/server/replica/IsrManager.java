@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Maintains the in-sync replicas (ISR) of the partitions that this broker leads. It processes followers' fetches, checks
- * periodically which followers lag, and lets the controller confirm every change (KIP-497).
+ * Maintains the in-sync replicas (ISR) of the partitions that this broker leads. It processes followers' fetches, checks periodically which
+ * followers lag, and lets the controller confirm every change (KIP-497).
  */
 final class IsrManager {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.cluster.Partition");

@@ -1,15 +1,11 @@
 package io.barnabas.server.replica;
 
-/**
- * A component that keeps its own state for each partition of one topic. It is called in an event of the partition's
- * owner.
- */
+/** A component that keeps its own state for each partition of one topic. It is called in an event of the partition's owner. */
 public interface PartitionListener {
     /**
      * Called when this broker leads the partition, also when only its leader epoch or ISR has changed.
      *
-     * @param sinceEpoch the first leader epoch of this leadership: the same as before unless another broker may have
-     *     led in between
+     * @param sinceEpoch the first leader epoch of this leadership: the same as before unless another broker may have led in between
      */
     void onLeader(OwnedPartition partition, int sinceEpoch);
 

@@ -14,9 +14,8 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Holds appends with unknown schema ids while the schema registry is queried. Later batches of the same connection wait
- * behind them, to keep their order. Other producers continue. All methods are called in an event of the partition's
- * owner.
+ * Holds appends with unknown schema ids while the schema registry is queried. Later batches of the same connection wait behind them, to
+ * keep their order. Other producers continue. All methods are called in an event of the partition's owner.
  */
 final class PendingSchemas implements AppendCheck {
     /**

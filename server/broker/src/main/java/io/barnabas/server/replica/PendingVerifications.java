@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Holds appends that would begin a transaction in a partition while its coordinator verifies them (KIP-890 part 1).
- * Later batches of the same producer wait behind the first one, to keep their order. Other producers continue. All
- * methods are called in an event of the partition's owner.
+ * Holds appends that would begin a transaction in a partition while its coordinator verifies them (KIP-890 part 1). Later batches of the
+ * same producer wait behind the first one, to keep their order. Other producers continue. All methods are called in an event of the
+ * partition's owner.
  */
 final class PendingVerifications implements AppendCheck {
     /** The maximum number of waiting appends per producer. Clients have 5 requests in flight. Memory has a separate limit. */

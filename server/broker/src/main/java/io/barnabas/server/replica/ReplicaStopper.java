@@ -70,9 +70,8 @@ final class ReplicaStopper {
     }
 
     /**
-     * Stops, but does not delete, hosted partitions that belong to other brokers according to a change of the metadata. StopReplica
-     * does not reach a broker that is not registered, and without this check the broker would continue to lead when it
-     * returns.
+     * Stops, but does not delete, hosted partitions that belong to other brokers according to a change of the metadata. StopReplica does
+     * not reach a broker that is not registered, and without this check the broker would continue to lead when it returns.
      */
     void stopMoved(MetadataImage image, MetadataDelta delta) {
         delta.forEachChangedPartition((topic, state) -> maybeStopMoved(topic, image.topicId(topic), state));

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Verifies with a transaction's coordinator that partitions belong to an open transaction (KIP-890 part 1). So a delayed
- * record cannot open a transaction that never ends.
+ * Verifies with a transaction's coordinator that partitions belong to an open transaction (KIP-890 part 1). So a delayed record cannot open
+ * a transaction that never ends.
  */
 public interface TransactionVerifier {
     /**

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Caches the schema ids that exist, and looks the others up in a schema registry. An id that does not exist is not
- * remembered, because it may be registered at any time.
+ * Caches the schema ids that exist, and looks the others up in a schema registry. An id that does not exist is not remembered, because it
+ * may be registered at any time.
  */
 public final class SchemaRegistry implements SchemaIds {
     /** The maximum number of cached ids. Ids and GUIDs are small, and a registry has some thousands. */
@@ -35,8 +35,8 @@ public final class SchemaRegistry implements SchemaIds {
      * The time limits of lookups, in milliseconds.
      *
      * @param limit after this time a lookup counts as failed
-     * @param secondLook the pause before an unknown id is looked up again. Registries behind a load balancer learn of new
-     *     schemas one after the other
+     * @param secondLook the pause before an unknown id is looked up again. Registries behind a load balancer learn of new schemas one after
+     *     the other
      */
     record Times(long limit, long secondLook) {
         static final Times DEFAULT = new Times(5_000, 100);

@@ -8,9 +8,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Shows our metrics as Yammer's. Reporters test for Yammer's classes, so these are subclasses that read our values. */
 public final class BarnabasMetrics {
-    /**
-     * The size of a histogram's sample, as in Yammer's.
-     */
+    /** The size of a histogram's sample, as in Yammer's. */
     private static final int SAMPLE_SIZE = 1_028;
 
     /** Drops the task with which each of Yammer's meters would update its own rates. */

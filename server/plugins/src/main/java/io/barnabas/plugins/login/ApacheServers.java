@@ -107,9 +107,7 @@ final class ApacheServers {
         }
     }
 
-    /**
-     * Presents an accepted SCRAM login as Apache's server, because a SCRAM exchange cannot be replayed.
-     */
+    /** Presents an accepted SCRAM login as Apache's server, because a SCRAM exchange cannot be replayed. */
     private static final class ScramView extends ScramSaslServer {
         private final SaslServer accepted;
 

@@ -130,7 +130,8 @@ final class HandlerServer extends AbstractSaslServer {
     }
 
     /**
-     * Logs a handler's exception. Apache's servers turn a handler's exception into a refusal. Without this line, a broken handler looks like a wrong password.
+     * Logs a handler's exception. Apache's servers turn a handler's exception into a refusal. Without this line, a broken handler looks
+     * like a wrong password.
      */
     private void logHidden(Throwable thrown) {
         String omitted = thrown == null || thrown instanceof AuthenticationException ? null : lines.admit();

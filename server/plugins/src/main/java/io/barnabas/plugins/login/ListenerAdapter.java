@@ -133,7 +133,8 @@ public final class ListenerAdapter implements LoginAdapter {
     }
 
     /**
-     * Refuses a third-party SASL server. A JAAS module can install its own check of clients. Apache's broker would use that one, and ours would not.
+     * Refuses a third-party SASL server. A JAAS module can install its own check of clients. Apache's broker would use that one, and ours
+     * would not.
      */
     private static void throwIfOwnServer(String mechanism, String className) {
         for (Provider provider : Security.getProviders()) {
@@ -173,9 +174,7 @@ public final class ListenerAdapter implements LoginAdapter {
             return pool.submit(() -> guard.call(() -> outcome(step))).thenCompose(Function.identity());
         }
 
-        /**
-         * Runs a step, and returns the other broker's refusal as a failed future, because it is no failure of the plugin.
-         */
+        /** Runs a step, and returns the other broker's refusal as a failed future, because it is no failure of the plugin. */
         private static <T> CompletableFuture<T> outcome(Supplier<T> step) {
             try {
                 return CompletableFuture.completedFuture(step.get());

@@ -24,7 +24,8 @@ import org.apache.kafka.common.security.auth.SslAuthenticationContext;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Calls a third-party principal builder. Builders need not be thread-safe, because Apache's broker makes one for each connection. So each login gets a new one, which is closed after the call.
+ * Calls a third-party principal builder. Builders need not be thread-safe, because Apache's broker makes one for each connection. So each
+ * login gets a new one, which is closed after the call.
  */
 final class PluginPrincipals implements PrincipalBuilder {
     private final Plugin guard;

@@ -5,7 +5,8 @@ import io.barnabas.server.metrics.ReporterAdapter;
 import io.barnabas.server.plugin.PluginHost;
 
 /**
- * Creates the adapters for metrics reporters, as a service that the broker finds. Each kind has its own class, because each needs other jars of Apache Kafka.
+ * Creates the adapters for metrics reporters, as a service that the broker finds. Each kind has its own class, because each needs other
+ * jars of Apache Kafka.
  */
 public final class ApacheReporters implements ReporterAdapter {
     @Override

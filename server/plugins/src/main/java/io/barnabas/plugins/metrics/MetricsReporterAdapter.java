@@ -28,24 +28,18 @@ import org.apache.kafka.common.utils.Time;
 /** Runs one class of {@code metric.reporters}. Each attribute of {@link Readings} is one of its metrics. */
 final class MetricsReporterAdapter implements ReporterAdapter.Reporter {
     private static final String SETTING = PluginSetting.Kind.METRICS_REPORTER.key();
-    /**
-     * The prefix of the settings that are labels of the context (KIP-606).
-     */
+    /** The prefix of the settings that are labels of the context (KIP-606). */
     private static final String LABEL_PREFIX = "metrics.context.";
 
     private final PluginHost host;
     private final String className;
     private final MetricConfig metricConfig = new MetricConfig();
-    /**
-     * The metrics in Apache's form, by name and attribute.
-     */
+    /** The metrics in Apache's form, by name and attribute. */
     private final Map<MetricName, Map<String, KafkaMetric>> known = new HashMap<>();
 
     private LoadedPlugin<MetricsReporter> plugin;
     private Notifier notifier;
-    /**
-     * The reporter to notify; null before the start and after the end.
-     */
+    /** The reporter to notify; null before the start and after the end. */
     private volatile MetricsReporter open;
 
     private final Runnable mute = () -> open = null;

@@ -6,9 +6,7 @@ import io.barnabas.server.plugin.Plugin;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Notifies a plugin of metrics. An exception is only logged, because a plugin that fails on one metric must still get the others.
- */
+/** Notifies a plugin of metrics. An exception is only logged, because a plugin that fails on one metric must still get the others. */
 final class Notifier {
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
 
@@ -19,9 +17,7 @@ final class Notifier {
         this.plugin = plugin;
     }
 
-    /**
-     * Runs a notification through {@link Plugin#call}, and logs its exception.
-     */
+    /** Runs a notification through {@link Plugin#call}, and logs its exception. */
     void submit(Object metricName, Runnable notification) {
         plugin.call(() -> {
             try {

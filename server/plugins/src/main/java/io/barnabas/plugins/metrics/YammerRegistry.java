@@ -22,9 +22,7 @@ final class YammerRegistry implements MetricsListener {
         this.notifier = new Notifier(host.plugin("com.yammer.metrics.core.MetricsRegistryListener"));
     }
 
-    /**
-     * Returns the registry. It is created lazily on the pool, because it starts JMX.
-     */
+    /** Returns the registry. It is created lazily on the pool, because it starts JMX. */
     private MetricsRegistry registry() {
         if (registry == null) {
             // Apache's class would replace our MBeans with its own. Those of plugins have other domains.
@@ -48,9 +46,7 @@ final class YammerRegistry implements MetricsListener {
         }
     }
 
-    /**
-     * Whether Apache Kafka keeps this metric in Yammer's registry. The other metrics share an MBean, which has no name.
-     */
+    /** Whether Apache Kafka keeps this metric in Yammer's registry. The other metrics share an MBean, which has no name. */
     private static boolean isYammers(MetricName name) {
         return !name.name().isEmpty();
     }

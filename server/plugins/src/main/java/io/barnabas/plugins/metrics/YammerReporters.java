@@ -37,9 +37,7 @@ final class YammerReporters {
         });
     }
 
-    /**
-     * Registers a reporter's MBean. A failure is only logged, because Apache Kafka also runs a reporter that is not a valid MBean.
-     */
+    /** Registers a reporter's MBean. A failure is only logged, because Apache Kafka also runs a reporter that is not a valid MBean. */
     private static void register(KafkaMetricsReporterMBean bean) {
         try {
             ManagementFactory.getPlatformMBeanServer().registerMBean(bean, new ObjectName(bean.getMBeanName()));

@@ -27,9 +27,7 @@ final class ApacheTypes {
                 : new KafkaPrincipal(principal.type(), principal.name(), byToken);
     }
 
-    /**
-     * Converts a request's context to Apache's own class, not just its interface: plugins cast to it, or serialize its fields.
-     */
+    /** Converts a request's context to Apache's own class, not just its interface: plugins cast to it, or serialize its fields. */
     static RequestContext context(AuthorizableRequest request) {
         ApiKeys api = api(request.apiKey());
         RequestHeader header = new RequestHeader(api, api.latestVersion(), CONSOLE, 0);

@@ -28,9 +28,7 @@ import org.apache.kafka.server.authorizer.Action;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
 import org.apache.kafka.server.authorizer.AuthorizerServerInfo;
 
-/**
- * Adapts a third-party authorizer (KIP-504).
- */
+/** Adapts a third-party authorizer (KIP-504). */
 final class AuthorizerAdapter implements Authorizer {
     private final PluginHost host;
     private final LoadedPlugin<org.apache.kafka.server.authorizer.Authorizer> plugin;
@@ -125,9 +123,7 @@ final class AuthorizerAdapter implements Authorizer {
                 authorizer.authorizeByResourceType(context, AclAdapter.operation(operation), AclAdapter.type(type))));
     }
 
-    /**
-     * Whether the result allows the action. It throws for null, which is a failure of the plugin and no denial.
-     */
+    /** Whether the result allows the action. It throws for null, which is a failure of the plugin and no denial. */
     private static boolean isAllowed(AuthorizationResult result) {
         return result.equals(AuthorizationResult.ALLOWED);
     }

@@ -17,9 +17,7 @@ import org.apache.kafka.server.policy.CreateTopicPolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Adapts third-party policies. A policy that fails or times out refuses the change.
- */
+/** Adapts third-party policies. A policy that fails or times out refuses the change. */
 final class PolicyAdapters {
     private static final Logger LOG = LoggerFactory.getLogger(PolicyAdapters.class);
     private static final LogLimit LINES = new LogLimit(Time.SYSTEM);

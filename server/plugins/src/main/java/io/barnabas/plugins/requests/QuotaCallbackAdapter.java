@@ -26,9 +26,7 @@ import org.apache.kafka.server.quota.ClientQuotaEntity;
 import org.apache.kafka.server.quota.ClientQuotaEntity.ConfigEntityType;
 import org.apache.kafka.server.quota.ClientQuotaType;
 
-/**
- * Adapts a third-party quota callback, and notifies it of the stored quotas and the cluster's metadata.
- */
+/** Adapts a third-party quota callback, and notifies it of the stored quotas and the cluster's metadata. */
 final class QuotaCallbackAdapter implements QuotaCallback {
     private static final String DEFAULT_NAME = "<default>";
 
@@ -39,9 +37,7 @@ final class QuotaCallbackAdapter implements QuotaCallback {
     /** The latest update of each subject that the plugin has not got yet. Guarded by this. */
     private final Map<Object, LoadedPlugin.Action<ClientQuotaCallback>> pending = new LinkedHashMap<>();
 
-    /**
-     * Completes when the pending updates are delivered; null while there are none. Guarded by this.
-     */
+    /** Completes when the pending updates are delivered; null while there are none. Guarded by this. */
     private CompletableFuture<Void> delivery;
 
     private record Part(String name, ConfigEntityType entityType) implements ClientQuotaEntity.ConfigEntity {}
@@ -160,9 +156,7 @@ final class QuotaCallbackAdapter implements QuotaCallback {
         }
     }
 
-    /**
-     * Delivers the pending updates one at a time, so that they keep their order. One that fails is logged, and the others follow.
-     */
+    /** Delivers the pending updates one at a time, so that they keep their order. One that fails is logged, and the others follow. */
     private synchronized void deliverNext() {
         while (!pending.isEmpty()) {
             LoadedPlugin.Action<ClientQuotaCallback> update =

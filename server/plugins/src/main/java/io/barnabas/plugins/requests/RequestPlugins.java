@@ -26,9 +26,7 @@ public final class RequestPlugins implements BrokerPlugins.Factory {
                 load(host, Kind.QUOTA_CALLBACK, ClientQuotaCallback.class, QuotaCallbackAdapter::new));
     }
 
-    /**
-     * Loads the plugin of this kind and wraps it in its adapter. Returns null if none is configured.
-     */
+    /** Loads the plugin of this kind and wraps it in its adapter. Returns null if none is configured. */
     private static <T extends Configurable, A> A load(
             PluginHost host, Kind kind, Class<T> type, BiFunction<PluginHost, LoadedPlugin<T>, A> adapter) {
         if (PluginSetting.of(host.config(), kind).isEmpty()) {

@@ -28,9 +28,7 @@ public final class Cors {
         this.ownNames = ownNames;
     }
 
-    /**
-     * Returns the reason to refuse a request, or null.
-     */
+    /** Returns the reason to refuse a request, or null. */
     public String refusal(Request request) {
         String host = request.header("Host");
         if (ownNames != null && !ownNames.areOwn(host)) {

@@ -44,7 +44,8 @@ final class StoredPassword {
     }
 
     /**
-     * Decodes an obfuscated password. Each character is a group of four digits to the base 36. A group with U holds a byte that is not ASCII.
+     * Decodes an obfuscated password. Each character is a group of four digits to the base 36. A group with U holds a byte that is not
+     * ASCII.
      */
     private static byte[] clear(String groups) {
         byte[] clear = new byte[(groups.length() + GROUP - 1) / GROUP];
@@ -63,9 +64,7 @@ final class StoredPassword {
         return new String(clear, 0, count, ISO_8859_1).getBytes(ISO_8859_1);
     }
 
-    /**
-     * Whether this is the password. The check takes the same time for every wrong one.
-     */
+    /** Whether this is the password. The check takes the same time for every wrong one. */
     boolean matches(String password) {
         byte[] given = password.getBytes(UTF_8);
         return MessageDigest.isEqual(bytes, isHashed ? md5(given) : given);

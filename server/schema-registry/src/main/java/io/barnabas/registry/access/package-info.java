@@ -1,4 +1,2 @@
-/**
- * Access control for the REST API: users with passwords, and CORS.
- */
+/** Access control for the REST API: users with passwords, and CORS. */
 package io.barnabas.registry.access;

@@ -13,9 +13,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Iterator;
 
-/**
- * The status and the body of a response, without its content type.
- */
+/** The status and the body of a response, without its content type. */
 record ApiResponse(int status, Body body) {
     private static final ObjectMapper JSON = new ObjectMapper().disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
 
@@ -34,9 +32,7 @@ record ApiResponse(int status, Body body) {
                         });
     }
 
-    /**
-     * Returns a response whose whole body is this text, such as a schema.
-     */
+    /** Returns a response whose whole body is this text, such as a schema. */
     static ApiResponse text(String text) {
         return new ApiResponse(200, out -> {
             out.write(text.getBytes(UTF_8));
@@ -44,9 +40,7 @@ record ApiResponse(int status, Body body) {
         });
     }
 
-    /**
-     * Returns an error response, in the JSON format of all errors.
-     */
+    /** Returns an error response, in the JSON format of all errors. */
     static ApiResponse error(RegistryError error, String message) {
         return error(error.status(), error.code(), message);
     }

@@ -22,9 +22,7 @@ import java.util.List;
  * @param arguments the parts of the path that differ between requests for the same route
  */
 record Call(Request request, String context, List<String> arguments) {
-    /**
-     * The most JSON tokens in a request. A schema is one token, and a tree of millions would take thirty times the memory of its text.
-     */
+    /** The most JSON tokens in a request. A schema is one token, and a tree of millions would take thirty times the memory of its text. */
     private static final int MAX_TOKENS = 50_000;
 
     private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()

@@ -54,9 +54,7 @@ final class LeaderGate {
         this.tls = tls;
     }
 
-    /**
-     * Wraps a handler so that it runs on the leader only. Other registries forward the request, and return the leader's response.
-     */
+    /** Wraps a handler so that it runs on the leader only. Other registries forward the request, and return the leader's response. */
     Router.Handler only(Router.Handler handler) {
         return call -> {
             Leader leader = election.apply(ELECTION_TIMEOUT_MS)
@@ -80,9 +78,7 @@ final class LeaderGate {
         };
     }
 
-    /**
-     * Reads the leader's change from the topic, because the client may request it from this registry at once.
-     */
+    /** Reads the leader's change from the topic, because the client may request it from this registry at once. */
     private void catchUp() {
         try {
             store.catchUp();
@@ -117,7 +113,8 @@ final class LeaderGate {
     }
 
     /**
-     * Waits for the leader's response, and gives up if another leader is elected. A frozen leader keeps its connections open, so only the election shows that it is gone.
+     * Waits for the leader's response, and gives up if another leader is elected. A frozen leader keeps its connections open, so only the
+     * election shows that it is gone.
      */
     private <T> T await(Future<T> response, Leader leader) throws IOException {
         for (long waitedMs = 0; waitedMs < RESPONSE_TIMEOUT_MS; waitedMs += CHECK_INTERVAL_MS) {
@@ -137,9 +134,7 @@ final class LeaderGate {
         throw new IOException("no answer within " + RESPONSE_TIMEOUT_MS + " ms");
     }
 
-    /**
-     * Returns the HTTP client. It is created lazily, because it starts a thread that a single registry never needs.
-     */
+    /** Returns the HTTP client. It is created lazily, because it starts a thread that a single registry never needs. */
     private synchronized HttpClient client() {
         if (client == null) {
             HttpClient.Builder builder =

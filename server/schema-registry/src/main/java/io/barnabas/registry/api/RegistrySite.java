@@ -24,9 +24,7 @@ import org.slf4j.LoggerFactory;
 /** Handles requests on a few threads, because most of them may wait for Kafka. */
 final class RegistrySite implements Site, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RegistrySite.class);
-    /**
-     * The content types of responses, the preferred one first.
-     */
+    /** The content types of responses, the preferred one first. */
     private static final List<String> TYPES = List.of(
             "application/vnd.schemaregistry.v1+json", "application/vnd.schemaregistry+json", "application/json");
 
@@ -38,15 +36,11 @@ final class RegistrySite implements Site, AutoCloseable {
     private final Router router;
     private final Cors cors;
     private final ResponseHeaders headers;
-    /**
-     * The users who may log in; null if no login is necessary.
-     */
+    /** The users who may log in; null if no login is necessary. */
     private final Users users;
 
     private final ThreadPoolExecutor readers = DaemonThreads.pool("registry-reads", THREADS, MAX_WAITING, IDLE_S);
-    /**
-     * The threads for requests other than GET and HEAD. These may wait for an election, which must not delay reads.
-     */
+    /** The threads for requests other than GET and HEAD. These may wait for an election, which must not delay reads. */
     private final ThreadPoolExecutor changers = DaemonThreads.pool("registry-changes", THREADS, MAX_WAITING, IDLE_S);
 
     RegistrySite(Router router, Cors cors, ResponseHeaders headers, Users users) {

@@ -43,9 +43,7 @@ public final class RestApi implements AutoCloseable {
                 config.needsLogin() ? Users.ofRealm(config.realm(), config.roles()) : null);
     }
 
-    /**
-     * The host names of this registry, or null. They are known only if nothing but this machine can reach it.
-     */
+    /** The host names of this registry, or null. They are known only if nothing but this machine can reach it. */
     private HostNames ownNames() {
         return config.listeners().stream().allMatch(Listener::isLocal) ? new HostNames(config.ownNames()) : null;
     }

@@ -11,9 +11,7 @@ import java.util.List;
 
 /** Finds the handler of a request by its method and path. */
 final class Router {
-    /**
-     * Handles the requests of one route. It may wait for Kafka.
-     */
+    /** Handles the requests of one route. It may wait for Kafka. */
     @FunctionalInterface
     interface Handler {
         ApiResponse handle(Call call);
@@ -23,9 +21,7 @@ final class Router {
     private static final String CONTEXTS = "contexts";
 
     private record Route(String method, List<String> path, Handler handler) {
-        /**
-         * Returns the arguments in a path, or null if it is not this route's.
-         */
+        /** Returns the arguments in a path, or null if it is not this route's. */
         List<String> arguments(List<String> segments) {
             if (segments.size() != path.size()) {
                 return null;
@@ -54,9 +50,7 @@ final class Router {
         routes.add(new Route(method, segments(path), handler));
     }
 
-    /**
-     * Notes that all routes are added. Until then, requests get an error that clients retry.
-     */
+    /** Notes that all routes are added. Until then, requests get an error that clients retry. */
     void complete() {
         isComplete = true;
     }
@@ -100,9 +94,7 @@ final class Router {
                 : new RegistryException(RegistryError.NOT_FOUND, "HTTP 404 Not Found");
     }
 
-    /**
-     * Returns the context that {@code :.name:}, {@code .name} or {@code name} stands for.
-     */
+    /** Returns the context that {@code :.name:}, {@code .name} or {@code name} stands for. */
     private static String context(String text) {
         String name = text.replace(":", "");
         return name.startsWith(".") ? name : "." + name;

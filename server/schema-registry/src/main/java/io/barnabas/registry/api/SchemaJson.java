@@ -23,9 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Converts schemas from and to the JSON of requests and responses.
- */
+/** Converts schemas from and to the JSON of requests and responses. */
 final class SchemaJson {
     private static final String AVRO = "AVRO";
     private static final String FIELD = "sr_field";

@@ -13,9 +13,7 @@ import java.util.function.Function;
 
 /** Shows a stored schema as the parameters {@code format}, {@code referenceFormat} and {@code findTags} ask. */
 record SchemaView(SchemaTexts texts) {
-    /**
-     * Returns the schema's text in the requested format, or as it is stored if its type has no such format.
-     */
+    /** Returns the schema's text in the requested format, or as it is stored if its type has no such format. */
     String text(Call call, SchemaVersion version) {
         Content stored = version.content();
         return switch (stored.type() + " " + call.request().parameter("format")) {
@@ -39,9 +37,7 @@ record SchemaView(SchemaTexts texts) {
                 : json.set("schemaTags", SchemaJson.of(parse(version).tags(), wanted));
     }
 
-    /**
-     * Returns the version with references that name their contexts.
-     */
+    /** Returns the version with references that name their contexts. */
     static SchemaVersion qualified(SchemaVersion version) {
         List<SchemaReference> references = version.content().references().stream()
                 .map(reference -> version.subject().isInDefaultContext()

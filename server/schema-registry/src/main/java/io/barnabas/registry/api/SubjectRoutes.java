@@ -152,9 +152,7 @@ final class SubjectRoutes {
         return registered(call, schema, registrations.register(call.subject(), schema));
     }
 
-    /**
-     * Builds the response to a registration. It includes the schema if the registry may have added to it.
-     */
+    /** Builds the response to a registration. It includes the schema if the registry may have added to it. */
     private ApiResponse registered(Call call, NewSchema schema, SchemaVersion version) {
         ObjectNode json = SchemaJson.object().put("id", version.id());
         return ApiResponse.json(

@@ -30,7 +30,8 @@ public final class RegistryConfig {
     private static final String ENGINE = "ssl.engine.factory.class";
 
     /**
-     * Matches the settings of Confluent's registry that add authentication, authorization, TLS, encryption, checks, limits or protections for browsers.
+     * Matches the settings of Confluent's registry that add authentication, authorization, TLS, encryption, checks, limits or protections
+     * for browsers.
      */
     private static final Pattern PROTECTION = Pattern.compile("^(?!config\\.providers|authentication\\.skip\\.paths"
             + "|inter\\.instance\\.listener\\.name$|(schema|subject)\\.search\\.\\w+\\.limit$).*"
@@ -76,9 +77,7 @@ public final class RegistryConfig {
         }
     }
 
-    /**
-     * The names of the configured settings that have no effect.
-     */
+    /** The names of the configured settings that have no effect. */
     public Set<String> unknown() {
         return unknown;
     }

@@ -20,9 +20,7 @@ public final class ResponseHeaders {
 
     private static final Pattern RULE =
             Pattern.compile("(?i)(set|add)(date)?\\s+([\\w!#$%&'*+.^`|~-]+)\\s*:\\s*([\\t -~]*)");
-    /**
-     * The headers that only the registry sets. Clients could not read a response with another value in one of them.
-     */
+    /** The headers that only the registry sets. Clients could not read a response with another value in one of them. */
     private static final Set<String> RESERVED =
             Set.of("connection", "content-encoding", "content-length", "content-type", "transfer-encoding");
 

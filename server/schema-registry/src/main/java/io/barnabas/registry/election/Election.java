@@ -117,9 +117,7 @@ public final class Election implements AutoCloseable {
         leave();
     }
 
-    /**
-     * Leaves the group, so that the others elect a new leader at once, and not after the session's time-out.
-     */
+    /** Leaves the group, so that the others elect a new leader at once, and not after the session's time-out. */
     private void leave() {
         try {
             membership.leave("the registry shuts down");

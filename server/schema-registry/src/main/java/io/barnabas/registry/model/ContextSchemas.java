@@ -74,9 +74,7 @@ final class ContextSchemas {
         return byGuid.getOrDefault(guid, List.of());
     }
 
-    /**
-     * The id of this content, or null if no version has it.
-     */
+    /** The id of this content, or null if no version has it. */
     Integer idOf(Content content) {
         return ids.get(content);
     }

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The metadata and the rules that make a schema a data contract. Both parts are in a normal form, without nulls and empty lists, so that contracts with the
- * same meaning are equal. They must not be changed.
+ * The metadata and the rules that make a schema a data contract. Both parts are in a normal form, without nulls and empty lists, so that
+ * contracts with the same meaning are equal. They must not be changed.
  *
  * @param metadata has {@code tags}, {@code properties} and {@code sensitive}; null if it is not given
  * @param ruleSet has lists of rules, such as {@code domainRules}, which clients execute; null if it is not given
@@ -24,25 +24,19 @@ public record Contract(ObjectNode metadata, ObjectNode ruleSet) {
 
     private static final String PROPERTIES = "properties";
 
-    /**
-     * Reads the contract of a request or a record.
-     */
+    /** Reads the contract of a request or a record. */
     public static Contract read(JsonNode fields) {
         return of(fields.get("metadata"), fields.get("ruleSet"));
     }
 
-    /**
-     * Returns a contract in the normal form. A part that is not a JSON object counts as not given.
-     */
+    /** Returns a contract in the normal form. A part that is not a JSON object counts as not given. */
     public static Contract of(JsonNode metadata, JsonNode ruleSet) {
         return new Contract(
                 metadata instanceof ObjectNode object ? sorted(object) : null,
                 ruleSet instanceof ObjectNode object ? normalRules(object) : null);
     }
 
-    /**
-     * Returns metadata or a rule in the normal form. All lists of metadata and of a rule are sets, and all their values are texts.
-     */
+    /** Returns metadata or a rule in the normal form. All lists of metadata and of a rule are sets, and all their values are texts. */
     private static ObjectNode sorted(ObjectNode object) {
         Map<String, JsonNode> sorted = new TreeMap<>();
         object.forEachEntry((key, value) -> {
@@ -90,9 +84,7 @@ public record Contract(ObjectNode metadata, ObjectNode ruleSet) {
         return normal;
     }
 
-    /**
-     * Adds the parts that are given to a response or a record.
-     */
+    /** Adds the parts that are given to a response or a record. */
     public ObjectNode addTo(ObjectNode json) {
         if (metadata != null) {
             json.set("metadata", metadata);
@@ -126,18 +118,14 @@ public record Contract(ObjectNode metadata, ObjectNode ruleSet) {
         return new Contract(metadata == null ? other.metadata : metadata, ruleSet == null ? other.ruleSet : ruleSet);
     }
 
-    /**
-     * Returns the contract as it is stored: without empty parts. In a request, an empty part says that nothing is to be inherited.
-     */
+    /** Returns the contract as it is stored: without empty parts. In a request, an empty part says that nothing is to be inherited. */
     public Contract withoutEmptyParts() {
         return new Contract(
                 metadata == null || metadata.isEmpty() ? null : metadata,
                 ruleSet == null || ruleSet.isEmpty() ? null : ruleSet);
     }
 
-    /**
-     * Merges this contract with a later one. The later one wins for each path with tags, each property, and each name of a rule.
-     */
+    /** Merges this contract with a later one. The later one wins for each path with tags, each property, and each name of a rule. */
     public Contract mergedWith(Contract later) {
         return of(merged(metadata, later.metadata), merged(ruleSet, later.ruleSet));
     }
@@ -172,9 +160,7 @@ public record Contract(ObjectNode metadata, ObjectNode ruleSet) {
                         .anyMatch(rule -> rule.path("type").asText().equals(type));
     }
 
-    /**
-     * Returns the contract without the rules of these names.
-     */
+    /** Returns the contract without the rules of these names. */
     public Contract withoutRules(Set<String> names) {
         ObjectNode rest = ruleSet == null ? null : ruleSet.deepCopy();
         if (rest != null) {

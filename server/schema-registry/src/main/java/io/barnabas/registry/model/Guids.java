@@ -25,9 +25,7 @@ public final class Guids {
 
     private Guids() {}
 
-    /**
-     * Parses a GUID. Empty if the text is none.
-     */
+    /** Parses a GUID. Empty if the text is none. */
     public static Optional<UUID> parse(String text) {
         return FORMAT.matcher(text).matches() ? Optional.of(UUID.fromString(text)) : Optional.empty();
     }

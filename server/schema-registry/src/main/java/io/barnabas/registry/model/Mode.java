@@ -3,15 +3,11 @@ package io.barnabas.registry.model;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * The mode of a subject, a context or the registry, which decides what clients may change.
- */
+/** The mode of a subject, a context or the registry, which decides what clients may change. */
 public enum Mode {
     READWRITE,
     READONLY,
-    /**
-     * Read-only. As the global mode, it overrides those of all subjects and contexts.
-     */
+    /** Read-only. As the global mode, it overrides those of all subjects and contexts. */
     READONLY_OVERRIDE,
     /** Schemas are copied from another registry, with their ids and versions. */
     IMPORT;

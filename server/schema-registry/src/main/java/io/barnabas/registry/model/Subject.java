@@ -51,9 +51,7 @@ public record Subject(String context, String name) implements Comparable<Subject
         return ORDER.compare(this, other);
     }
 
-    /**
-     * Returns the name as URLs and records have it, with the context unless that is the default one.
-     */
+    /** Returns the name as URLs and records have it, with the context unless that is the default one. */
     @Override
     public String toString() {
         return isInDefaultContext() ? name : ":" + context + ":" + name;

@@ -83,9 +83,7 @@ final class Compatibility {
         return schema;
     }
 
-    /**
-     * Returns the versions in the contract's compatibility group. Those that lack the property are a group too.
-     */
+    /** Returns the versions in the contract's compatibility group. Those that lack the property are a group too. */
     private static List<SchemaVersion> inGroup(List<SchemaVersion> versions, String property, Contract contract) {
         String group = contract.property(property);
         return versions.stream()

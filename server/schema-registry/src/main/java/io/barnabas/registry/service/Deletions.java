@@ -22,7 +22,8 @@ public final class Deletions {
      * @param version from 1, or {@link Schemas#LATEST}
      * @param permanently only possible after it has been marked
      * @return the version's number
-     * @throws RegistryException if the subject is read-only, or the version is missing, referenced, or in the wrong state for this kind of deletion
+     * @throws RegistryException if the subject is read-only, or the version is missing, referenced, or in the wrong state for this kind of
+     *     deletion
      */
     public int deleteVersion(Subject subject, int version, boolean permanently) {
         return store.write(() -> store.read(state -> decideVersion(state, subject, version, permanently)));
@@ -63,7 +64,8 @@ public final class Deletions {
     }
 
     /**
-     * Refuses to delete a version that another one uses. Records can still name a schema that is deleted softly, so what it uses must stay readable.
+     * Refuses to delete a version that another one uses. Records can still name a schema that is deleted softly, so what it uses must stay
+     * readable.
      */
     private static void throwIfReferenced(RegistryState state, SchemaVersion version, boolean permanently) {
         if (!state.referencing(version, permanently).isEmpty()) {

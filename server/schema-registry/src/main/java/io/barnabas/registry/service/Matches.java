@@ -31,9 +31,7 @@ final class Matches {
     private static final Fingerprint UNREADABLE = new Fingerprint(null, null, null, null, false);
 
     private final SchemaTexts texts;
-    /**
-     * The fingerprints of stored versions, so that each is parsed once. An entry goes when the registry's state forgets its version.
-     */
+    /** The fingerprints of stored versions, so that each is parsed once. An entry goes when the registry's state forgets its version. */
     private final Map<SchemaVersion, Fingerprint> fingerprints = Collections.synchronizedMap(new WeakHashMap<>());
 
     /**
@@ -64,9 +62,7 @@ final class Matches {
                 .or(() -> byContract(draft, withReferences(draft, versions), isComplete(draft)));
     }
 
-    /**
-     * Finds the version for a lookup. That creates nothing, so more versions match than for a registration.
-     */
+    /** Finds the version for a lookup. That creates nothing, so more versions match than for a registration. */
     Optional<SchemaVersion> lookUp(Draft draft, List<SchemaVersion> versions) {
         return inSameForm(draft, versions)
                 .or(() -> byContract(draft, withSameSchema(draft, versions, true), contract -> true))
@@ -102,9 +98,7 @@ final class Matches {
                         .findFirst());
     }
 
-    /**
-     * Returns the versions with this contract. Exact matches come before those that differ in {@link Contract#VERSION}.
-     */
+    /** Returns the versions with this contract. Exact matches come before those that differ in {@link Contract#VERSION}. */
     private static Stream<SchemaVersion> withContract(List<SchemaVersion> versions, Contract contract) {
         Contract wanted = unnumbered(contract);
         return versions.stream()

@@ -128,7 +128,8 @@ public final class Registrations {
     }
 
     /**
-     * Whether a request must create a version even if an equal one exists. A number in the request is a compare-and-set, except in an import, which may be repeated.
+     * Whether a request must create a version even if an equal one exists. A number in the request is a compare-and-set, except in an
+     * import, which may be repeated.
      */
     private static boolean demandsNewVersion(Draft draft, NewSchema schema) {
         String stated = draft.sent().property(Contract.VERSION);

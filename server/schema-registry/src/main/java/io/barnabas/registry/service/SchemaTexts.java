@@ -26,9 +26,7 @@ public final class SchemaTexts {
     private static final int MAX_REFERENCED = 1_000;
     private static final int LATEST = -1;
     private static final int MAX_CACHED = 200;
-    /**
-     * The most characters of all cached schemas. A parsed schema takes many times the memory of its text.
-     */
+    /** The most characters of all cached schemas. A parsed schema takes many times the memory of its text. */
     private static final int MAX_CACHED_CHARS = 1 << 20;
 
     private final Store store;

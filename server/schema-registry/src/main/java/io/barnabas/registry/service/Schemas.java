@@ -78,7 +78,8 @@ public final class Schemas {
     }
 
     /**
-     * Finds the versions with an id. A consumer knows only the subject of its topic. The schema may be in another context, copied there with its id.
+     * Finds the versions with an id. A consumer knows only the subject of its topic. The schema may be in another context, copied there
+     * with its id.
      */
     private static List<SchemaVersion> byId(RegistryState state, int id, Subject subject) {
         if (subject.isInDefaultContext() && !subject.isContext()) {

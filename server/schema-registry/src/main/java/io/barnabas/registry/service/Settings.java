@@ -98,9 +98,7 @@ public final class Settings {
         return store.read(state -> withLevel(state, scope, own));
     }
 
-    /**
-     * Returns a copy of a configuration with the effective level. Clients expect one in every configuration.
-     */
+    /** Returns a copy of a configuration with the effective level. Clients expect one in every configuration. */
     private ObjectNode withLevel(RegistryState state, Subject scope, ObjectNode config) {
         return copyOf(config).put(Config.LEVEL, effective(state, scope).level().name());
     }
@@ -145,9 +143,7 @@ public final class Settings {
         return accepted;
     }
 
-    /**
-     * Refuses a chain of aliases. Only one alias is followed, so a write at the start of a chain would skip the checks of its end.
-     */
+    /** Refuses a chain of aliases. Only one alias is followed, so a write at the start of a chain would skip the checks of its end. */
     private static void throwIfChained(RegistryState state, Subject alias, JsonNode name) {
         if (!name.asText().isEmpty()) {
             Subject target = alias.resolve(name.asText());

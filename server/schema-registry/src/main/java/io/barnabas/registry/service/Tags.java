@@ -12,7 +12,8 @@ import java.util.Set;
 /** Changes the tags in the text of a schema. */
 record Tags(SchemaTexts texts, Subject subject) {
     /**
-     * The most characters that are scanned to propagate tags. Finding the tagged parts that are gone takes a pass over the schema for each tagged part.
+     * The most characters that are scanned to propagate tags. Finding the tagged parts that are gone takes a pass over the schema for each
+     * tagged part.
      */
     private static final long MAX_PASSED_CHARS = 100_000_000;
 

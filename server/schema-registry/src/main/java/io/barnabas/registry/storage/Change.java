@@ -111,9 +111,7 @@ public record Change(byte[] key, byte[] value) {
         return bytes(key.put("magic", version == NO_VERSION ? 0 : 1));
     }
 
-    /**
-     * Adds the field {@code subject}, which is null for global settings.
-     */
+    /** Adds the field {@code subject}, which is null for global settings. */
     private static ObjectNode putSubject(ObjectNode into, Subject scope) {
         return into.put("subject", scope.equals(Subject.GLOBAL) ? null : scope.toString());
     }

@@ -107,9 +107,7 @@ final class LeaderClient implements AutoCloseable {
         client.poll(Math.min(LONGEST_POLL_MS, leftMs));
     }
 
-    /**
-     * Requests new metadata, because the leader may have changed.
-     */
+    /** Requests new metadata, because the leader may have changed. */
     void forgetLeader() {
         metadata.requestUpdate();
     }

@@ -11,9 +11,7 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import java.util.List;
 
-/**
- * Reads the first and the last offset of a partition with ListOffsets.
- */
+/** Reads the first and the last offset of a partition with ListOffsets. */
 final class PartitionOffsets {
     static final long LATEST = -1;
     static final long EARLIEST = -2;

@@ -8,14 +8,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The offset up to which the topic has been read, and the sequence number of the next append. Thread-safe.
- */
+/** The offset up to which the topic has been read, and the sequence number of the next append. Thread-safe. */
 final class ReadPosition {
     /**
-     * The idempotent producer as which all registries of this kind write. So the leader of the partition accepts a batch only if
-     * its sequence number follows the last one, that is, if its writer has read everything that the others have written.
-     * Brokers count the ids of producers up from 0. They never reach this one, which is the word "schemas" in ASCII.
+     * The idempotent producer as which all registries of this kind write. So the leader of the partition accepts a batch only if its
+     * sequence number follows the last one, that is, if its writer has read everything that the others have written. Brokers count the ids
+     * of producers up from 0. They never reach this one, which is the word "schemas" in ASCII.
      */
     static final long PRODUCER_ID = 0x73_63_68_65_6d_61_73L;
 
@@ -26,7 +24,8 @@ final class ReadPosition {
     /** A batch that is being written, until it is read. */
     private record Append(ProducerSequence sequence, List<Change> changes, Boolean[] isOurs) {
         /**
-         * Notes whether the batch that was read is ours. Two registries can write different batches with the same sequence number. The leader accepts only one.
+         * Notes whether the batch that was read is ours. Two registries can write different batches with the same sequence number. The
+         * leader accepts only one.
          */
         void onRead(List<Change> read) {
             boolean isEqual = read.size() == changes.size();
@@ -50,16 +49,12 @@ final class ReadPosition {
         return next;
     }
 
-    /**
-     * Sets the offset at which the reader begins again.
-     */
+    /** Sets the offset at which the reader begins again. */
     synchronized void reset(long newOffset) {
         offset = newOffset;
     }
 
-    /**
-     * Advances past a batch whose records have been applied.
-     */
+    /** Advances past a batch whose records have been applied. */
     synchronized void onBatch(RecordBatch batch, List<Change> records) {
         offset = batch.nextOffset();
         if (batch.producerId() == PRODUCER_ID) {

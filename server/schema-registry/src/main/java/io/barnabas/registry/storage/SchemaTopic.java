@@ -62,9 +62,7 @@ public final class SchemaTopic {
                 "The brokers have no metadata for the topic " + name + ". Check that the cluster has a controller.");
     }
 
-    /**
-     * Creates or checks the topic once. Returns false if another registry creates it at this moment.
-     */
+    /** Creates or checks the topic once. Returns false if another registry creates it at this moment. */
     private boolean isPrepared(int brokers) {
         try {
             TopicDescription topic = describe();

@@ -18,16 +18,12 @@ import org.slf4j.LoggerFactory;
 /** The state of the registry, as its topic says. Thread-safe. */
 public final class Store implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Store.class);
-    /**
-     * The longest wait of a read for the end of the topic. A client that only reads is better served by an error than by a longer wait.
-     */
+    /** The longest wait of a read for the end of the topic. A client that only reads is better served by an error than by a longer wait. */
     private static final long READ_TIMEOUT_MS = 2_000;
 
     /** A change that is decided, or none. */
     public record Decision<T>(List<Change> changes, T result) {
-        /**
-         * Returns a decision that writes nothing.
-         */
+        /** Returns a decision that writes nothing. */
         public static <T> Decision<T> unchanged(T answer) {
             return new Decision<>(List.of(), answer);
         }
@@ -130,9 +126,7 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /**
-     * Applies a function to the present state, under the read lock. The function must not keep references to parts that can change.
-     */
+    /** Applies a function to the present state, under the read lock. The function must not keep references to parts that can change. */
     public <T> T read(Function<RegistryState, T> question) {
         stateLock.readLock().lock();
         try {

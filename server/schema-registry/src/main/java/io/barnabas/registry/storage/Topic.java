@@ -4,23 +4,15 @@ import java.util.List;
 
 /** The records of all registries, in one order. */
 interface Topic extends AutoCloseable {
-    /**
-     * Receives the records that are read.
-     */
+    /** Receives the records that are read. */
     interface Listener {
-        /**
-         * Receives the records of one batch.
-         */
+        /** Receives the records of one batch. */
         void onRecords(List<Change> records);
 
-        /**
-         * Called when the topic is read from its beginning. The records that follow replace the earlier ones.
-         */
+        /** Called when the topic is read from its beginning. The records that follow replace the earlier ones. */
         void onBeginning();
 
-        /**
-         * Called when all records have been read.
-         */
+        /** Called when all records have been read. */
         void onEnd();
     }
 

@@ -30,9 +30,7 @@ import java.util.concurrent.locks.LockSupport;
 final class TopicWriter implements AutoCloseable {
     private static final short ALL_REPLICAS = -1;
     private static final long RETRY_BACKOFF_MS = 50;
-    /**
-     * The errors with which the leader refuses the sequence number of a batch, without appending it.
-     */
+    /** The errors with which the leader refuses the sequence number of a batch, without appending it. */
     private static final Set<Errors> REFUSALS = EnumSet.of(
             Errors.OUT_OF_ORDER_SEQUENCE_NUMBER,
             Errors.DUPLICATE_SEQUENCE_NUMBER,
@@ -108,7 +106,8 @@ final class TopicWriter implements AutoCloseable {
     }
 
     /**
-     * Whether the error means that the leader has refused the sequence number. A leader that does not know the producer any more may wait for its earlier batches.
+     * Whether the error means that the leader has refused the sequence number. A leader that does not know the producer any more may wait
+     * for its earlier batches.
      */
     private static boolean isRefusal(Errors error, ProducerSequence at) {
         return REFUSALS.contains(error) || error == Errors.NOT_ENOUGH_REPLICAS && at.sequence() > 0;

@@ -103,10 +103,7 @@ public final class BatchCleaner {
         return hasHorizon(batch) && batch.baseTimestamp() <= run.nowMs();
     }
 
-    /**
-     * Whether the batch has a valid delete horizon. Earlier versions wrote negative ones when delete.retention.ms was
-     * very large.
-     */
+    /** Whether the batch has a valid delete horizon. Earlier versions wrote negative ones when delete.retention.ms was very large. */
     private static boolean hasHorizon(RecordBatch batch) {
         return batch.hasDeleteHorizonMs() && batch.baseTimestamp() >= 0;
     }

@@ -111,8 +111,8 @@ public final class EncryptedChannel extends FileChannel {
     }
 
     /**
-     * Truncates the file and forces it to the device. The log goes on in a new segment, which batches that a power
-     * failure brings back would overlap.
+     * Truncates the file and forces it to the device. The log goes on in a new segment, which batches that a power failure brings back
+     * would overlap.
      */
     @Override
     public FileChannel truncate(long size) throws IOException {

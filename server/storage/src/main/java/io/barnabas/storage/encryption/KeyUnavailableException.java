@@ -1,8 +1,8 @@
 package io.barnabas.storage.encryption;
 
 /**
- * Thrown when a key is missing, wrong or out of reach. This is no {@link java.io.IOException}, because it must not
- * count as damage of a log or a disk.
+ * Thrown when a key is missing, wrong or out of reach. This is no {@link java.io.IOException}, because it must not count as damage of a log
+ * or a disk.
  */
 public final class KeyUnavailableException extends RuntimeException {
     private static final long serialVersionUID = 1L;

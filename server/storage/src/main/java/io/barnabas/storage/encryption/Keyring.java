@@ -37,16 +37,16 @@ public final class Keyring {
     private static final Logger LOG = LoggerFactory.getLogger(Keyring.class);
 
     /**
-     * The duration from which a failed call starts a backoff, during which calls fail at once. Otherwise each partition
-     * would wait for a Vault that hangs.
+     * The duration from which a failed call starts a backoff, during which calls fail at once. Otherwise each partition would wait for a
+     * Vault that hangs.
      */
     private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long BACKOFF_NS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * The most wrapped keys that are kept to recognise the master key. It is more than one, so that a damaged file does
-     * not count as a wrong master key.
+     * The most wrapped keys that are kept to recognise the master key. It is more than one, so that a damaged file does not count as a
+     * wrong master key.
      */
     private static final int MAX_SAMPLES = 3;
 
@@ -165,8 +165,7 @@ public final class Keyring {
     }
 
     /**
-     * Proves that the master key in use is still the same one, and that it wraps and unwraps. Returns a key that
-     * protects nothing.
+     * Proves that the master key in use is still the same one, and that it wraps and unwraps. Returns a key that protects nothing.
      *
      * @throws KeyUnavailableException if the proof fails
      */
@@ -230,9 +229,8 @@ public final class Keyring {
     }
 
     /**
-     * Returns the key that a log has after a rotation. That is a new one, so that the old master key opens no later
-     * segment. A key stays if the
-     * master key in use unwraps it, so a repeated rotation changes nothing.
+     * Returns the key that a log has after a rotation. That is a new one, so that the old master key opens no later segment. A key stays if
+     * the master key in use unwraps it, so a repeated rotation changes nothing.
      *
      * @throws KeyUnavailableException if a key must be made and the master key cannot be used
      */

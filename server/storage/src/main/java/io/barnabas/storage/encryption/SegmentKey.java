@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SegmentKey {
     /**
-     * The first eight bytes of an encrypted file. They are negative as the offset of a batch, so no plain segment
-     * begins with them. After the first byte come "BARNAB" and a version.
+     * The first eight bytes of an encrypted file. They are negative as the offset of a batch, so no plain segment begins with them. After
+     * the first byte come "BARNAB" and a version.
      */
     private static final long MAGIC = 0x89_42_41_52_4E_41_42_00L;
 

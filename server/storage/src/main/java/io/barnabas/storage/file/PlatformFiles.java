@@ -138,8 +138,8 @@ public final class PlatformFiles {
     }
 
     /**
-     * Whether the failure may come from another process that has the file open. A deleted file keeps its name, and a
-     * sharing violation has no class of its own.
+     * Whether the failure may come from another process that has the file open. A deleted file keeps its name, and a sharing violation has
+     * no class of its own.
      */
     private static boolean isBlocked(FileSystemException failure) {
         return failure instanceof AccessDeniedException

@@ -28,8 +28,8 @@ final class DiskThreads implements Executor {
     private static final long LONG_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /**
-     * The wait from which several writes in a row make the directory slow. One is not enough, because a thread also
-     * waits when it loses its processor.
+     * The wait from which several writes in a row make the directory slow. One is not enough, because a thread also waits when it loses its
+     * processor.
      */
     private static final long SHORT_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(5);
 

@@ -57,8 +57,8 @@ final class EmptyBatches {
     }
 
     /**
-     * Returns the offset at which a consumer's read begins: behind the empty batches at this offset, or at the last of
-     * them if no other follows.
+     * Returns the offset at which a consumer's read begins: behind the empty batches at this offset, or at the last of them if no other
+     * follows.
      */
     long skip(long startOffset, long limitOffset) throws IOException {
         long next = startOffset;

@@ -66,8 +66,8 @@ public final class KeyFiles {
     }
 
     /**
-     * Whether this directory has the mark. Only then may its segments have headers, so other brokers do not have to
-     * open each of them at their start.
+     * Whether this directory has the mark. Only then may its segments have headers, so other brokers do not have to open each of them at
+     * their start.
      */
     boolean isMarked(LogDir dir) {
         return marked.contains(dir);
@@ -80,8 +80,8 @@ public final class KeyFiles {
     }
 
     /**
-     * Passes the stored keys to the keyring, which continues with the master key that most of them need, whatever the
-     * key file has now. Call before any log is loaded.
+     * Passes the stored keys to the keyring, which continues with the master key that most of them need, whatever the key file has now.
+     * Call before any log is loaded.
      */
     public void resume() {
         if (ring.hasMasterKey()) {
@@ -92,10 +92,7 @@ public final class KeyFiles {
         }
     }
 
-    /**
-     * Returns the stored keys of the directory's logs, without those that cannot be read. The loading of the logs
-     * reports these.
-     */
+    /** Returns the stored keys of the directory's logs, without those that cannot be read. The loading of the logs reports these. */
     private static List<Wrapped> storedIn(LogDir dir) {
         List<Wrapped> keys = new ArrayList<>();
         try {

@@ -108,10 +108,7 @@ final class LocalLog {
         return config.encrypted() ? key : null;
     }
 
-    /**
-     * Refuses a write to an encrypted log that has no key yet. The setting arrives on one thread, and another then has
-     * to get the key.
-     */
+    /** Refuses a write to an encrypted log that has no key yet. The setting arrives on one thread, and another then has to get the key. */
     void throwIfKeyIsMissing() {
         if (config.encrypted() && key == null) {
             throw new DiskFullException(
@@ -296,9 +293,7 @@ final class LocalLog {
         return gone;
     }
 
-    /**
-     * Removes the roll mark of {@link #truncateFullyAndStartAt}, after the segments that it has returned are deleted.
-     */
+    /** Removes the roll mark of {@link #truncateFullyAndStartAt}, after the segments that it has returned are deleted. */
     void onRestarted(long offset) throws IOException {
         marks.removeUpTo(directory, offset);
     }

@@ -36,10 +36,7 @@ final class LogAppender {
     private final LogValidator validator;
     private volatile CachedValidation cached;
 
-    /**
-     * The validation settings with the configuration that they come from, so that they are not derived for every
-     * append.
-     */
+    /** The validation settings with the configuration that they come from, so that they are not derived for every append. */
     private record CachedValidation(LogConfig config, ValidationConfig validation) {}
 
     LogAppender(LogState log, LogFlush flush) {
@@ -105,10 +102,7 @@ final class LogAppender {
         }
     }
 
-    /**
-     * Whether the next batch needs a new segment after this group. A segment ends where it would if each batch were
-     * written alone.
-     */
+    /** Whether the next batch needs a new segment after this group. A segment ends where it would if each batch were written alone. */
     private boolean isEndOfSegment(AppendGroup group, ValidatedRecords next) {
         if (group.appends().isEmpty()) {
             return false;
@@ -225,9 +219,8 @@ final class LogAppender {
     }
 
     /**
-     * Appends each batch with a write of its own. The leader may have written its log with a larger segment.bytes. Then
-     * the fetched records, or even one batch, can exceed
-     * the current limit.
+     * Appends each batch with a write of its own. The leader may have written its log with a larger segment.bytes. Then the fetched
+     * records, or even one batch, can exceed the current limit.
      */
     private void appendOneByOne(MemoryRecords records) throws IOException {
         int position = 0;

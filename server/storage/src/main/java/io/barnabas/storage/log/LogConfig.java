@@ -47,9 +47,7 @@ public final class LogConfig {
     private final long messageTimestampAfterMaxMs;
     private final SchemaFields schemaFields;
 
-    /**
-     * The last result of {@link #withOverrides}. The partitions of a topic request it one after the other and share it.
-     */
+    /** The last result of {@link #withOverrides}. The partitions of a topic request it one after the other and share it. */
     private volatile LogConfig latestDerived;
 
     private LogConfig(Map<String, String> overrides, Map<String, String> defaults) {

@@ -7,10 +7,7 @@ public final class LogConfigKeys {
     public static final String DELETE_RETENTION_MS = "delete.retention.ms";
     /** The setting that encrypts a topic's segments. Apache Kafka does not have it. */
     public static final String ENCRYPTION = "barnabas.encryption";
-    /**
-     * The setting that encrypts all topics, whatever their {@link #ENCRYPTION} says. Only the broker's defaults can
-     * have it.
-     */
+    /** The setting that encrypts all topics, whatever their {@link #ENCRYPTION} says. Only the broker's defaults can have it. */
     public static final String ENCRYPTION_REQUIRED = "barnabas.encryption.required";
 
     public static final String FILE_DELETE_DELAY_MS = "file.delete.delay.ms";
@@ -18,8 +15,8 @@ public final class LogConfigKeys {
     public static final String FLUSH_MS = "flush.ms";
     public static final String INDEX_INTERVAL_BYTES = "index.interval.bytes";
     /**
-     * The setting that requires a known schema id in each key. Its name is that of Confluent Server, like {@link
-     * #VALUE_SCHEMA_VALIDATION}. Apache Kafka has neither.
+     * The setting that requires a known schema id in each key. Its name is that of Confluent Server, like {@link #VALUE_SCHEMA_VALIDATION}.
+     * Apache Kafka has neither.
      */
     public static final String KEY_SCHEMA_VALIDATION = "confluent.key.schema.validation";
 

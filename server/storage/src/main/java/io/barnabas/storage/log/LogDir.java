@@ -187,17 +187,14 @@ public final class LogDir implements AutoCloseable {
         }
     }
 
-    /**
-     * Records that a log in this directory needs its role again, for example because it lacks segments. It restarts the
-     * backoff.
-     */
+    /** Records that a log in this directory needs its role again, for example because it lacks segments. It restarts the backoff. */
     void onGap() {
         gapTicks.set(0);
     }
 
     /**
-     * Whether the roles of logs with gaps should be requested again. The controller sends none to a replica that has
-     * refused its last one. Call it once a second: the backoff doubles, up to four minutes.
+     * Whether the roles of logs with gaps should be requested again. The controller sends none to a replica that has refused its last one.
+     * Call it once a second: the backoff doubles, up to four minutes.
      */
     public boolean isGapReportDue(BooleanSupplier hasGaps) {
         long ticks = gapTicks.updateAndGet(before -> before < 0 ? before : before + 1);

@@ -59,9 +59,7 @@ public final class LogEncryption {
         }
     }
 
-    /**
-     * Replaces the log's key, unless that has changed meanwhile. The next key is on the device before its first use.
-     */
+    /** Replaces the log's key, unless that has changed meanwhile. The next key is on the device before its first use. */
     private void replace(TopicKey key, TopicKey next) throws IOException {
         // Not the log's lock, for which appends would have to wait during the fsync.
         synchronized (local.directoryLock()) {
@@ -89,8 +87,8 @@ public final class LogEncryption {
     }
 
     /**
-     * Whether the key file is damaged or differs from the expected one. A missing file is left to the repair of the
-     * log, because its directory may be missing too.
+     * Whether the key file is damaged or differs from the expected one. A missing file is left to the repair of the log, because its
+     * directory may be missing too.
      */
     private boolean isChanged(TopicKeyFile expected) throws IOException {
         try {
@@ -168,8 +166,7 @@ public final class LogEncryption {
     }
 
     /**
-     * Flushes the unflushed segments and the directory, so that no removed header and no deleted segment comes back
-     * after a power failure.
+     * Flushes the unflushed segments and the directory, so that no removed header and no deleted segment comes back after a power failure.
      */
     private void flushHeaders() throws IOException {
         for (LogSegment segment : local.segments().between(local.recoveryPoint(), Long.MAX_VALUE)) {

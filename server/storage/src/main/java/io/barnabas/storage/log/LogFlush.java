@@ -57,8 +57,8 @@ final class LogFlush {
     }
 
     /**
-     * Flushes the producer snapshot at this offset, if there is one. Recovery starts from the snapshot at the recovery
-     * point, and must read earlier batches without it.
+     * Flushes the producer snapshot at this offset, if there is one. Recovery starts from the snapshot at the recovery point, and must read
+     * earlier batches without it.
      */
     private void forceSnapshot(long offset) throws IOException {
         Optional<Path> snapshot;
@@ -108,8 +108,8 @@ final class LogFlush {
     }
 
     /**
-     * Throws for a failed flush, unless the log is closed or the failure is temporary, such as a full disk. Without
-     * space for index entries the recovery point stays where it is. The records themselves have been forced.
+     * Throws for a failed flush, unless the log is closed or the failure is temporary, such as a full disk. Without space for index entries
+     * the recovery point stays where it is. The records themselves have been forced.
      */
     private void onFailure(String what, IOException e) {
         if (!log.isClosed()) {

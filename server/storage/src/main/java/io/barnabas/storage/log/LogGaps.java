@@ -60,8 +60,7 @@ final class LogGaps {
     }
 
     /**
-     * Returns the offset at which a truncation to this one must end the log. Records that are appended inside a gap
-     * would count as missing.
+     * Returns the offset at which a truncation to this one must end the log. Records that are appended inside a gap would count as missing.
      */
     long truncationPoint(long offset) {
         long point = offset;

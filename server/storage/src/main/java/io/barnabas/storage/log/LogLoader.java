@@ -143,8 +143,8 @@ public final class LogLoader {
     }
 
     /**
-     * Lowers the checkpoint's log start offset if the leader epochs contradict it. The checkpoint has no checksum, and
-     * its log start deletes records. The leader epochs were cut there before it was written.
+     * Lowers the checkpoint's log start offset if the leader epochs contradict it. The checkpoint has no checksum, and its log start
+     * deletes records. The leader epochs were cut there before it was written.
      */
     private void confirmLogStart() {
         List<EpochEntry> known = epochs.epochEntries();
@@ -318,8 +318,8 @@ public final class LogLoader {
     }
 
     /**
-     * Marks the gaps of missing segments. An index between flushed segments shows that its own segment was removed
-     * while the broker was down.
+     * Marks the gaps of missing segments. An index between flushed segments shows that its own segment was removed while the broker was
+     * down.
      */
     private void markGaps(Set<Long> indexed, TreeSet<Long> baseOffsets) throws IOException {
         for (long offset : indexed) {

@@ -36,10 +36,7 @@ final class LogRecovery {
     private final ProducerState producers;
     private final BooleanSupplier cancelled;
 
-    /**
-     * The end of the part that recovery need not read; null if the segment with the recovery point has to be read from
-     * its start.
-     */
+    /** The end of the part that recovery need not read; null if the segment with the recovery point has to be read from its start. */
     private TrustedPart.End trusted;
 
     private long unflushedBytes;
@@ -127,10 +124,7 @@ final class LogRecovery {
         }
     }
 
-    /**
-     * Returns the end offset after a clean shutdown. It checks the batches only if the end of the last segment looks
-     * damaged.
-     */
+    /** Returns the end offset after a clean shutdown. It checks the batches only if the end of the last segment looks damaged. */
     private long endOfCleanLog() throws IOException {
         LogSegment active = segments.last();
         try {

@@ -104,8 +104,7 @@ public final class LogRepair {
     }
 
     /**
-     * Moves the log start past the oldest segments if they are missing. Not for a coordinator, which needs all its
-     * records.
+     * Moves the log start past the oldest segments if they are missing. Not for a coordinator, which needs all its records.
      *
      * @throws ApiException KAFKA_STORAGE_ERROR if the disk fails or is full
      */
@@ -190,8 +189,8 @@ public final class LogRepair {
     }
 
     /**
-     * Records that the role was refused because the erasure mark could not be written. The role is requested again, and
-     * a full disk may have space by then.
+     * Records that the role was refused because the erasure mark could not be written. The role is requested again, and a full disk may
+     * have space by then.
      */
     public void onMarkFailed() {
         if (!markFailed) {
@@ -289,8 +288,8 @@ public final class LogRepair {
     }
 
     /**
-     * Writes rolled segments again whose files are removed but still open. It copies without the lock, because appends
-     * need it. A segment for which there is no space becomes a gap.
+     * Writes rolled segments again whose files are removed but still open. It copies without the lock, because appends need it. A segment
+     * for which there is no space becomes a gap.
      */
     private void restoreRolledSegments() throws IOException {
         log.lock.lock();

@@ -81,8 +81,8 @@ final class LogRetention {
     }
 
     /**
-     * Whether the segment's last batch has a record from this time or later. It reads the batch, because the time index
-     * has no checksum. A file that is old enough itself is not opened.
+     * Whether the segment's last batch has a record from this time or later. It reads the batch, because the time index has no checksum. A
+     * file that is old enough itself is not opened.
      */
     private boolean hasRecordSince(LogSegment segment, long timestamp) {
         try {

@@ -79,8 +79,8 @@ final class LogState {
     }
 
     /**
-     * Returns the version of the segments' layout. A read without the lock is valid if this number is even before it,
-     * and the same after it.
+     * Returns the version of the segments' layout. A read without the lock is valid if this number is even before it, and the same after
+     * it.
      */
     int layout() {
         return layout;

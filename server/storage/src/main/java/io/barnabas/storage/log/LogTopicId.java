@@ -70,8 +70,8 @@ final class LogTopicId {
     }
 
     /**
-     * Whether the erasure mark beside the file counts: false if the file is older than the mark. Without the file,
-     * nothing speaks against the mark.
+     * Whether the erasure mark beside the file counts: false if the file is older than the mark. Without the file, nothing speaks against
+     * the mark.
      */
     synchronized boolean confirmErasureMark() throws IOException {
         hasErasureMark = id == null || file.namesErasureMark();

@@ -169,8 +169,7 @@ final class LogTruncation {
     }
 
     /**
-     * Lowers the recovery point and checkpoints it. This comes first, so that recovery checks everything that a crash
-     * may leave half done.
+     * Lowers the recovery point and checkpoints it. This comes first, so that recovery checks everything that a crash may leave half done.
      */
     private void lowerRecoveryPoint(long offset) throws IOException {
         local.updateRecoveryPoint(Math.min(local.recoveryPoint(), offset));
@@ -184,8 +183,8 @@ final class LogTruncation {
     }
 
     /**
-     * Returns the exception for a failed truncation, in which a lack of file descriptors counts as a disk failure. A
-     * truncation that has begun cannot wait: segments, indexes and producers no longer match.
+     * Returns the exception for a failed truncation, in which a lack of file descriptors counts as a disk failure. A truncation that has
+     * begun cannot wait: segments, indexes and producers no longer match.
      */
     private ApiException failed(String what, IOException cause) {
         return log.failed(

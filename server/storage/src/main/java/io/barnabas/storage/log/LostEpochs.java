@@ -56,8 +56,8 @@ final class LostEpochs {
     }
 
     /**
-     * Collects the starts of the segment's leader epochs below {@code end}. Damaged data ends the search. Readers of
-     * the log will report it.
+     * Collects the starts of the segment's leader epochs below {@code end}. Damaged data ends the search. Readers of the log will report
+     * it.
      */
     private static void find(LogSegment segment, long end, List<EpochEntry> found) throws IOException {
         FileBatchCursor batches = segment.batches(0);

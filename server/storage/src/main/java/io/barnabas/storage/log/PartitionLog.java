@@ -59,14 +59,12 @@ public interface PartitionLog {
     /**
      * Appends batches as a leader sent them, offsets and epochs included.
      *
-     * @throws io.barnabas.common.protocol.ApiException CORRUPT_MESSAGE if a batch is damaged or its offsets are out of
-     *     order
+     * @throws io.barnabas.common.protocol.ApiException CORRUPT_MESSAGE if a batch is damaged or its offsets are out of order
      */
     LogAppendInfo appendAsFollower(MemoryRecords records);
 
     /**
-     * Deletes the records from an offset on, with their producer state and leader epochs. Always deletes leader epochs
-     * without records.
+     * Deletes the records from an offset on, with their producer state and leader epochs. Always deletes leader epochs without records.
      *
      * @throws IllegalArgumentException if the offset is negative
      */
@@ -88,8 +86,7 @@ public interface PartitionLog {
     void truncateFullyAndStartAt(long offset);
 
     /**
-     * Reads batches from an offset on. The byte limit may cut the last one, and without {@code minOneMessage} even the
-     * first.
+     * Reads batches from an offset on. The byte limit may cut the last one, and without {@code minOneMessage} even the first.
      *
      * @param maxBytes limit in bytes
      * @param minOneMessage whether the first batch is returned even when larger than the limit
@@ -164,10 +161,7 @@ public interface PartitionLog {
     /** max.message.bytes of the topic. */
     int maxMessageBytes();
 
-    /**
-     * Records that the producer's batch with this sequence number was refused for the moment. Later ones must not be
-     * written before it.
-     */
+    /** Records that the producer's batch with this sequence number was refused for the moment. Later ones must not be written before it. */
     void awaitRetry(long producerId, short producerEpoch, int sequence);
 
     /** Bytes in all segments. */

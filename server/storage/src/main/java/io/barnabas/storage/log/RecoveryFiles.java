@@ -89,10 +89,7 @@ final class RecoveryFiles {
         return LogFileNames.list(directory);
     }
 
-    /**
-     * Deletes the segments that each {@code .swap} file covers, from its base offset to its last batch, and renames the
-     * file.
-     */
+    /** Deletes the segments that each {@code .swap} file covers, from its base offset to its last batch, and renames the file. */
     private void completeSwaps() throws IOException {
         TreeMap<Long, Path> swaps = new TreeMap<>();
         for (String name : names) {

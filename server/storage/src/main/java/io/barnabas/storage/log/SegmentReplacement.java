@@ -171,8 +171,8 @@ public final class SegmentReplacement implements AutoCloseable {
     }
 
     /**
-     * Flushes the directory and writes the checksums, without the lock. After a crash of the machine, the remaining
-     * steps are repeated, or the replacement has not begun.
+     * Flushes the directory and writes the checksums, without the lock. After a crash of the machine, the remaining steps are repeated, or
+     * the replacement has not begun.
      */
     private void makeDurable() {
         Path directory = local.directory();
@@ -187,8 +187,8 @@ public final class SegmentReplacement implements AutoCloseable {
     }
 
     /**
-     * Renames the files of the new and the old segments. Either all files get their new names, or all keep their old
-     * ones: a volume may be too full for a rename.
+     * Renames the files of the new and the old segments. Either all files get their new names, or all keep their old ones: a volume may be
+     * too full for a rename.
      */
     private void exchangeFiles(LogSegment cleaned, List<LogSegment> replaced) throws IOException {
         Deque<Rename> done = new ArrayDeque<>();

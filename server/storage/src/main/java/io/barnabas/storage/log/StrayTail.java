@@ -27,8 +27,8 @@ final class StrayTail {
     private final TopicKey key;
 
     /**
-     * Chooses the directory without creating it. Its name follows from the records and their key, so that an attempt
-     * after a crash replaces the copy of the one before.
+     * Chooses the directory without creating it. Its name follows from the records and their key, so that an attempt after a crash replaces
+     * the copy of the one before.
      */
     StrayTail(LogState log, Optional<Uuid> topicId, long offset) throws IOException {
         this.local = log.local;

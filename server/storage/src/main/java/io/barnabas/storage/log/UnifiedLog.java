@@ -261,9 +261,7 @@ public final class UnifiedLog implements PartitionLog {
         return last == null || last.lastOffset() < logStartOffset() ? null : last;
     }
 
-    /**
-     * Finds the first record at or after a time stamp (ms), or the offset for a special value of {@link OffsetQuery}.
-     */
+    /** Finds the first record at or after a time stamp (ms), or the offset for a special value of {@link OffsetQuery}. */
     @Override
     public TimestampAndOffset offsetForTimestamp(long timestamp) {
         return readFiles(

@@ -29,10 +29,7 @@ public interface LogCleaning {
     /** Whether the cleaner is enabled. It also applies the retention of compacted logs. */
     boolean isEnabled();
 
-    /**
-     * Reports that a log was truncated, so that what is appended next counts as dirty. It is called under the log's
-     * lock.
-     */
+    /** Reports that a log was truncated, so that what is appended next counts as dirty. It is called under the log's lock. */
     void onTruncated(UnifiedLog log);
 
     /** Forgets a log that was deleted or is about to be created, so that a new log does not inherit the old state. */

@@ -49,10 +49,7 @@ final class LogConfigs {
                 .orElse(defaults);
     }
 
-    /**
-     * Gives a log that has just been added its current configuration. The lock keeps it from overwriting a later
-     * change.
-     */
+    /** Gives a log that has just been added its current configuration. The lock keeps it from overwriting a later change. */
     synchronized void update(UnifiedLog log) {
         log.updateConfig(of(log.topicPartition().topic()));
     }

@@ -179,9 +179,8 @@ final class LogDirs {
     }
 
     /**
-     * Keeps a damaged log that is set aside in the checkpoints, until a new one {@link #onCreated replaces} it. So a
-     * start in between reports the
-     * loss, also after a clean stop. Otherwise the replica could stay eligible with an empty log.
+     * Keeps a damaged log that is set aside in the checkpoints, until a new one {@link #onCreated replaces} it. So a start in between
+     * reports the loss, also after a clean stop. Otherwise the replica could stay eligible with an empty log.
      */
     void onSetAside(UnifiedLog log) {
         if (log.repair().hasGaps()) {

@@ -84,10 +84,7 @@ public final class LogKeys {
                 dir, stray.path(), () -> files.renew(dir, stray.partition().topic(), stray.path()));
     }
 
-    /**
-     * Makes the keyring forget a deleted topic. Its stray directories stay, so a rotation may still need their keys
-     * from memory.
-     */
+    /** Makes the keyring forget a deleted topic. Its stray directories stay, so a rotation may still need their keys from memory. */
     public void forget(String topic) {
         boolean hasStrays = strays.all().stream()
                 .anyMatch(stray ->

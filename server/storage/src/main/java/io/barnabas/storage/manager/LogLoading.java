@@ -219,10 +219,7 @@ public final class LogLoading {
         cleanShutdownAllowed = allowed;
     }
 
-    /**
-     * Returns the state of a directory at the start. An offline directory reports no loss, because its replicas cannot
-     * lead.
-     */
+    /** Returns the state of a directory at the start. An offline directory reports no loss, because its replicas cannot lead. */
     LogDirAtStart atStart(LogDir dir) {
         return directories.stream()
                 .filter(directory -> directory.dir() == dir)
@@ -315,8 +312,8 @@ public final class LogLoading {
     }
 
     /**
-     * Handles a log whose loading lacked disk space or file descriptors. A full volume is no failure of the directory,
-     * so the other logs are still loaded.
+     * Handles a log whose loading lacked disk space or file descriptors. A full volume is no failure of the directory, so the other logs
+     * are still loaded.
      */
     private void onNoSpace(LoadJob job, IOException failure) throws IOException {
         Path directory = job.directory().dir().path().resolve(LogFileNames.directoryName(job.topicPartition()));

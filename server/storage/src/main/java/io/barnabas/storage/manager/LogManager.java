@@ -186,8 +186,8 @@ public final class LogManager implements AutoCloseable {
     }
 
     /**
-     * Keeps the directories that may have lost records from being marked as cleanly shut down. Call it if the
-     * controller has not been notified of this start.
+     * Keeps the directories that may have lost records from being marked as cleanly shut down. Call it if the controller has not been
+     * notified of this start.
      */
     public void keepUncleanDirs() {
         loading.keepUnclean();
@@ -288,14 +288,11 @@ public final class LogManager implements AutoCloseable {
     }
 
     /**
-     * Returns the log of a partition, and creates a missing one in the preferred log directory or in the one with the
-     * fewest logs.
+     * Returns the log of a partition, and creates a missing one in the preferred log directory or in the one with the fewest logs.
      *
      * @param topicId noted in {@code partition.metadata} if it is given
-     * @param isNew whether the replica is new to this broker. One that is not, and has no log, may have it in a
-     *     directory that is offline
-     * @throws ApiException INCONSISTENT_TOPIC_ID if the directory belongs to another topic of this name, or the disk
-     *     failed
+     * @param isNew whether the replica is new to this broker. One that is not, and has no log, may have it in a directory that is offline
+     * @throws ApiException INCONSISTENT_TOPIC_ID if the directory belongs to another topic of this name, or the disk failed
      * @throws DiskFullException if disk space or file descriptors are lacking
      */
     public synchronized UnifiedLog getOrCreateLog(TopicPartition tp, Optional<Uuid> topicId, boolean isNew) {

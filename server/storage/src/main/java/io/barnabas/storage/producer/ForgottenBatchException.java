@@ -5,10 +5,9 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.RecordBatch;
 
 /**
- * OUT_OF_ORDER_SEQUENCE_NUMBER for a batch that may be a duplicate, which only the log can show. A snapshot has only
- * the
- * last of a producer's five batches. And Apache's producer sends new batches to a new leader while it waits for the answers of
- * the old one, so it can repeat batches that are older than the last five.
+ * OUT_OF_ORDER_SEQUENCE_NUMBER for a batch that may be a duplicate, which only the log can show. A snapshot has only the last of a
+ * producer's five batches. And Apache's producer sends new batches to a new leader while it waits for the answers of the old one, so it can
+ * repeat batches that are older than the last five.
  */
 public final class ForgottenBatchException extends ApiException {
     private static final long serialVersionUID = 1L;

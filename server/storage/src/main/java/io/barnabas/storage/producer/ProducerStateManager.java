@@ -48,8 +48,8 @@ public final class ProducerStateManager {
     }
 
     /**
-     * Finds a batch with the same producer, epoch and sequence numbers among the last five in the log. The response to
-     * a duplicate has its first offset and timestamp. For batches of clients only.
+     * Finds a batch with the same producer, epoch and sequence numbers among the last five in the log. The response to a duplicate has its
+     * first offset and timestamp. For batches of clients only.
      */
     public Optional<BatchMetadata> findDuplicate(RecordBatch batch) {
         if (!batch.hasProducerId()) {

@@ -7,8 +7,8 @@ package io.barnabas.storage.producer;
  */
 public final class VerificationGuard {
     /**
-     * The guard that begins no transaction. It is for a batch that was not verified because its transaction was open,
-     * which it must still be.
+     * The guard that begins no transaction. It is for a batch that was not verified because its transaction was open, which it must still
+     * be.
      */
     public static final VerificationGuard ALREADY_OPEN = new VerificationGuard();
 

@@ -23,8 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class FileDescriptors {
     /**
-     * The file descriptors of this process. All of its brokers share the limit. It is only known on Linux: elsewhere
-     * nothing is refused.
+     * The file descriptors of this process. All of its brokers share the limit. It is only known on Linux: elsewhere nothing is refused.
      */
     public static final FileDescriptors PROCESS = new FileDescriptors(FileDescriptors::readUsage);
 
@@ -36,10 +35,7 @@ public final class FileDescriptors {
 
     /** The uses that can be refused, in the order in which they are. */
     public enum Use {
-        /**
-         * A new log, which is refused first. Otherwise one large topic would lock out all clients, also the one that
-         * deletes it.
-         */
+        /** A new log, which is refused first. Otherwise one large topic would lock out all clients, also the one that deletes it. */
         LOG(2),
         CLIENT_CONNECTION(1),
         /** A connection on a listener that only brokers use. */
@@ -86,9 +82,7 @@ public final class FileDescriptors {
         return false;
     }
 
-    /**
-     * Reports that a descriptor of {@link #tryTake} is closed. Without this call, the next {@link #count} notices it.
-     */
+    /** Reports that a descriptor of {@link #tryTake} is closed. Without this call, the next {@link #count} notices it. */
     public void release() {
         open.decrementAndGet();
     }
@@ -113,10 +107,7 @@ public final class FileDescriptors {
         return limit < LOW_LIMIT;
     }
 
-    /**
-     * Reads the limit and the number of open descriptors from the operating system. Not for event loops: it may list a
-     * directory.
-     */
+    /** Reads the limit and the number of open descriptors from the operating system. Not for event loops: it may list a directory. */
     public synchronized void count() {
         long before = open.get();
         try {
@@ -168,8 +159,8 @@ public final class FileDescriptors {
     }
 
     /**
-     * Reads the open descriptors and their limit from {@code /proc}. The JDK's MXBean has both numbers too, but it
-     * always lists the directory, and its classes slow down the start.
+     * Reads the open descriptors and their limit from {@code /proc}. The JDK's MXBean has both numbers too, but it always lists the
+     * directory, and its classes slow down the start.
      */
     private static Usage readUsage() throws IOException {
         Path directory = Path.of("/proc/self/fd");

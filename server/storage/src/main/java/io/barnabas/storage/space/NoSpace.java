@@ -6,9 +6,7 @@ import java.io.IOException;
 public final class NoSpace {
     private static final int MAX_CAUSES = 8;
 
-    /**
-     * Thrown when data may have been lost, as after a failed fsync. A full volume as the cause does not change that.
-     */
+    /** Thrown when data may have been lost, as after a failed fsync. A full volume as the cause does not change that. */
     public static final class ForceFailedException extends IOException {
         private static final long serialVersionUID = 1L;
 

@@ -120,8 +120,8 @@ public final class RecordSchemas {
         }
 
         /**
-         * Checks a header if it names the field's schema. Every such header is checked, because some deserializers read
-         * the first and others the last.
+         * Checks a header if it names the field's schema. Every such header is checked, because some deserializers read the first and
+         * others the last.
          */
         void onHeader(ByteBuffer found, ByteBuffer value) {
             if (start != null && found.equals(header)) {
@@ -212,8 +212,8 @@ public final class RecordSchemas {
     }
 
     /**
-     * Creates the error for ids that could not be checked. All producers retry after this error, and none refreshes its
-     * metadata because of it.
+     * Creates the error for ids that could not be checked. All producers retry after this error, and none refreshes its metadata because of
+     * it.
      */
     private static RecordValidationException noResponse() {
         return new RecordValidationException(

@@ -34,8 +34,7 @@ public final class BufferSupplier {
     }
 
     /**
-     * Returns a view of this pool with a budget. All that is unpacked with its arrays counts against the budget, with
-     * any codec and format.
+     * Returns a view of this pool with a budget. All that is unpacked with its arrays counts against the budget, with any codec and format.
      */
     public BufferSupplier limitedBy(UnpackBudget newBudget) {
         return new BufferSupplier(idle, newBudget);

@@ -14,8 +14,8 @@ enum NativeLibrary {
     }
 
     /**
-     * Creates the exception for a library that cannot be loaded. It is no IOException, because neither the records nor
-     * a log directory are at fault.
+     * Creates the exception for a library that cannot be loaded. It is no IOException, because neither the records nor a log directory are
+     * at fault.
      */
     CodecUnavailableException cannotLoad(Error cause) {
         String property = System.getProperty(folderProperty) == null ? "java.io.tmpdir" : folderProperty;

@@ -8,10 +8,7 @@ import java.nio.ByteBuffer;
 final class SnappyBlockInput extends InputStream {
     /** The largest ratio of a block's unpacked size to its size. A copy element of 3 bytes yields at most 64. */
     private static final int MAX_RATIO = 22;
-    /**
-     * The largest unpacked size of a block that is decoded at once, and not piecewise. Those of Kafka's own clients
-     * unpack to 32 KiB.
-     */
+    /** The largest unpacked size of a block that is decoded at once, and not piecewise. Those of Kafka's own clients unpack to 32 KiB. */
     private static final int MAX_WHOLE_BLOCK = 1 << 20;
 
     private final ByteBuffer data;

@@ -11,9 +11,7 @@ import javax.security.sasl.SaslException;
 /** The client's side of a SCRAM exchange. */
 public final class ScramClient extends AbstractSaslClient {
     private static final String GS2_HEADER = "n,,";
-    /**
-     * The most iterations that a server may demand. The limit keeps a hostile server from occupying the client's CPU.
-     */
+    /** The most iterations that a server may demand. The limit keeps a hostile server from occupying the client's CPU. */
     private static final int MAX_ITERATIONS = 1_000_000;
 
     private enum State {

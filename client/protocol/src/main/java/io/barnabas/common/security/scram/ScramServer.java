@@ -16,8 +16,8 @@ public final class ScramServer extends AbstractSaslServer {
     private static final String TOKEN_EXTENSION = "tokenauth=true";
 
     /**
-     * The largest message that is accepted; real ones have about 200 bytes. The server keeps parts of the first one
-     * before the client has proved anything.
+     * The largest message that is accepted; real ones have about 200 bytes. The server keeps parts of the first one before the client has
+     * proved anything.
      */
     private static final int MAX_MESSAGE_BYTES = 4096;
     /** Finds the credential of a user or a delegation token. */
@@ -155,8 +155,8 @@ public final class ScramServer extends AbstractSaslServer {
     }
 
     /**
-     * Whether the client has sent the nonce of this exchange. Clients on librdkafka before 2.6.1 repeat their part of
-     * the nonce. Apache's broker accepts that too.
+     * Whether the client has sent the nonce of this exchange. Clients on librdkafka before 2.6.1 repeat their part of the nonce. Apache's
+     * broker accepts that too.
      */
     private boolean isNonce(String sent) {
         return sent.equals(nonce) || sent.equals(clientNonce + nonce);

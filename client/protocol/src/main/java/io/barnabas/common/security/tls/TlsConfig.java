@@ -77,8 +77,8 @@ public record TlsConfig(
     }
 
     /**
-     * Creates the configuration from the {@code ssl.*} settings of a client that have a prefix, such as {@code
-     * confluent.}; empty if there are none.
+     * Creates the configuration from the {@code ssl.*} settings of a client that have a prefix, such as {@code confluent.}; empty if there
+     * are none.
      *
      * @throws ConfigException if a value is invalid, or would have no effect
      */

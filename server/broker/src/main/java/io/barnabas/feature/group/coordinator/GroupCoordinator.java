@@ -216,8 +216,7 @@ public final class GroupCoordinator {
      * Sends one read request to all shards of this broker.
      *
      * @param request what each is asked, and where its answer goes
-     * @param done receives the answers, and NONE, or why some are missing: COORDINATOR_LOAD_IN_PROGRESS or
-     *     COORDINATOR_NOT_AVAILABLE
+     * @param done receives the answers, and NONE, or why some are missing: COORDINATOR_LOAD_IN_PROGRESS or COORDINATOR_NOT_AVAILABLE
      */
     public <T> void runAll(ShardRequest<T> request, AllResponses<T> done) {
         if (!active) {

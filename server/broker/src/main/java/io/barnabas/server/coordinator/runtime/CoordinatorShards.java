@@ -268,8 +268,8 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
     }
 
     /**
-     * Completes a load, as an event of the partition's owner. Reads the records that were appended after the loader finished. They
-     * can only be transaction markers, and usually there are none.
+     * Completes a load, as an event of the partition's owner. Reads the records that were appended after the loader finished. They can only
+     * be transaction markers, and usually there are none.
      */
     private void finish(Load<S> load, CoordinatorLoader loader, long schedulerMs) {
         CoordinatorLoader.Summary summary;

@@ -1,17 +1,16 @@
 package io.barnabas.server.handler.admin;
 
 /**
- * Tracks the newest connection on which the controller has sent a request. A controller that gets no answer in time sends its request
- * again on a new connection. TCP may deliver the first copy after later requests, and it would undo them: UpdateMetadata has
- * no order within a controller epoch.
+ * Tracks the newest connection on which the controller has sent a request. A controller that gets no answer in time sends its request again
+ * on a new connection. TCP may deliver the first copy after later requests, and it would undo them: UpdateMetadata has no order within a
+ * controller epoch.
  */
 final class ControllerConnection {
     private int controllerEpoch = -1;
     private long connectionNumber;
 
     /**
-     * Passes a request on, unless its controller has already used a newer connection. Older controllers are refused later, with
-     * an error.
+     * Passes a request on, unless its controller has already used a newer connection. Older controllers are refused later, with an error.
      *
      * @param enqueue must not block
      * @return whether it was passed on

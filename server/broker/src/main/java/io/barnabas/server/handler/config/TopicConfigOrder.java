@@ -6,8 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The order in which Apache Kafka 3.9.1 returns the settings of a topic: that of a hash table. Clients put them into
- * one again, so that the order of some of them is what {@code kafka-topics.sh --describe} prints.
+ * The order in which Apache Kafka 3.9.1 returns the settings of a topic: that of a hash table. Clients put them into one again, so that the
+ * order of some of them is what {@code kafka-topics.sh --describe} prints.
  */
 public final class TopicConfigOrder {
     private static final List<String> NAMES = List.of(

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * Maps the distinguished name of a certificate to the name of a principal, by {@code ssl.principal.mapping.rules} (KIP-371). The
- * first rule that matches decides.
+ * Maps the distinguished name of a certificate to the name of a principal, by {@code ssl.principal.mapping.rules} (KIP-371). The first rule
+ * that matches decides.
  */
 public final class CertificateNames implements UnaryOperator<String> {
     private static final String KEY = "ssl.principal.mapping.rules";

@@ -88,8 +88,8 @@ public final class ListenerPlugins {
     }
 
     /**
-     * Runs the third-party JAAS modules of a mechanism, as Apache's broker does when it opens a listener. They can prepare a
-     * handler. Other login plugins matter only to the links, except with Kerberos.
+     * Runs the third-party JAAS modules of a mechanism, as Apache's broker does when it opens a listener. They can prepare a handler. Other
+     * login plugins matter only to the links, except with Kerberos.
      *
      * @throws ConfigException if a plugin cannot be used
      */

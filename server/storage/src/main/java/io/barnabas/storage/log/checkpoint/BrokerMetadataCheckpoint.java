@@ -17,8 +17,8 @@ public final class BrokerMetadataCheckpoint {
 
     private static final String PLAIN = "0";
     /**
-     * The version that marks a directory with encrypted logs. Apache Kafka refuses to start with it. Otherwise it would
-     * take encrypted segments for damaged ones, and cut them to zero bytes.
+     * The version that marks a directory with encrypted logs. Apache Kafka refuses to start with it. Otherwise it would take encrypted
+     * segments for damaged ones, and cut them to zero bytes.
      */
     private static final String ENCRYPTED = "100";
 

@@ -19,10 +19,7 @@ public final class LeaderEpochCheckpointFile implements LeaderEpochCheckpoint {
         this.file = new AtomicFile(partitionDirectory.resolve(NAME));
     }
 
-    /**
-     * Reads the entries. It returns none if the file is malformed: a log whose epochs are lost finds them in its
-     * batches.
-     */
+    /** Reads the entries. It returns none if the file is malformed: a log whose epochs are lost finds them in its batches. */
     @Override
     public List<Line> read() throws IOException {
         Path path = file.file();

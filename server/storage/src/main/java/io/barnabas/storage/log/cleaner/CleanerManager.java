@@ -57,10 +57,7 @@ final class CleanerManager {
         return dirtiestRatio;
     }
 
-    /**
-     * The most by which a log exceeded {@code max.compaction.lag.ms} when the cleaner last looked for work.
-     * Thread-safe.
-     */
+    /** The most by which a log exceeded {@code max.compaction.lag.ms} when the cleaner last looked for work. Thread-safe. */
     long maxCompactionDelayMs() {
         return maxCompactionDelayMs;
     }
@@ -107,8 +104,8 @@ final class CleanerManager {
     }
 
     /**
-     * Whether the volume has space for a cleaned segment, which is needed until the old ones are deleted. The
-     * coordinators need the remaining space more.
+     * Whether the volume has space for a cleaned segment, which is needed until the old ones are deleted. The coordinators need the
+     * remaining space more.
      */
     private static boolean hasRoomFor(UnifiedLog log) {
         long bytes = Math.min(log.size(), log.config().segmentBytes());
@@ -245,10 +242,7 @@ final class CleanerManager {
         checkpoints.remove(dir, tp);
     }
 
-    /**
-     * Passes the cleaned offset to the copy of a moved log. It still holds, because the original was not cleaned during
-     * the move.
-     */
+    /** Passes the cleaned offset to the copy of a moved log. It still holds, because the original was not cleaned during the move. */
     void onMoved(UnifiedLog from, UnifiedLog to) {
         OptionalLong known = checkpoints.get(from.logDir(), from.topicPartition());
         checkpoints.remove(from.logDir(), from.topicPartition());

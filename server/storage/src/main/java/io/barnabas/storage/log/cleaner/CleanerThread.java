@@ -149,9 +149,7 @@ public final class CleanerThread {
         }
     }
 
-    /**
-     * Creates the memory for one cleaning. The map's memory grows with its keys, and is released after the cleaning.
-     */
+    /** Creates the memory for one cleaning. The map's memory grows with its keys, and is released after the cleaning. */
     private Cleaning.CleanerMemory memory() {
         CleanerSettings now = settings.get();
         ThreadLocalRandom random = ThreadLocalRandom.current();

@@ -80,8 +80,7 @@ final class Cleaning {
     /**
      * Builds the offset map and rewrites the segments below its end.
      *
-     * @throws io.barnabas.storage.log.ReplacementAbortedException if the cleaning was aborted. Completed groups of segments stay
-     *     cleaned
+     * @throws io.barnabas.storage.log.ReplacementAbortedException if the cleaning was aborted. Completed groups of segments stay cleaned
      * @throws io.barnabas.common.record.CorruptRecordException and other runtime exceptions: the log cannot be cleaned
      */
     Result clean() throws IOException {
@@ -112,10 +111,7 @@ final class Cleaning {
         return new Result(end, stats, utilization, mapped - start, time.milliseconds() - start);
     }
 
-    /**
-     * Flushes the cleanable range, or aborts the cleaning. Recovery takes a gap at the end of an unflushed segment for
-     * lost records.
-     */
+    /** Flushes the cleanable range, or aborts the cleaning. Recovery takes a gap at the end of an unflushed segment for lost records. */
     private void flushCleanable() {
         if (log.recoveryPoint() < cleanable.firstUncleanableOffset()) {
             log.flush();
@@ -237,10 +233,7 @@ final class Cleaning {
         return segments(0, offset);
     }
 
-    /**
-     * Derives a delete horizon from the age of the log's clean part, for tombstones of the old formats, which have
-     * none.
-     */
+    /** Derives a delete horizon from the age of the log's clean part, for tombstones of the old formats, which have none. */
     private long legacyDeleteHorizonMs() throws IOException {
         List<LogSegment> clean = segmentsBelow(cleanable.firstDirtyOffset());
         return clean.isEmpty()

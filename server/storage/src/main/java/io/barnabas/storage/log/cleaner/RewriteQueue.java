@@ -51,10 +51,7 @@ final class RewriteQueue {
         }
     }
 
-    /**
-     * Runs the urgent work and the tasks on logs of at most half this size. It is called before each read of a log,
-     * without its lock.
-     */
+    /** Runs the urgent work and the tasks on logs of at most half this size. It is called before each read of a log, without its lock. */
     void giveWay(long bytes) {
         if (worker != Thread.currentThread()) {
             return;

@@ -68,8 +68,8 @@ public final class SegmentRewriter implements AutoCloseable {
 
     /**
      * Removes the records with these keys below an offset, also those below the log start offset. Each segment that the log has afterwards
-     * was read without a match, and no file of an older one is left. A running compaction is aborted, so that the next call succeeds.
-     * The exception is {@link Erased#left}: a batch that cannot be rewritten stays, and so does a segment whose structure is damaged.
+     * was read without a match, and no file of an older one is left. A running compaction is aborted, so that the next call succeeds. The
+     * exception is {@link Erased#left}: a batch that cannot be rewritten stays, and so does a segment whose structure is damaged.
      *
      * @param onRemoved gets the number of records for each segment that is replaced
      * @throws ReplacementAbortedException if the log is being cleaned, truncated or closed, or the work is cancelled

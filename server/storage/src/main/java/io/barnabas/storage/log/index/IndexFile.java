@@ -39,10 +39,7 @@ abstract class IndexFile {
     private final int entrySize;
     private volatile Path file;
 
-    /**
-     * The number of entries; -1 until the file has been checked. Written after the entries that it counts, so that
-     * readers see them.
-     */
+    /** The number of entries; -1 until the file has been checked. Written after the entries that it counts, so that readers see them. */
     private volatile int entries = -1;
 
     private volatile Run tail;
@@ -122,9 +119,7 @@ abstract class IndexFile {
         return (int) (offset - baseOffset);
     }
 
-    /**
-     * Returns the buffer for the next entry, which {@link #appended} publishes. The caller holds this object's monitor.
-     */
+    /** Returns the buffer for the next entry, which {@link #appended} publishes. The caller holds this object's monitor. */
     final ByteBuffer nextSlot() throws IOException {
         int count = entries();
         Run run = tail;
@@ -335,10 +330,7 @@ abstract class IndexFile {
         return count;
     }
 
-    /**
-     * Counts the entries of the file. An index that was never cut to size, as after a crash, ends in zeros, which are
-     * not entries.
-     */
+    /** Counts the entries of the file. An index that was never cut to size, as after a crash, ends in zeros, which are not entries. */
     private int validEntries(FileChannel channel) throws IOException {
         int count = (int) (Math.min(channel.size(), Integer.MAX_VALUE - entrySize) / entrySize);
         if (count == 0 || key(read(channel, count - 1, 1), 0) != 0) {
@@ -365,8 +357,8 @@ abstract class IndexFile {
     }
 
     /**
-     * Writes the entries that the file lacks, or returns false and keeps them in memory if the disk is full. The log
-     * refuses appends long before they become many.
+     * Writes the entries that the file lacks, or returns false and keeps them in memory if the disk is full. The log refuses appends long
+     * before they become many.
      */
     private boolean writeTailIfThereIsRoom() throws IOException {
         try {

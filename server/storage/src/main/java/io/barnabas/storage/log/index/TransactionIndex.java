@@ -226,8 +226,7 @@ public final class TransactionIndex {
     }
 
     /**
-     * Keeps the entries at the start that are in order and have their marker below {@code endOffset}. The rest may be
-     * damaged.
+     * Keeps the entries at the start that are in order and have their marker below {@code endOffset}. The rest may be damaged.
      *
      * @return the offset of the last marker that is kept, -1 if there is none
      */

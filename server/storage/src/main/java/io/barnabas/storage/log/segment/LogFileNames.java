@@ -108,9 +108,7 @@ public final class LogFileNames {
         return tp.topic() + "-" + tp.partition();
     }
 
-    /**
-     * The directory name of a deleted log: {@code topic-partition.<unique id>-delete}. A long topic name is shortened.
-     */
+    /** The directory name of a deleted log: {@code topic-partition.<unique id>-delete}. A long topic name is shortened. */
     public static String deleteDirectoryName(TopicPartition tp, String uniqueId) {
         return markedDirectoryName(tp, uniqueId, DELETE_DIR);
     }

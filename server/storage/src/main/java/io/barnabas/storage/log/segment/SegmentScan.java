@@ -185,9 +185,7 @@ public final class SegmentScan {
         return indexed != null ? indexed : searchMaxTimestamp(startOffset);
     }
 
-    /**
-     * Searches the batches for the largest time stamp, because the indexed record may have been deleted or compacted.
-     */
+    /** Searches the batches for the largest time stamp, because the indexed record may have been deleted or compacted. */
     private TimestampAndOffset searchMaxTimestamp(long startOffset) throws IOException {
         TimestampAndOffset max = null;
         FileBatchCursor cursor = segment.translateOffset(startOffset);
@@ -219,8 +217,8 @@ public final class SegmentScan {
     }
 
     /**
-     * Returns the first record that passes the test, or null. It skips keys, values and headers, because they can
-     * unpack to more than the heap holds.
+     * Returns the first record that passes the test, or null. It skips keys, values and headers, because they can unpack to more than the
+     * heap holds.
      */
     private static TimestampAndOffset firstMatch(RecordBatch batch, Predicate<TimestampAndOffset> test) {
         int epoch = batch.partitionLeaderEpoch();
