@@ -1,2 +1,2 @@
-/** The handlers of logins, ACLs, SCRAM credentials and delegation tokens. */
+/** The handlers of logins, ACLs and SCRAM credentials. */
 package io.barnabas.server.handler.security;
