@@ -9,7 +9,6 @@ import io.barnabas.server.config.keys.BrokerConfigDef;
 import io.barnabas.server.config.keys.LogCleanerConfigs;
 import io.barnabas.server.config.keys.LogConfigs;
 import io.barnabas.server.config.keys.LogRetentionConfigs;
-import io.barnabas.server.config.keys.MasterKeyConfigs;
 import io.barnabas.server.config.keys.NetworkConfigs;
 import io.barnabas.server.config.keys.ReplicationConfigs;
 import io.barnabas.server.config.keys.ServerConfigs;
@@ -106,7 +105,7 @@ final class BrokerChangeRules {
      * a listener would have no effect, and would be stored in clear text.
      */
     private static boolean isFixed(String name) {
-        return BrokerConfigDef.DEF.key(name).isPresent() || MasterKeyConfigs.has(name)
+        return BrokerConfigs.isKnown(name)
                 ? !BrokerConfigs.isDynamic(name)
                 : ConfigSynonyms.definition(name).map(ConfigKey::sensitive).orElse(false)
                         && !BrokerSecrets.isSecret(name);

@@ -6,6 +6,7 @@ import io.barnabas.common.config.ConfigProviders;
 import io.barnabas.common.config.DynamicMode;
 import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.server.config.DescribedConfig.Synonym;
+import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.BrokerConfigDef;
 import io.barnabas.server.config.keys.BrokerQuotaConfigs;
 import io.barnabas.server.config.keys.DeadLetterConfigs;
@@ -88,8 +89,7 @@ public final class BrokerConfigs {
             Consumer<String> onIgnored) {
         Map<String, String> usable = new TreeMap<>(stored);
         usable.keySet().removeIf(name -> {
-            boolean fixed =
-                    (BrokerConfigDef.DEF.key(name).isPresent() || MasterKeyConfigs.has(name)) && !isDynamic(name);
+            boolean fixed = isKnown(name) && !isDynamic(name);
             if (fixed) {
                 onIgnored.accept("Stored configuration " + name + " is ignored: it cannot change while a broker runs.");
             }
@@ -283,6 +283,14 @@ public final class BrokerConfigs {
                 synonyms,
                 key.map(ConfigKey::type),
                 key.map(ConfigKey::doc).orElse(null));
+    }
+
+    /** Whether exactly this key is a setting of Apache's broker or of ours, and so not one of a plugin. */
+    static boolean isKnown(String name) {
+        return BrokerConfigDef.DEF.key(name).isPresent()
+                || BarnabasConfigs.DEF.key(name).isPresent()
+                || SchemaConfigs.BROKER.key(name).isPresent()
+                || MasterKeyConfigs.has(name);
     }
 
     /** Whether exactly this key can change while the broker runs. A key with a listener's prefix is a different key. */

@@ -1,13 +1,16 @@
 package io.barnabas.server.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.ReplicationConfigs;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -226,6 +229,27 @@ class DynamicBrokerConfigTest {
                 .orElseThrow();
 
         assertEquals(":8090", described.value());
+    }
+
+    /** Otherwise a user with AlterConfigs could log in as anybody after the next restart. */
+    @Test
+    void shouldTakeOurOwnSettingsOnlyFromTheFile() {
+        Map<String, String> unsigned = Map.of(BarnabasConfigs.ALLOW_UNSIGNED_TOKENS.name(), "true");
+        List<String> warnings = new ArrayList<>();
+
+        BrokerConfigs restarted = dynamic.current().withStoredOverrides(unsigned, unsigned, warnings::add);
+
+        assertFalse(restarted.effective().get(BarnabasConfigs.ALLOW_UNSIGNED_TOKENS));
+        assertEquals(2, warnings.size());
+        assertThrows(ConfigException.class, () -> BrokerChangeRules.throwIfNotDynamic(unsigned, true));
+    }
+
+    /** Otherwise a user with AlterConfigs could get the registry's password after the next restart. */
+    @Test
+    void shouldRefuseAnotherAddressOfTheSchemaRegistry() {
+        Map<String, String> url = Map.of("confluent.schema.registry.url", "http://elsewhere:8081");
+
+        assertThrows(ConfigException.class, () -> BrokerChangeRules.throwIfNotDynamic(url, false));
     }
 
     private static final class Store implements ConfigStore {

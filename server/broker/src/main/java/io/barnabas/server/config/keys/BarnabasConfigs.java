@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Settings that Apache Kafka does not have. Its brokers ignore them with a warning, so that one server.properties serves
- * both kinds; tools that describe a broker leave them out, as Apache's do.
+ * both kinds; tools that describe a broker leave them out, as Apache's do. Only that file may set them.
  */
 public final class BarnabasConfigs {
     public static final ConfigKey<Boolean> ALLOW_UNSIGNED_TOKENS = bool(
