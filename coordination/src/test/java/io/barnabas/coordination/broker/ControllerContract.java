@@ -688,7 +688,8 @@ abstract class ControllerContract extends ControllerFixture {
         assertEquals(
                 "{\"controller_epoch\":1,\"leader\":2,\"version\":1,\"leader_epoch\":2,\"isr\":[1,2]}",
                 text(store, "/brokers/topics/t/partitions/0/state"));
-        assertEquals("[]", list(controller));
+        Await.until(
+                "the controller has replayed its write", () -> list(controller).equals("[]"));
         assertEquals(
                 "NO_REASSIGNMENT_IN_PROGRESS",
                 Errors.forCode(Await.value(controller.alterPartitionReassignments(reassign(null)))
