@@ -160,7 +160,7 @@ public final class FollowerLog {
         return truncateTo(offset, true);
     }
 
-    /** The leader's log starts above the end of this one. Deletes all records and continues at the leader's start. */
+    /** Deletes all records and continues at the leader's log start offset, which is not below the end of this log. */
     public Truncation truncateFullyAndStartAt(long offset) {
         PartitionLog log = partition.log();
         Truncation truncation = new Truncation(log.logEndOffset(), offset, log.highWatermark(), true);

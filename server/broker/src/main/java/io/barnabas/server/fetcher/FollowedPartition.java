@@ -43,7 +43,8 @@ final class FollowedPartition implements Runnable {
         APPEND,
         DIVERGENCE,
         LEADER_END,
-        LEADER_START
+        LEADER_START,
+        RESTART
     }
 
     private final TopicPartition topicPartition;
@@ -63,6 +64,9 @@ final class FollowedPartition implements Runnable {
     private long logStartOffset;
     private int lastFetchedEpoch = -1;
     private boolean caughtUp;
+
+    /** Whether the leader has accepted the log's tail in this role. */
+    private boolean matched;
 
     private Task task = Task.BEGIN;
     private PartitionData response;
@@ -173,7 +177,23 @@ final class FollowedPartition implements Runnable {
     /** Hands a response without an error to the partition's owner; {@link ReplicaFetcher#onApplied} follows. */
     void append(PartitionData data) {
         response = data;
-        hand(isDiverging(data) ? Task.DIVERGENCE : Task.APPEND);
+        if (isDiverging(data)) {
+            hand(Task.DIVERGENCE);
+        } else {
+            hand(mayDivergeUnseen(data) ? Task.RESTART : Task.APPEND);
+        }
+    }
+
+    /**
+     * Whether the log ends with records of an earlier leader, above the high watermark, whose offsets the leader has deleted. The leader
+     * has forgotten their epochs and cannot report a divergence. They would stay in the producer state, and be served again if a crash
+     * lowered the log start offset.
+     */
+    private boolean mayDivergeUnseen(PartitionData data) {
+        return !matched
+                && data.logStartOffset() == fetchOffset
+                && lastFetchedEpoch < leaderEpoch()
+                && log.highWatermark() < fetchOffset;
     }
 
     private static boolean isDiverging(PartitionData data) {
@@ -264,6 +284,7 @@ final class FollowedPartition implements Runnable {
             case DIVERGENCE -> truncateToEpochEnd();
             case LEADER_END -> settleLeaderEnd();
             case LEADER_START -> settleLeaderStart();
+            case RESTART -> truncation = log.truncateFullyAndStartAt(fetchOffset);
         }
     }
 
@@ -297,6 +318,7 @@ final class FollowedPartition implements Runnable {
     private void noteLag(PartitionData data, long endOffset) {
         lag = Math.max(0, data.highWatermark() - endOffset);
         caughtUp = lag == 0;
+        matched = true;
     }
 
     private void truncateToEpochEnd() {

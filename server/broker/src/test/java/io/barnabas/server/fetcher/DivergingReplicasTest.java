@@ -67,6 +67,42 @@ class DivergingReplicasTest {
         }
     }
 
+    /** Seed 656 of the simulation. After a crash, the log start offset can go back and show the record again. */
+    @Test
+    void shouldDropADivergingTailWhoseOffsetsTheLeaderHasDeleted() {
+        ReplicatedLog former = new ReplicatedLog(root.resolve("former"), FetcherFixture.NEWEST);
+        ReplicatedLog leader = new ReplicatedLog(root.resolve("leader"), FetcherFixture.NEWEST);
+        try {
+            // Given: both have another record at offset 0, and the leader has deleted its own
+            former.lead(0);
+            appendOne(former, 0);
+            leader.lead(1);
+            appendOne(leader, 1);
+            appendOne(leader, 1);
+            leader.log().updateHighWatermark(2);
+            leader.replica.partition.deleteRecords(1);
+
+            // When
+            former.follow(2, 1);
+            for (int fetch = 0; fetch < 3; fetch++) {
+                former.exchange(leader, 1_000);
+            }
+
+            // Then
+            assertEquals(2, former.log().highWatermark());
+            assertEquals(1, former.log().logSegments().get(0).baseOffset());
+        } finally {
+            former.close();
+            leader.close();
+        }
+    }
+
+    private static void appendOne(ReplicatedLog replica, int epoch) {
+        RecordBatchBuilder batch = new RecordBatchBuilder(Compression.NONE);
+        batch.append(1_000, null, new byte[] {(byte) epoch});
+        replica.replica.log.appendAsLeader(batch.build(), epoch);
+    }
+
     private final class History {
         private static final int STEPS = 40;
 
