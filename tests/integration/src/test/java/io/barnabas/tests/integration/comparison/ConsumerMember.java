@@ -99,7 +99,10 @@ final class ConsumerMember {
             script.note(
                     "assignment",
                     response.assignment() == null ? null : assignment(response).equals(owned) ? "the same" : "another");
-            script.note("interval", response.heartbeatIntervalMs());
+            // We shorten the interval when we match an expression again, which depends on the time since the last
+            // match.
+            script.note(
+                    "interval", regex.isEmpty() ? response.heartbeatIntervalMs() : response.heartbeatIntervalMs() > 0);
         }
     }
 
