@@ -467,6 +467,7 @@ class BalancerIT {
                     && planned.plannedMoves() == 0
                     // A plan leaves out partitions that are out of sync or whose move was refused. A later one may not.
                     && planned.waiting().isEmpty()
+                    && planned.notes().stream().noneMatch(note -> note.startsWith("Leaders are not evened out yet"))
                     && planned.brokers().stream()
                             .allMatch(broker -> broker.state().equals("up"));
         });
