@@ -52,7 +52,8 @@ class BalancerIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String TOPIC = "orders";
     private static final String CANCELLED = "the balancer has cancelled it";
-    private static final Pattern FOR_COUNTS = Pattern.compile("Moving " + TOPIC + "-(\\d+) .* replicas than the mean");
+    private static final Pattern FOR_COUNTS = Pattern.compile(
+            "Moving " + TOPIC + "-(\\d+) .* (replicas than the mean|broker [123] has too few replicas)");
     private static final int PARTITIONS = 60;
     private static final int PER_SECOND = 60;
     private static final List<Integer> BROKERS = List.of(1, 2, 3, 4);
@@ -226,8 +227,7 @@ class BalancerIT {
                 copies.size(), moved / necessary, bytes);
         assertTrue(moved <= 1.3 * necessary, () -> moved + " bytes moved: " + copies);
 
-        // To even out the counts, a later plan takes the smallest replicas, also those that an interrupted plan has
-        // moved.
+        // To even out the counts, a later plan also takes replicas that an interrupted plan has moved.
         Set<Integer> forCounts = FOR_COUNTS
                 .matcher(output)
                 .results()
