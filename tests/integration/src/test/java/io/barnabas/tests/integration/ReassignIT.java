@@ -29,6 +29,8 @@ class ReassignIT {
     private static final int RECORD_BYTES = 1_000;
     /** A throttle so low that no reassignment completes during the test. */
     private static final String CRAWL = "1000";
+    /** Any throttle lets one fetch through in each quota window of 11 seconds. */
+    private static final String SMALL_FETCHES = "replica.fetch.max.bytes=32768";
 
     private static final String MOVED = "{\"version\":1,\"partitions\":["
             + "{\"topic\":\"orders\",\"partition\":0,\"replicas\":[2,3]},"
@@ -59,7 +61,12 @@ class ReassignIT {
     private void moveAndCallOff(Product first) {
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
                 BrokerCluster brokers = logs.of(new BrokerCluster(
-                        work, zooKeeper, 3, "min.insync.replicas=1", "auto.leader.rebalance.enable=false"))) {
+                        work,
+                        zooKeeper,
+                        3,
+                        "min.insync.replicas=1",
+                        "auto.leader.rebalance.enable=false",
+                        SMALL_FETCHES))) {
             cluster = brokers;
             cluster.broker(1).start(first);
             cluster.broker(2).launch(first.other());
