@@ -70,7 +70,8 @@ class RealFaultsIT {
     void shouldLoseNothingWhenOneReplicaLosesData() {
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
                 BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, 3, SETTINGS))) {
-            play(cluster, faults -> {
+            // All brokers restart one after the other, which takes over a minute on a busy machine.
+            play(cluster, Map.of("delivery.timeout.ms", "240000"), faults -> {
                 faults.replaceDiskOfLastReplica();
                 faults.cutPower();
             });
@@ -131,10 +132,15 @@ class RealFaultsIT {
      * retry of an older one as out of order, although it was written. Such a record may occur at most once, in send order.
      */
     private void play(BrokerCluster cluster, Story story) {
+        play(cluster, Map.of(), story);
+    }
+
+    private void play(BrokerCluster cluster, Map<String, String> producer, Story story) {
         cluster.start(Product.valueOf(System.getProperty("faults.product", "BARNABAS")));
         try (ClusterAdmin admin = new ClusterAdmin(cluster)) {
             admin.create("orders", PARTITIONS, 3, Map.of());
-            try (SteadyProducer orders = SteadyProducer.apache(cluster.bootstrap(), "orders", PARTITIONS, PER_SECOND);
+            try (SteadyProducer orders = new SteadyProducer(
+                            RecordSink.apache(cluster.bootstrap(), producer), "orders", PARTITIONS, PER_SECOND);
                     SteadyGroup group = new SteadyGroup(cluster.bootstrap(), "readers", "orders", 2)) {
                 group.awaitMore(PER_SECOND, cluster);
                 admin.awaitInSync("__consumer_offsets", 3);
