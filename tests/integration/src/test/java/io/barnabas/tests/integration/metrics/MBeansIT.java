@@ -113,6 +113,7 @@ class MBeansIT {
             new Omission("Apache has no share coordinator with ZooKeeper.", "type=share-coordinator-metrics"),
             new Omission("Apache keeps no reserve of file descriptors.", "type=FileDescriptors,name=RefusalsPerSec"),
             new Omission("Apache does not measure the age of its ACLs and settings.", "type=StoredState,name=AgeMs"),
+            new Omission("Apache has no budget for producer ids.", "name=RefusedProducerIdsPerSec"),
             new Omission("Apache does not count stray logs.", "name=StrayLogCount"),
             new Omission("Apache has no balancer.", "type=Balancer,"),
             new Omission("Apache neither encrypts nor erases.", "type=Encryption,", "type=Erasure,"),
