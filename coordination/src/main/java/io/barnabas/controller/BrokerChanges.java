@@ -287,8 +287,6 @@ final class BrokerChanges {
         Set<TopicPartition> concerned = new TreeSet<>(event.lost());
         concerned.addAll(event.found());
         List<ControllerRecord> changed = states.reassess(concerned);
-        List<ControllerRecord> records = new ArrayList<>(changed);
-        records.addAll(topicDeletion.onReplicasOffline(event.brokerId(), event.lost()));
         Set<PartitionAndReplica> stopped = new HashSet<>();
         event.lost().forEach(partition -> stopped.add(new PartitionAndReplica(partition, event.brokerId())));
         List<Notice> notices = new ArrayList<>(List.of(
@@ -296,7 +294,7 @@ final class BrokerChanges {
                 new Notice.MetadataChanged(concerned),
                 new Notice.StopReplicas(stopped, false)));
         queryForLastResort(concerned, notices);
-        return new Decision(records, notices, List.of());
+        return new Decision(changed, notices, List.of());
     }
 
     Decision onControlledShutdown(int brokerId, long brokerEpoch) {

@@ -107,21 +107,6 @@ final class TopicDeletion {
         return records;
     }
 
-    /**
-     * Marks the running deletions of replicas in a failed log directory as ineligible. They cannot be deleted until their broker is
-     * restarted.
-     */
-    List<ControllerRecord> onReplicasOffline(int broker, Collection<TopicPartition> partitions) {
-        List<ControllerRecord> records = new ArrayList<>();
-        for (TopicPartition partition : partitions) {
-            PartitionAndReplica replica = new PartitionAndReplica(partition, broker);
-            if (has(replica, ReplicaState.DELETION_STARTED)) {
-                records.add(new ReplicaDeletionChanged(replica, ReplicaState.DELETION_INELIGIBLE));
-            }
-        }
-        return records;
-    }
-
     /** Retries the failed deletions on these brokers, which have restarted. */
     List<ControllerRecord> onBrokerStartup(Collection<Integer> brokers) {
         List<ControllerRecord> records = new ArrayList<>();

@@ -236,6 +236,22 @@ class ControllerElectionsTest {
                 transcript.on(new StopReplicaResponseReceived(1, Map.of(T0, Errors.NONE))));
     }
 
+    /** A replica is also offline if its log could not be created, and then no restart follows. */
+    @Test
+    void shouldFinishADeletionThatTheBrokerConfirmsAfterItReportedTheReplicaOffline() {
+        // Given
+        Transcript transcript = withT();
+        transcript.on(new TopicDeletion(Set.of("t")));
+        transcript.on(new StopReplicaResponseReceived(2, Map.of(T0, Errors.NONE, T1, Errors.NONE)));
+        transcript.on(new LeaderAndIsrResponseReceived(1, Set.of(), Set.of(T0)));
+
+        // When
+        String done = transcript.on(new StopReplicaResponseReceived(1, Map.of(T0, Errors.NONE, T1, Errors.NONE)));
+
+        // Then
+        assertEquals("remove topic t\n", done);
+    }
+
     /** Leaders of the time before KIP-497 write their in-sync sets themselves. */
     @Test
     void shouldTellEverybodyOfStatesThatOldLeadersWrote() {
