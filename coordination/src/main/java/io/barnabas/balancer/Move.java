@@ -34,6 +34,11 @@ public record Move(
         return to.stream().filter(broker -> !from.contains(broker)).toList();
     }
 
+    /** Whether all replicas that stay are in this ISR. Otherwise the reassignment waits for them, perhaps forever. */
+    public boolean keepsOnly(List<Integer> isr) {
+        return to.stream().filter(from::contains).allMatch(isr::contains);
+    }
+
     /** The brokers whose replica goes to another of their log directories. */
     public List<Integer> betweenDirs() {
         return copies.keySet().stream().filter(from::contains).toList();

@@ -192,6 +192,7 @@ final class MoveRunner implements Survey.Own {
                 || state.assignment().isBeingReassigned()
                 || !state.replicas().equals(move.from())
                 || !Survey.isHealthy(state, live, drained)
+                || !move.keepsOnly(state.isr())
                 || !live.containsAll(move.to())
                 || !Racks.isAsSafe(racks(move.from()), racks(move.to()))
                 || !Collections.disjoint(move.copies().keySet(), drained)) {

@@ -1,6 +1,8 @@
 package io.barnabas.feature.balancer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.feature.balancer.RunningMove.Phase;
 import io.barnabas.metadata.LeaderAndIsr;
@@ -77,6 +79,12 @@ class RunningMoveTest {
         assertEquals(Optional.empty(), run.withoutDrained(during(1), Set.of(2)), "it still copies");
         assertEquals(Optional.empty(), run.withoutDrained(during(3), Set.of(1, 2)), "too few are in sync");
         assertEquals(Optional.empty(), run.withoutDrained(during(1), Set.of(2, 3)), "too few are in sync");
+    }
+
+    @Test
+    void shouldKnowThatItWouldWaitForAReplicaThatStaysOutOfSync() {
+        assertFalse(run.move.keepsOnly(List.of(1)));
+        assertTrue(run.move.keepsOnly(List.of(2)), "broker 1 leaves, and broker 3 is new");
     }
 
     private static PartitionImage during(Integer... isr) {
