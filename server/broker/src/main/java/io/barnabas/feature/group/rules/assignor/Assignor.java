@@ -64,7 +64,9 @@ public enum Assignor {
     private static List<NavigableSet<PartitionId>> ranges(List<Subscriber> members) {
         List<NavigableSet<PartitionId>> result = new ArrayList<>();
         members.forEach(member -> result.add(new TreeSet<>()));
-        Subscribers.byTopic(members).forEach((topicId, topic) -> {
+        Comparator<Integer> byName =
+                Comparator.comparing(position -> members.get(position).name());
+        Subscribers.byTopic(members, byName).forEach((topicId, topic) -> {
             int count = topic.members().size();
             int next = 0;
             for (int i = 0; i < count; i++) {

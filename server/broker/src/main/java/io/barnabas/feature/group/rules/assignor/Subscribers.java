@@ -14,15 +14,15 @@ import java.util.stream.IntStream;
  * The members that subscribe to one topic.
  *
  * @param partitions the topic's partition count
- * @param members positions in the list of all members, in the order of their names
+ * @param members positions in the list of all members
  */
 record Subscribers(int partitions, List<Integer> members) {
-    static SortedMap<Uuid, Subscribers> byTopic(List<Subscriber> all) {
+    /** Finds the subscribers of each topic, with their positions in the given order. */
+    static SortedMap<Uuid, Subscribers> byTopic(List<Subscriber> all, Comparator<Integer> order) {
         Map<Uuid, Subscribers> byTopic = new HashMap<>();
-        IntStream.range(0, all.size())
-                .boxed()
-                .sorted(Comparator.comparing(position -> all.get(position).name()))
-                .forEach(position -> all.get(position).topics().forEach((topicId, count) -> byTopic.computeIfAbsent(
+        IntStream.range(0, all.size()).boxed().sorted(order).forEach(position -> all.get(position)
+                .topics()
+                .forEach((topicId, count) -> byTopic.computeIfAbsent(
                                 topicId, id -> new Subscribers(count, new ArrayList<>()))
                         .members
                         .add(position)));

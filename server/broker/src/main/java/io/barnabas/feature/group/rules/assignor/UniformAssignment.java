@@ -97,7 +97,7 @@ final class UniformAssignment {
             }
         }
         // A topic with few subscribers leaves the least choice.
-        Subscribers.byTopic(members).entrySet().stream()
+        Subscribers.byTopic(members, Comparator.naturalOrder()).entrySet().stream()
                 .sorted(Comparator.comparingInt(
                         topic -> topic.getValue().members().size()))
                 .forEach(topic -> giveOutFree(topic.getKey(), topic.getValue()));

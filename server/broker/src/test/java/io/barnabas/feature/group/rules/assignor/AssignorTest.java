@@ -136,4 +136,18 @@ class AssignorTest {
         // Then
         assertEquals(Set.of(new PartitionId(A, 2), new PartitionId(B, 2)), result.get(1));
     }
+
+    @Test
+    void shouldGiveOutRangesInTheOrderOfTheNames() {
+        // Given
+        SortedMap<Uuid, Integer> topics = new TreeMap<>(Map.of(A, 2));
+        List<Subscriber> members =
+                List.of(new Subscriber("b", topics, new TreeSet<>()), new Subscriber("a", topics, new TreeSet<>()));
+
+        // When
+        List<NavigableSet<PartitionId>> result = Assignor.RANGE.assign(members);
+
+        // Then
+        assertEquals(List.of(Set.of(new PartitionId(A, 1)), Set.of(new PartitionId(A, 0))), result);
+    }
 }
