@@ -122,11 +122,11 @@ final class GroupMetrics {
 
     private static void count(
             List<CoordinatorRecord> records, Meter commits, Meter classic, Meter consumer, Meter share) {
-        if (records.stream().anyMatch(record -> record.value() instanceof OffsetCommitValue)) {
-            commits.mark();
-        }
+        boolean isCommit = false;
         for (CoordinatorRecord record : records) {
-            if (record.value() instanceof GroupMetadataValue group
+            if (record.value() instanceof OffsetCommitValue) {
+                isCommit = true;
+            } else if (record.value() instanceof GroupMetadataValue group
                     && !group.members().isEmpty()) {
                 // Written when the leader of a new generation has assigned the partitions.
                 classic.mark();
@@ -138,6 +138,9 @@ final class GroupMetrics {
                     && target.assignmentTimestamp() > 0) {
                 share.mark();
             }
+        }
+        if (isCommit) {
+            commits.mark();
         }
     }
 }

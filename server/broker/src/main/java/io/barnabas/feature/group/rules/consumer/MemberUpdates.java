@@ -64,7 +64,8 @@ final class MemberUpdates {
             records.addAll(ModernRecords.removal(group, before));
         }
         Subscription old = before == null ? Subscription.NONE : before.subscription();
-        if (subscription.equals(old)) {
+        boolean changed = !subscription.equals(old);
+        if (!changed) {
             Members.throwIfTargetTooLarge(group, memberId);
         }
         if (before == null || subscription.isLargerThan(old)) {
@@ -73,13 +74,13 @@ final class MemberUpdates {
         if (before == null || replaces) {
             members.logJoin(group, memberId, subscription);
         }
-        if (before == null || replaces || !subscription.equals(old)) {
+        if (before == null || replaces || changed) {
             records.add(ModernRecords.subscription(group, memberId, subscription));
         }
         if (before != null && replaces) {
             records.add(ModernRecords.target(group, memberId, before.target()));
         }
-        boolean resubscribed = needsOtherTarget(group, old, subscription);
+        boolean resubscribed = changed && needsOtherTarget(group, old, subscription);
         // A computation that is running knows only the replaced member.
         boolean raises = resubscribed || (replaces && group.isAssigning()) || targets.haveTopicsChanged(group);
         if (raises) {

@@ -39,6 +39,11 @@ final class Reconciliation {
             return now;
         }
         Set<PartitionId> wanted = target.get();
+        if (wanted.equals(now.assigned().keySet())) {
+            // A new target leaves the partitions of most members as they are.
+            return new Progress(
+                    group.targetEpoch(), now.epoch(), State.STABLE, now.assigned(), Collections.emptySortedMap());
+        }
         SortedMap<PartitionId, Integer> assigned = new TreeMap<>();
         SortedMap<PartitionId, Integer> revoking = new TreeMap<>();
         now.assigned().forEach((partition, since) -> (wanted.contains(partition) ? assigned : revoking)

@@ -1,5 +1,6 @@
 package io.barnabas.feature.group.rules.modern;
 
+import io.barnabas.common.Uuid;
 import io.barnabas.common.message.ConsumerGroupCurrentMemberAssignmentValue;
 import io.barnabas.common.message.ConsumerGroupCurrentMemberAssignmentValue.TopicPartitions;
 import io.barnabas.common.message.ConsumerGroupMemberMetadataValue;
@@ -12,9 +13,12 @@ import io.barnabas.common.message.ConsumerGroupTargetAssignmentMemberValue.Topic
 import io.barnabas.common.message.ConsumerGroupTargetAssignmentMetadataValue;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.coordinator.common.PartitionId;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -76,18 +80,25 @@ final class ConsumerGroupCodec implements GroupCodec {
     }
 
     private static List<TopicPartitions> withEpochs(SortedMap<PartitionId, Integer> epochs) {
-        return PartitionId.toTopics(epochs.keySet(), (id, indexes) -> new TopicPartitions()
-                .setTopicId(id)
-                .setPartitions(indexes)
-                .setAssignmentEpochs(indexes.stream()
-                        .map(index -> epochs.get(new PartitionId(id, index)))
-                        .toList()));
+        List<TopicPartitions> topics = new ArrayList<>();
+        TopicPartitions topic = null;
+        for (Map.Entry<PartitionId, Integer> partition : epochs.entrySet()) {
+            Uuid topicId = partition.getKey().topicId();
+            if (topic == null || !topic.topicId().equals(topicId)) {
+                topic = new TopicPartitions().setTopicId(topicId).setAssignmentEpochs(new ArrayList<>());
+                topics.add(topic);
+            }
+            topic.partitions().add(partition.getKey().index());
+            topic.assignmentEpochs().add(partition.getValue());
+        }
+        return topics;
     }
 
     @Override
     public void replay(ModernGroup group, String name, ApiMessage message) {
         if (message instanceof ConsumerGroupCurrentMemberAssignmentValue value) {
-            group.setProgress(group.getOrAdd(name), read(value));
+            Member member = group.getOrAdd(name);
+            group.setProgress(member, read(value, member.progress));
         } else if (message instanceof ConsumerGroupTargetAssignmentMemberValue value) {
             group.getOrAdd(name).target = PartitionId.fromTopics(
                     value.topicPartitions(), TopicPartition::topicId, TopicPartition::partitions);
@@ -122,17 +133,22 @@ final class ConsumerGroupCodec implements GroupCodec {
                                         .toList()));
     }
 
-    private static Progress read(ConsumerGroupCurrentMemberAssignmentValue value) {
+    /** Reads a member's progress. It keeps the old map if that is equal, because the collector would have to copy a new one. */
+    private static Progress read(ConsumerGroupCurrentMemberAssignmentValue value, Progress old) {
+        SortedMap<PartitionId, Integer> assigned = read(value.assignedPartitions(), value.memberEpoch());
         return new Progress(
                 value.memberEpoch(),
                 value.previousMemberEpoch(),
                 Progress.State.values()[value.state()],
-                read(value.assignedPartitions(), value.memberEpoch()),
+                assigned.equals(old.assigned()) ? old.assigned() : assigned,
                 read(value.partitionsPendingRevocation(), value.memberEpoch()));
     }
 
     /** Reads partitions with the epochs of their assignment. That field is optional, and defaults to the member epoch. */
     private static SortedMap<PartitionId, Integer> read(List<TopicPartitions> topics, int memberEpoch) {
+        if (topics.isEmpty()) {
+            return Collections.emptySortedMap();
+        }
         SortedMap<PartitionId, Integer> epochs = new TreeMap<>();
         for (TopicPartitions topic : topics) {
             List<Integer> given = topic.assignmentEpochs();

@@ -11,6 +11,9 @@ public final class Member {
     NavigableSet<PartitionId> target = Collections.emptyNavigableSet();
     Progress progress = Progress.NONE;
 
+    /** The estimated heap of the subscription. */
+    long subscriptionBytes;
+
     // These are not persisted.
     private long commitConnection;
     private long heartbeatConnection;

@@ -92,8 +92,8 @@ public final class Members {
     /** Starts the session of a member that a record has just added, also if it came from a classic group. */
     public void onReplayed(ModernGroup group, CoordinatorRecord record) {
         RecordKey key = requireNonNull(RecordKey.of(record.key()));
-        Member member = group.member(key.name());
-        if (member != null && key.part() == RecordKey.Part.SUBSCRIPTION) {
+        Member member = key.part() == RecordKey.Part.SUBSCRIPTION ? group.member(key.name()) : null;
+        if (member != null) {
             restartSession(group, member.id(), member.subscription);
         }
     }

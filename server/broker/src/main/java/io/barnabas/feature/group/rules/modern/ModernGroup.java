@@ -151,8 +151,7 @@ public final class ModernGroup implements Group {
         if (member != null) {
             Progress progress = member.progress;
             // The ids are also in the names of the member's timers.
-            sum += MEMBER_BYTES + 3L * (id.length() + name.length()) + member.subscription.textBytes();
-            sum += bytesOf(member.subscription.topics());
+            sum += MEMBER_BYTES + 3L * (id.length() + name.length()) + member.subscriptionBytes;
             sum += PARTITION_BYTES
                     * (member.target.size()
                             + progress.assigned().size()
@@ -186,6 +185,7 @@ public final class ModernGroup implements Group {
             byInstanceId.put(next.instanceId(), member);
         }
         member.subscription = next;
+        member.subscriptionBytes = next.textBytes() + bytesOf(next.topics());
     }
 
     private void count(Subscription subscription, int change) {
@@ -203,11 +203,20 @@ public final class ModernGroup implements Group {
 
     void setProgress(Member member, Progress next) {
         if (type == GroupType.CONSUMER) {
-            // In a compacted log, the next owner's record can come before this one.
-            member.progress.held().forEach(partition -> owners.remove(partition, member));
-            next.held().forEach(partition -> owners.put(partition, member));
+            Progress old = member.progress;
+            if (!next.assigned().equals(old.assigned())) {
+                release(member, old.assigned());
+            }
+            release(member, old.revoking());
+            next.assigned().forEach((partition, since) -> owners.put(partition, member));
+            next.revoking().forEach((partition, since) -> owners.put(partition, member));
         }
         member.progress = next;
+    }
+
+    private void release(Member member, Map<PartitionId, Integer> partitions) {
+        // In a compacted log, the next owner's record can come before this one.
+        partitions.forEach((partition, since) -> owners.remove(partition, member));
     }
 
     void remove(Member member) {

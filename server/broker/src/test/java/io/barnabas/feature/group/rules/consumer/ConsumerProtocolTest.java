@@ -81,6 +81,32 @@ class ConsumerProtocolTest {
     }
 
     @Test
+    void shouldRaiseOnlyTheEpochOfAMemberWhoseTargetStaysTheSame() {
+        // Given a member with two topics, and a new one with another topic
+        runner.setTopic("u", 2);
+        runner.setTopic("v", 1);
+        group.send(a.request().setSubscribedTopicNames(List.of("t", "u")));
+        runner.waitMs(1_000);
+        ConsumerGroupHeartbeatRequestData heartbeat = new ConsumerGroupHeartbeatRequestData().setMemberId("a");
+        group.send(heartbeat.setMemberEpoch(1));
+        group.send(b.request().setSubscribedTopicNames(List.of("v")));
+        runner.waitMs(1_000);
+
+        // When
+        var response = group.send(heartbeat.setMemberEpoch(2)).response();
+        runner.crash();
+
+        // Then
+        assertEquals(3, response.memberEpoch());
+        assertNull(response.assignment());
+        var member = group.describe().members().get(0);
+        assertEquals(3, member.memberEpoch());
+        assertEquals(2, member.assignment().topicPartitions().size());
+        assertEquals(member.targetAssignment().toString(), member.assignment().toString());
+        assertEquals(Errors.NONE, group.commit("a", 2, 3));
+    }
+
+    @Test
     void shouldRemoveAMemberThatKeepsAPartitionAlthoughItSendsHeartbeats() {
         // Given
         group.settle(a);
