@@ -176,6 +176,48 @@ class ShareDeliveryTest extends ShareDeliveryFixture {
     }
 
     @Test
+    void shouldEndTheWaitOfTheMemberWhoseLockBlocksThePartition() {
+        configure("share.partition.max.record.locks", "100");
+        IntStream.of(50, 50, 10).forEach(this::produce);
+        assertEquals(List.of("0-49x1", "50-99x1"), List.of(a.fetch(1), b.fetch(1)));
+        FakeContext other = b.await(1);
+
+        assertEquals("", describe(a.await(1)));
+        assertWaits(other);
+        a.acknowledge(0, 49, ACCEPT);
+        assertEquals("100-109x1", describe(other));
+    }
+
+    @Test
+    void shouldEndAWaitWhenTheLockOfItsMemberBeginsToBlockThePartition() {
+        configure("share.partition.max.record.locks", "100");
+        produce(10);
+        assertEquals("0-9x1", b.fetch(1));
+        FakeContext other = a.await(1);
+        FakeContext blocking = b.await(1);
+        assertWaits(other, blocking);
+
+        produce(90);
+        assertEquals("10-99x1", describe(other));
+        assertEquals("", describe(blocking));
+    }
+
+    @Test
+    void shouldWaitLongerEachTimeWhileAMemberBlocksThePartition() {
+        configure("share.partition.max.record.locks", "100");
+        produce(100);
+        a.fetch(1);
+
+        long startNs = System.nanoTime();
+        int responses = 0;
+        for (; System.nanoTime() - startNs < 50_000_000; responses++) {
+            assertEquals("", describe(a.await(1)));
+        }
+        // The waits take at least 1, 1, 2, 4, 8, 16 and 32 ms. A slow machine only lowers the count.
+        assertTrue(responses <= 7, responses + " responses");
+    }
+
+    @Test
     void shouldWaitForMinBytesWithoutHoldingUpOthers() {
         a.fetch(0);
         FakeContext patient = a.send(a.fetchRequest(500).setMaxWaitMs(600_000).setMinBytes(1000));

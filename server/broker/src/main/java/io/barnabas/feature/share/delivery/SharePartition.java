@@ -202,6 +202,15 @@ public final class SharePartition {
         return onlyRenews ? CompletableFuture.completedFuture(null) : stored;
     }
 
+    public synchronized boolean hasLocksOf(Object owner) {
+        return records.hasLocksOf(owner);
+    }
+
+    /** Whether too many records are in flight, and this owner has the lock of the oldest one. No member gets new records then. */
+    public synchronized boolean isBlockedBy(Object owner) {
+        return nextOffset == InFlightRecords.NONE && records.isFirstLockedBy(owner);
+    }
+
     synchronized void releaseAll(Object owner) {
         DeliveryLimits limits = limits();
         records.releaseAll(owner, limits);

@@ -22,6 +22,7 @@ public final class ShareSession {
     private WaitingFetches.Fetch fetch;
 
     private boolean closed;
+    private long lastDeliveryNs;
 
     /** The epoch that the next request must have. {@link ShareSessions} guards it. */
     int epoch;
@@ -60,11 +61,17 @@ public final class ShareSession {
         used.add(partition);
     }
 
-    /** Moves a partition that has had its turn to the end of the order. */
-    public synchronized void moveToEnd(PartitionId id) {
+    /** Notes that the member gets records. Their partition has had its turn, and moves to the end of the order. */
+    public synchronized void onDelivery(PartitionId id, long nowNs) {
+        lastDeliveryNs = nowNs;
         if (partitions.containsKey(id)) {
             partitions.put(id, partitions.remove(id));
         }
+    }
+
+    /** The monotonic time at which the member last got records. Undefined before the first ones. */
+    public synchronized long lastDeliveryNs() {
+        return lastDeliveryNs;
     }
 
     /** Ends the wait of the previous fetch, which the client has given up if it is still there. */

@@ -6,6 +6,7 @@ import io.barnabas.common.message.ShareFetchRequestData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.feature.share.delivery.Delivery;
+import io.barnabas.feature.share.delivery.SharePartition;
 import io.barnabas.feature.share.delivery.ShareSession;
 import io.barnabas.feature.share.delivery.WaitingFetches;
 import io.barnabas.feature.share.handler.PartitionResult.Outcome;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /**
  * Acquires the records for one ShareFetch, and waits if there are none. It runs on the executor of the request. It responds in the
@@ -80,15 +82,43 @@ final class ShareFetch implements WaitingFetches.Fetch {
     }
 
     private void attemptFirst() {
-        long waitMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - time.nanoseconds());
         // After an unknown error the client asks again at once, so the wait is its only pause.
         boolean mayWait = results.stream()
                 .anyMatch(each -> isReadable(each) || each.fetchError.error() == Errors.UNKNOWN_SERVER_ERROR);
-        attempt(waitMs <= 0 || !mayWait);
+        attempt(remainingMs() <= 0 || !mayWait);
         if (!ended) {
-            timeout = timer.schedule(context.executor(), () -> attemptAgain(true), waitMs);
+            startTimer();
             results.stream().filter(ShareFetch::isReadable).forEach(result -> result.partition.await(this));
         }
+    }
+
+    private long remainingMs() {
+        return TimeUnit.NANOSECONDS.toMillis(deadlineNs - time.nanoseconds());
+    }
+
+    /**
+     * Schedules the end of the wait, or an earlier check whether the member blocks a partition. A member cannot acknowledge while its
+     * fetch waits, and clients may fetch again before they have acknowledged. The whole group would then stand still until the
+     * maximum wait ends. The delay is the time since the last delivery, so it doubles while the member is still working.
+     */
+    private void startTimer() {
+        long waitMs = remainingMs();
+        long checkMs = Math.max(1, TimeUnit.NANOSECONDS.toMillis(time.nanoseconds() - session.lastDeliveryNs()));
+        timeout = checkMs < waitMs && anyPartition(partition -> partition.hasLocksOf(session))
+                ? timer.schedule(context.executor(), this::endIfBlocking, checkMs)
+                : timer.schedule(context.executor(), () -> attemptAgain(true), waitMs);
+    }
+
+    private void endIfBlocking() {
+        if (anyPartition(partition -> partition.isBlockedBy(session))) {
+            attemptAgain(true);
+        } else if (!ended) {
+            startTimer();
+        }
+    }
+
+    private boolean anyPartition(Predicate<SharePartition> test) {
+        return results.stream().anyMatch(each -> isReadable(each) && test.test(each.partition));
     }
 
     private static boolean isReadable(PartitionResult result) {
@@ -184,7 +214,7 @@ final class ShareFetch implements WaitingFetches.Fetch {
         for (PartitionResult result : results) {
             if (result.hasRecords() && maySend) {
                 result.partition.onSent(result.delivery);
-                session.moveToEnd(result.id);
+                session.onDelivery(result.id, time.nanoseconds());
             } else if (result.hasRecords()) {
                 result.partition.onNotSent(session, result.delivery);
                 result.delivery = Delivery.NOTHING;

@@ -90,6 +90,15 @@ public final class InFlightRecords {
         return size() < limits.maxInFlight() ? endOffset() : NONE;
     }
 
+    public boolean hasLocksOf(Object owner) {
+        return inFlight().stream().anyMatch(run -> owner.equals(run.value().owner()));
+    }
+
+    /** Whether the record at the start offset is locked by this owner. */
+    public boolean isFirstLockedBy(Object owner) {
+        return owner.equals(runs.first().owner());
+    }
+
     /** The time at which the first lock ends, or {@link #NONE}. */
     public long nextDeadlineMs() {
         return inFlight().stream()

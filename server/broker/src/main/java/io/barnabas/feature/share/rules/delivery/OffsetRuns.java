@@ -28,6 +28,10 @@ final class OffsetRuns<T> {
         return values.firstKey();
     }
 
+    T first() {
+        return values.firstEntry().getValue();
+    }
+
     long startOfLastRun() {
         return values.lastKey();
     }
@@ -64,7 +68,7 @@ final class OffsetRuns<T> {
 
     /** Moves the start to the first value that does not match. There must be one. */
     void dropWhile(Predicate<T> test) {
-        while (test.test(values.firstEntry().getValue())) {
+        while (test.test(first())) {
             values.pollFirstEntry();
         }
     }
