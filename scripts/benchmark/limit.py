@@ -1,0 +1,202 @@
+"""A warm broker beside the limit: limit.c, which only moves the same bytes between a socket and the page cache.
+
+One client sends both the same requests, and gets responses of the same size. It builds them itself, because a real
+producer's batches vary in size, and because its JVM would compete with the server for the processors' caches.
+"""
+
+import os
+import random
+import shutil
+import socket
+import struct
+import subprocess
+import time
+
+import loads
+
+PART = "limit"
+RECORD_BYTES = 1024
+# As many as fit into the batch.
+RECORDS_OF_16_KIB = 15
+RECORDS_OF_900_KIB = 890
+# About 1 MiB, the default of max.partition.fetch.bytes.
+BATCHES_PER_FETCH = 64
+# The default of max.in.flight.requests.per.connection.
+PRODUCE_IN_FLIGHT = 5
+# Consuming is cheap, so a round reads the volume several times.
+CONSUME_PASSES = 10
+# The JVM optimizes a method after about 15,000 calls.
+WARM_UP_REQUESTS = 60_000
+
+
+def varint(number):
+    """The zigzag encoding of a number that is not negative."""
+    encoded, rest = bytearray(), number << 1
+    while rest > 0x7F:
+        encoded.append(rest & 0x7F | 0x80)
+        rest >>= 7
+    return bytes(encoded + bytes([rest]))
+
+
+def crc32c(data):
+    table = list(range(256))
+    for _ in range(8):
+        table = [entry >> 1 ^ (0x82F63B78 if entry & 1 else 0) for entry in table]
+    crc = 0xFFFFFFFF
+    for byte in data:
+        crc = crc >> 8 ^ table[(crc ^ byte) & 0xFF]
+    return crc ^ 0xFFFFFFFF
+
+
+def record_batch(records):
+    """Uncompressed records without keys and without a producer id."""
+    value = random.Random(0).randbytes(RECORD_BYTES)
+    no_key, no_headers = b"\x01", b"\x00"
+    bodies = [bytes(2) + varint(delta) + no_key + varint(len(value)) + value + no_headers for delta in range(records)]
+    now_ms = int(time.time() * 1000)
+    checked = (struct.pack(">hiqqqhii", 0, records - 1, now_ms, now_ms, -1, -1, -1, records)
+               + b"".join(varint(len(body)) + body for body in bodies))
+    counted = struct.pack(">ibI", -1, 2, crc32c(checked)) + checked
+    return struct.pack(">qi", 0, len(counted)) + counted
+
+
+def request(api_key, version, body):
+    header = struct.pack(">hhih", api_key, version, 0, -1)
+    return struct.pack(">i", len(header) + len(body)) + header + body
+
+
+def partition_0_of(topic):
+    """The start of a list of topics with one partition, in requests and in responses."""
+    return struct.pack(f">ih{len(topic)}sii", 1, len(topic), topic.encode(), 1, 0)
+
+
+class Produce:
+    """Produce requests of version 7 with acks=all and one batch each."""
+
+    mode = "produce"
+    in_flight = PRODUCE_IN_FLIGHT
+
+    def __init__(self, topic, records, volume_bytes):
+        batch = record_batch(records)
+        self.topic = topic
+        self.records = records
+        self.batch_bytes = len(batch)
+        self.requests = [request(0, 7, struct.pack(">hhi", -1, -1, 30_000) + partition_0_of(topic)
+                                 + struct.pack(">i", len(batch)) + batch)] * max(1, volume_bytes // len(batch))
+        self.error_position = 8 + len(partition_0_of(topic))
+        self.response_bytes = self.error_position + struct.calcsize(">hqqqi")
+
+
+class Consume:
+    """Fetch requests of version 11 without a session, for the batches of one round of a Produce."""
+
+    mode = "consume"
+    in_flight = 1
+
+    def __init__(self, written, batches, passes):
+        self.topic = written.topic
+        self.batch_bytes = batches * written.batch_bytes
+        self.requests = [self.fetch(batch * written.records)
+                         for batch in range(0, len(written.requests) - batches + 1, batches)] * passes
+        self.error_position = 8 + struct.calcsize(">ihi") + len(partition_0_of(self.topic))
+        self.response_bytes = self.error_position + struct.calcsize(">hqqqiii") + self.batch_bytes
+
+    def fetch(self, offset):
+        return request(1, 11, struct.pack(">iiiibii", -1, 500, 1, 50 << 20, 0, 0, -1) + partition_0_of(self.topic)
+                       + struct.pack(">iqqi", -1, offset, -1, self.batch_bytes) + struct.pack(">ih", 0, 0))
+
+
+def connect(address):
+    connection = socket.create_connection(address, timeout=60)
+    connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+    return connection
+
+
+def exchange(connection, load):
+    """Sends the load's requests, and checks the size and the error code of each response."""
+    response = memoryview(bytearray(load.response_bytes))
+
+    def receive():
+        received = 0
+        while received < len(response):
+            count = connection.recv_into(response[received:])
+            received += count
+            if count == 0 or (received >= 4 and struct.unpack_from(">i", response)[0] != len(response) - 4):
+                raise RuntimeError(f"{load.mode} {load.topic}: the response does not have {len(response)} bytes")
+        (error,) = struct.unpack_from(">h", response, load.error_position)
+        if error:
+            raise RuntimeError(f"{load.mode} {load.topic}: the response has the error code {error}")
+
+    for sent, next_request in enumerate(load.requests, 1):
+        connection.sendall(next_request)
+        if sent >= load.in_flight:
+            receive()
+    for _ in range(min(load.in_flight - 1, len(load.requests))):
+        receive()
+
+
+def broker_cpu_seconds(product, load):
+    # Linux's id for the CPU clock of a process. /proc counts in steps of 10 ms, a tenth of a round.
+    clock = ~product.broker.popen.pid << 3 | 2
+    with connect(("127.0.0.1", product.port)) as connection:
+        before = time.clock_gettime(clock)
+        exchange(connection, load)
+        return time.clock_gettime(clock) - before
+
+
+def limit_cpu_seconds(program, file, load):
+    with socket.create_server(("127.0.0.1", 0)) as listener, connect(listener.getsockname()) as connection:
+        with listener.accept()[0] as served:
+            served.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            sizes = len(load.requests[0]), load.response_bytes, load.batch_bytes
+            process = subprocess.Popen([program, load.mode, file, *map(str, sizes)], stdin=served)
+        exchange(connection, load)
+    usage = os.wait4(process.pid, 0)[2]
+    return usage.ru_utime + usage.ru_stime
+
+
+def run(bench, work):
+    if not shutil.which("cc"):
+        bench.note(f"skipping the part {PART}: it needs a C compiler, and there is no cc on the PATH")
+        return
+    program = work / "limit"
+    loads.timed(["cc", "-O2", "-o", program, loads.HERE / "limit.c"])
+    volume_bytes = bench.options.megabytes * 1_000_000
+    small = Produce("limit-16", RECORDS_OF_16_KIB, volume_bytes)
+    large = Produce("limit-900", RECORDS_OF_900_KIB, volume_bytes)
+    for product in bench.products:
+        if not product.broker:
+            product.start()
+        for load in small, large:
+            loads.create_topic(product, load.topic, 1)
+        warm_up(product)
+    for label, load in (("produce batches of 16 KiB", small), ("produce batches of 900 KiB", large),
+                        ("consume", Consume(small, BATCHES_PER_FETCH, CONSUME_PASSES))):
+        bench.note(f"{PART}: {label}, {len(load.requests)} requests a round")
+        bench.rounds(lambda product, _: measure(product, program, f"{PART}: {label}", load), warm_up=2)
+
+
+def warm_up(product):
+    """Many small requests, because a round has too few large ones to make the JVM compile their code."""
+    written = Produce("limit-warm-up", 1, WARM_UP_REQUESTS * RECORD_BYTES)
+    loads.create_topic(product, written.topic, 1)
+    # Each fetch has more than 64 KiB, so it goes out by sendfile like the measured ones.
+    for load in written, Consume(written, BATCHES_PER_FETCH, passes=BATCHES_PER_FETCH):
+        broker_cpu_seconds(product, load)
+
+
+def measure(product, program, label, load):
+    volume_bytes = len(load.requests) * load.batch_bytes
+    file = product.work / load.topic
+    if load.mode == "produce":
+        file.unlink(missing_ok=True)
+
+    def per_gb(cpu_seconds):
+        if load.mode == "produce":
+            loads.settle(volume_bytes)
+        return cpu_seconds() / (volume_bytes / loads.GB)
+
+    broker = per_gb(lambda: broker_cpu_seconds(product, load))
+    limit = per_gb(lambda: limit_cpu_seconds(program, file, load))
+    return {f"{label}, broker CPU s per GB": broker, f"{label}, the limit's CPU s per GB": limit,
+            f"{label}, times the limit": broker / limit}
