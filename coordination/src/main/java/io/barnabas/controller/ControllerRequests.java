@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the controller's requests from its state. */
 final class ControllerRequests {
@@ -36,6 +37,8 @@ final class ControllerRequests {
     private final int controllerId;
     private final String interBrokerListener;
     private final InterBrokerProtocol protocol;
+    /** The full metadata of the last wave, while further brokers wait for it and the state has not changed. */
+    private @Nullable EncodedUpdateMetadata reusableFullMetadata;
 
     ControllerRequests(
             ControllerContext context, int controllerId, String interBrokerListener, InterBrokerProtocol protocol) {
@@ -117,12 +120,23 @@ final class ControllerRequests {
         return encode(topics, false);
     }
 
+    void onStateChanged() {
+        reusableFullMetadata = null;
+    }
+
+    /** Returns UpdateMetadata with all metadata. Waves share it as long as the state does not change. */
+    EncodedUpdateMetadata fullMetadata() {
+        EncodedUpdateMetadata full = reusableFullMetadata == null ? encodeFullMetadata() : reusableFullMetadata;
+        reusableFullMetadata = context.fullStates().waiting().isEmpty() ? null : full;
+        return full;
+    }
+
     /**
      * Encodes UpdateMetadata with all metadata, marked as complete if possible. Topics that are missing in it no longer exist. Apache's
      * brokers ignore this flag from a controller in ZooKeeper mode. They start without metadata anyway, unless they only lost their
      * session.
      */
-    EncodedUpdateMetadata fullMetadata() {
+    private EncodedUpdateMetadata encodeFullMetadata() {
         Map<String, List<PartitionImage>> topics = new TreeMap<>();
         context.image().forEachTopic(topic -> {
             List<PartitionImage> sent = topic.partitions().stream()

@@ -76,6 +76,9 @@ public final class KafkaController {
 
     public void replay(ControllerRecord record) {
         record.replay(context);
+        if (!(record instanceof ControllerRecord.FullStateSent)) {
+            requests.onStateChanged();
+        }
     }
 
     /** Requests to brokers that follow from a decision; call after its records are replayed. */

@@ -4,11 +4,14 @@ import static io.barnabas.controller.Transcript.brokers;
 import static io.barnabas.controller.Transcript.image;
 import static io.barnabas.controller.Transcript.topic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.controller.ControllerEvent.FullStateDue;
 import io.barnabas.controller.ControllerEvent.Startup;
+import io.barnabas.metadata.EncodedUpdateMetadata;
 import io.barnabas.metadata.LeaderAndIsr;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +98,30 @@ class FailoverTest {
                 """,
                 text);
         assertEquals(Set.of(), fullStates().waiting());
+    }
+
+    @Test
+    void shouldShareTheFullMetadataBetweenWavesButNotKeepItAfterTheLast() {
+        // Given
+        startup("t", Set.of(1, 2));
+
+        // When
+        EncodedUpdateMetadata first = fullMetadataFor(1);
+        EncodedUpdateMetadata last = fullMetadataFor(2);
+
+        // Then
+        assertSame(first.shared(), last.shared());
+        assertEquals(101, first.decode().brokerEpoch());
+        assertEquals(102, last.decode().brokerEpoch());
+        assertNotSame(last.shared(), fullMetadataFor(2).shared());
+    }
+
+    private EncodedUpdateMetadata fullMetadataFor(int broker) {
+        KafkaController controller = transcript.controller();
+        Decision decision = controller.decide(new FullStateDue(Set.of(broker)));
+        decision.records().forEach(controller::replay);
+        var send = (ControllerEffect.SendRequest) controller.effects(decision).get(0);
+        return (EncodedUpdateMetadata) send.request();
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.function.IntConsumer;
 
 /**
  * Decides when brokers get the full state, which takes 10 MB at 200,000 partitions. They get it in waves. Each wave is
- * built from the state of its moment and encoded once.
+ * built from the state of its moment. The metadata is encoded again only if that state has changed.
  *
  * <p>Brokers from which something is held back go first, and wait only for memory. The others also wait until all
  * requests are answered, so that they do not delay new leaders.
