@@ -5,7 +5,10 @@ import static java.util.Objects.requireNonNull;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EncodedUpdateMetadata;
+import io.barnabas.metadata.PartitionImage;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +27,7 @@ public final class ControllerBrokerRequestBatch {
     private final ControllerRequests requests;
     private final List<ControllerEffect> membership = new ArrayList<>();
     private final List<ControllerEffect> last = new ArrayList<>();
-    private final Map<Integer, Map<TopicPartition, Boolean>> leaderAndIsr = new TreeMap<>();
+    private final Map<Integer, LeaderAndIsrPartitions> leaderAndIsr = new HashMap<>();
     private final Set<TopicPartition> metadata = new TreeSet<>();
     private final Set<Integer> fullState = new TreeSet<>();
     private final Map<Integer, Map<TopicPartition, Boolean>> stops = new TreeMap<>();
@@ -58,7 +61,7 @@ public final class ControllerBrokerRequestBatch {
         replicas.stream()
                 .filter(r -> hasStateToSend(r.partition()) && context.isLiveOrShuttingDown(r.replica()))
                 .filter(r -> context.replicas(r.partition()).contains(r.replica()))
-                .forEach(r -> leaderAndIsr(r.replica()).put(r.partition(), true));
+                .forEach(r -> leaderAndIsr(r.replica()).add(r.partition(), true));
     }
 
     void addFullState(Set<Integer> brokers) {
@@ -83,16 +86,25 @@ public final class ControllerBrokerRequestBatch {
         if (context.registration(partition).isPresent()) {
             context.replicas(partition).stream()
                     .filter(context::isLiveOrShuttingDown)
-                    .forEach(broker -> leaderAndIsr(broker).merge(partition, isNew, Boolean::logicalOr));
+                    .forEach(broker -> leaderAndIsr(broker).add(partition, isNew));
         }
     }
 
     void addAllReplicasOf(Set<Integer> brokers) {
-        for (TopicPartition partition : context.partitionsOnBrokers(brokers)) {
-            for (int broker : context.replicas(partition)) {
-                if (brokers.contains(broker) && hasStateToSend(partition)) {
-                    leaderAndIsr(broker).merge(partition, isStillToCome(partition, broker), Boolean::logicalOr);
-                }
+        // Each replica of the cluster is looked up in it.
+        Set<Integer> receivers = new HashSet<>(brokers);
+        context.image().forEachTopic(topic -> {
+            if (!context.isQueuedForDeletion(topic.name())) {
+                topic.partitions().forEach(state -> addReplicasOf(receivers, topic.name(), state));
+            }
+        });
+    }
+
+    private void addReplicasOf(Set<Integer> brokers, String topic, PartitionImage state) {
+        for (Integer broker : state.replicas()) {
+            if (brokers.contains(broker) && state.registration() != null) {
+                TopicPartition partition = new TopicPartition(topic, state.partitionIndex());
+                leaderAndIsr(broker).add(partition, isStillToCome(state, broker));
             }
         }
     }
@@ -102,17 +114,13 @@ public final class ControllerBrokerRequestBatch {
     }
 
     /** Whether a reassignment adds this replica and it is not in the ISR yet. It may not exist on its broker then. */
-    private boolean isStillToCome(TopicPartition partition, int broker) {
-        return context.assignment(partition).orElseThrow().addingReplicas().contains(broker)
-                && !context.registration(partition)
-                        .orElseThrow()
-                        .leaderAndIsr()
-                        .isr()
-                        .contains(broker);
+    private static boolean isStillToCome(PartitionImage state, int broker) {
+        return state.assignment().addingReplicas().contains(broker)
+                && !state.isr().contains(broker);
     }
 
-    private Map<TopicPartition, Boolean> leaderAndIsr(int broker) {
-        return leaderAndIsr.computeIfAbsent(broker, b -> new TreeMap<>());
+    private LeaderAndIsrPartitions leaderAndIsr(int broker) {
+        return leaderAndIsr.computeIfAbsent(broker, b -> new LeaderAndIsrPartitions());
     }
 
     /** Brokers whose replicas stop but are not deleted. They do not need to know the new leaders. */
@@ -122,7 +130,7 @@ public final class ControllerBrokerRequestBatch {
             Map<TopicPartition, Boolean> stopped = stops.get(broker.id());
             if (stopped != null && !stopped.containsValue(true)) {
                 stopping.add(broker);
-                leaderAndIsr(broker.id()).keySet().removeAll(stopped.keySet());
+                leaderAndIsr(broker.id()).removeIf(stopped::containsKey);
             }
         }
         return stopping;
@@ -147,8 +155,8 @@ public final class ControllerBrokerRequestBatch {
                 effects.add(requests.updateMetadata(broker, all));
             }
             if (!context.fullStates().holdsBackAll(broker.id())) {
-                Map<TopicPartition, Boolean> roles = leaderAndIsr(broker.id());
-                roles.keySet().removeIf(partition -> isHeldBack(partition, broker.id()));
+                LeaderAndIsrPartitions roles = leaderAndIsr(broker.id());
+                roles.removeIf(partition -> isHeldBack(partition, broker.id()));
                 if (!roles.isEmpty()) {
                     effects.add(requests.leaderAndIsr(broker, roles));
                 }

@@ -1,5 +1,7 @@
 package io.barnabas.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
 import io.barnabas.common.message.LeaderAndIsrRequestData.LeaderAndIsrLiveLeader;
@@ -15,9 +17,11 @@ import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.ReplicaAssignment;
+import io.barnabas.metadata.TopicImage;
 import io.barnabas.metadata.UpdateMetadata;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,38 +52,37 @@ final class ControllerRequests {
         this.protocol = protocol;
     }
 
-    ControllerEffect leaderAndIsr(BrokerRegistration broker, Map<TopicPartition, Boolean> partitions) {
-        Map<String, LeaderAndIsrTopicState> topics = new LinkedHashMap<>();
-        Set<Integer> leaders = new TreeSet<>();
-        partitions.forEach((partition, isNew) -> {
-            PartitionRegistration registration = context.registration(partition).orElseThrow();
-            leaders.add(registration.leaderAndIsr().leader());
-            topics.computeIfAbsent(partition.topic(), this::leaderAndIsrTopic)
-                    .partitionStates()
-                    .add(leaderAndIsrPartition(partition, registration, isNew));
+    ControllerEffect leaderAndIsr(BrokerRegistration broker, LeaderAndIsrPartitions partitions) {
+        List<LeaderAndIsrTopicState> topics = new ArrayList<>();
+        Set<Integer> leaders = new HashSet<>();
+        partitions.forEachTopic((name, indexes) -> {
+            TopicImage topic = requireNonNull(context.image().topic(name));
+            List<LeaderAndIsrPartitionState> states = new ArrayList<>();
+            for (int i = indexes.nextSetBit(0); i >= 0; i = indexes.nextSetBit(i + 1)) {
+                PartitionImage state = requireNonNull(topic.partition(i));
+                leaders.add(state.leader());
+                states.add(leaderAndIsrPartition(state, partitions.isNew(new TopicPartition(name, i))));
+            }
+            topics.add(new LeaderAndIsrTopicState()
+                    .setTopicName(name)
+                    .setTopicId(topic.topicId())
+                    .setPartitionStates(states));
         });
         LeaderAndIsrRequestData request = new LeaderAndIsrRequestData()
                 .setControllerId(controllerId)
                 .setControllerEpoch(context.controllerEpoch())
                 .setBrokerEpoch(broker.epoch())
-                .setTopicStates(new ArrayList<>(topics.values()))
-                .setLiveLeaders(liveLeaders(leaders));
+                .setTopicStates(topics)
+                .setLiveLeaders(liveLeaders(new TreeSet<>(leaders)));
         return new ControllerEffect.SendRequest(broker.id(), request, protocol.leaderAndIsrVersion());
     }
 
-    private LeaderAndIsrTopicState leaderAndIsrTopic(String topic) {
-        return new LeaderAndIsrTopicState()
-                .setTopicName(topic)
-                .setTopicId(context.image().topicId(topic))
-                .setPartitionStates(new ArrayList<>());
-    }
-
-    private LeaderAndIsrPartitionState leaderAndIsrPartition(
-            TopicPartition partition, PartitionRegistration registration, boolean isNew) {
+    private static LeaderAndIsrPartitionState leaderAndIsrPartition(PartitionImage state, boolean isNew) {
+        PartitionRegistration registration = requireNonNull(state.registration());
         LeaderAndIsr leaderAndIsr = registration.leaderAndIsr();
-        ReplicaAssignment assignment = context.assignment(partition).orElseThrow();
+        ReplicaAssignment assignment = state.assignment();
         return new LeaderAndIsrPartitionState()
-                .setPartitionIndex(partition.partition())
+                .setPartitionIndex(state.partitionIndex())
                 .setControllerEpoch(registration.controllerEpoch())
                 .setLeader(leaderAndIsr.leader())
                 .setLeaderEpoch(leaderAndIsr.leaderEpoch())

@@ -74,7 +74,7 @@ public final class FullStates {
      * It takes a missing one for deleted, and would complete a transaction without writing its markers there. Apache's brokers do the same.
      */
     boolean holdsBackLeadership(TopicPartition partition, int leader) {
-        return waiting.contains(leader) && InternalTopics.contains(partition.topic());
+        return InternalTopics.contains(partition.topic()) && waiting.contains(leader);
     }
 
     /** The replicas that were created while the broker was waiting. */
