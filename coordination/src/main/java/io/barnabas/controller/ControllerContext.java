@@ -14,6 +14,7 @@ import io.barnabas.metadata.UncleanStart;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,8 +36,8 @@ public final class ControllerContext {
     private final FullStates fullStates = new FullStates();
     private final ReplicaTrust trust = new ReplicaTrust();
     private final Set<Integer> shuttingDown = new TreeSet<>();
-    /** The live brokers that are not shutting down. */
-    private final Set<Integer> staying = new TreeSet<>();
+    /** The live brokers that are not shutting down, in the order of the image. Hashed, because each replica is looked up in it. */
+    private final Set<Integer> staying = new LinkedHashSet<>();
     /** Replicas in failed log directories, by broker. A restarted broker begins without any. */
     private final Map<Integer, Set<TopicPartition>> offlineDirs = new TreeMap<>();
 

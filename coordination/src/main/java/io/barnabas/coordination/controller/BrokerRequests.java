@@ -12,6 +12,9 @@ import io.barnabas.controller.ControllerEffect;
 import io.barnabas.controller.ControllerEvent;
 import io.barnabas.coordination.BrokerChannel;
 import io.barnabas.metadata.BrokerRegistration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -81,7 +84,8 @@ final class BrokerRequests {
 
     /** Submits an event if the response shows replicas in a failed log directory (KAFKA_STORAGE_ERROR), or ones that are online again. */
     private void onLeaderAndIsrResponse(int brokerId, long epoch, LeaderAndIsrResponseData response) {
-        Set<TopicPartition> online = new TreeSet<>();
+        // A list, because nearly all responses cause no event.
+        List<TopicPartition> online = new ArrayList<>();
         Set<TopicPartition> offline = new TreeSet<>();
         response.partitionErrors().forEach(error -> sort(error, Optional.of(error.topicName()), online, offline));
         response.topics().forEach(topic -> {
@@ -89,9 +93,11 @@ final class BrokerRequests {
             topic.partitionErrors().forEach(error -> sort(error, name, online, offline));
         });
         Set<TopicPartition> known = term.kafka().context().replicasOnOfflineDirs(brokerId);
-        if (!offline.isEmpty() || online.stream().anyMatch(known::contains)) {
+        if (!offline.isEmpty() || !Collections.disjoint(known, online)) {
             term.submit(new ControllerEvent.ResponseOf(
-                    brokerId, epoch, new ControllerEvent.LeaderAndIsrResponseReceived(brokerId, online, offline)));
+                    brokerId,
+                    epoch,
+                    new ControllerEvent.LeaderAndIsrResponseReceived(brokerId, new TreeSet<>(online), offline)));
         }
     }
 
@@ -102,7 +108,7 @@ final class BrokerRequests {
     private static void sort(
             LeaderAndIsrPartitionError error,
             Optional<String> topic,
-            Set<TopicPartition> online,
+            List<TopicPartition> online,
             Set<TopicPartition> offline) {
         topic.map(name -> new TopicPartition(name, error.partitionIndex())).ifPresent(partition -> {
             if (error.errorCode() == Errors.KAFKA_STORAGE_ERROR.code()) {
