@@ -42,7 +42,12 @@ final class KafkaConfigViews {
                 config.get(ReplicationConfigs.REPLICA_FETCH_RESPONSE_MAX_BYTES),
                 config.get(ReplicationConfigs.REPLICA_FETCH_WAIT_MAX_MS),
                 config.get(ReplicationConfigs.REPLICA_FETCH_BACKOFF_MS),
-                config.get(ReplicationConfigs.REPLICA_SOCKET_TIMEOUT_MS));
+                config.get(ReplicationConfigs.REPLICA_SOCKET_TIMEOUT_MS),
+                // A fixed size turns off the system's autotuning, and Apache's default is too small for a distant
+                // leader.
+                config.isSet(ReplicationConfigs.REPLICA_SOCKET_RECEIVE_BUFFER_BYTES)
+                        ? config.get(ReplicationConfigs.REPLICA_SOCKET_RECEIVE_BUFFER_BYTES)
+                        : -1);
     }
 
     static FailureDetectionConfig failureDetection(KafkaConfig config) {

@@ -12,6 +12,7 @@ package io.barnabas.server.config;
  * @param fetchWaitMaxMs how long a follower waits
  * @param fetchBackoffMs pause of a follower after an error
  * @param socketTimeoutMs time-out of requests between brokers
+ * @param socketReceiveBufferBytes SO_RCVBUF of a follower's connections, -1 for the system's choice
  */
 public record ReplicationConfig(
         long lagTimeMaxMs,
@@ -22,4 +23,5 @@ public record ReplicationConfig(
         int fetchResponseMaxBytes,
         int fetchWaitMaxMs,
         int fetchBackoffMs,
-        int socketTimeoutMs) {}
+        int socketTimeoutMs,
+        int socketReceiveBufferBytes) {}

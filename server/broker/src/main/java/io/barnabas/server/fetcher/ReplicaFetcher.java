@@ -98,6 +98,7 @@ final class ReplicaFetcher {
         this.log = log;
         this.session = new FetchSessionClient(config);
         this.offsetRequests = new LeaderOffsetRequests(config);
+        link.setReceiveBufferBytes(config.replication().socketReceiveBufferBytes());
     }
 
     FetcherVersions versions() {

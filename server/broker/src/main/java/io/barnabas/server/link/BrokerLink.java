@@ -17,6 +17,13 @@ public interface BrokerLink extends AutoCloseable {
     ScheduledExecutorService loop();
 
     /**
+     * Sets SO_RCVBUF of the link's later connections. A link without a socket ignores it.
+     *
+     * @param bytes 0 or less for the system's choice
+     */
+    default void setReceiveBufferBytes(int bytes) {}
+
+    /**
      * Sends a request.
      *
      * @param version version to encode with

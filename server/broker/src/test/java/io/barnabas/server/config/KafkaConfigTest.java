@@ -43,6 +43,16 @@ class KafkaConfigTest {
     }
 
     @Test
+    void shouldFixTheReceiveBufferOfFollowersOnlyIfItIsSet() {
+        assertEquals(-1, config("").replication().socketReceiveBufferBytes());
+        assertEquals(
+                65_536,
+                config("replica.socket.receive.buffer.bytes=65536")
+                        .replication()
+                        .socketReceiveBufferBytes());
+    }
+
+    @Test
     void shouldGiveEachPartOfTheBrokerWhatItNeeds() {
         KafkaConfig config = config("broker.id=7;num.network.threads=2;log.dirs=/a, /b;broker.rack=r1;"
                 + "listeners=PLAINTEXT://:9092,EXTERNAL://[::1]:19092;advertised.listeners=PLAINTEXT://kafka1:9092;"

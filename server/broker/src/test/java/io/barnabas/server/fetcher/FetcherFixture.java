@@ -37,6 +37,7 @@ final class FetcherFixture {
     static final int BROKER = 1;
     static final long BROKER_EPOCH = 77;
     static final int BACKOFF_MS = 1000;
+    static final int RECEIVE_BUFFER_BYTES = 200_000;
     static final Uuid ORDERS = new Uuid(1, 1);
     static final FetcherVersions NEWEST = new FetcherVersions((short) 17, (short) 9, (short) 4);
     /** inter.broker.protocol.version 2.6: no divergence in Fetch. */
@@ -71,7 +72,17 @@ final class FetcherFixture {
         return new FetcherConfig(
                 BROKER,
                 versions,
-                new ReplicationConfig(30_000, 5_000, numFetchers, 1_048_576, 1, 10_485_760, 500, BACKOFF_MS, 30_000));
+                new ReplicationConfig(
+                        30_000,
+                        5_000,
+                        numFetchers,
+                        1_048_576,
+                        1,
+                        10_485_760,
+                        500,
+                        BACKOFF_MS,
+                        30_000,
+                        RECEIVE_BUFFER_BYTES));
     }
 
     static EndPoint endPoint(int port) {
@@ -164,6 +175,7 @@ final class FetcherFixture {
         short version;
         int sent;
         int released;
+        int receiveBufferBytes;
         boolean closed;
         private ResponseHandler handler;
 
@@ -177,6 +189,11 @@ final class FetcherFixture {
         @Override
         public ScheduledExecutorService loop() {
             return loop;
+        }
+
+        @Override
+        public void setReceiveBufferBytes(int bytes) {
+            receiveBufferBytes = bytes;
         }
 
         @Override

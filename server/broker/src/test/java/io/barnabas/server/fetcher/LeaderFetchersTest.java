@@ -554,6 +554,15 @@ class LeaderFetchersTest {
     }
 
     @Test
+    void shouldSetTheReceiveBufferOfItsLinks() {
+        // When
+        broker.follow(0, 2, 0);
+
+        // Then
+        assertEquals(FetcherFixture.RECEIVE_BUFFER_BYTES, broker.link().receiveBufferBytes);
+    }
+
+    @Test
     void shouldEndForGood() {
         // Given
         broker.follow(0, 2, 0);

@@ -92,6 +92,11 @@ public final class ReplicationConfigs {
             null,
             MEDIUM,
             "Class that picks the replica a consumer reads from; unset is the leader.");
+    public static final ConfigKey<Integer> REPLICA_SOCKET_RECEIVE_BUFFER_BYTES = int32(
+            "replica.socket.receive.buffer.bytes",
+            65_536,
+            HIGH,
+            "SO_RCVBUF of followers, bytes; unset or -1 leaves it to the system.");
     public static final ConfigKey<Integer> REPLICA_SOCKET_TIMEOUT_MS =
             int32("replica.socket.timeout.ms", 30_000, HIGH, "Time-out of a follower's requests, milliseconds.");
     public static final ConfigKey<String> SECURITY_INTER_BROKER_PROTOCOL = string(
@@ -147,11 +152,7 @@ public final class ReplicationConfigs {
             REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS,
             REPLICA_LAG_TIME_MAX_MS,
             REPLICA_SELECTOR_CLASS,
-            int32(
-                    "replica.socket.receive.buffer.bytes",
-                    65_536,
-                    HIGH,
-                    "SO_RCVBUF of followers, bytes; -1 leaves it to the system."),
+            REPLICA_SOCKET_RECEIVE_BUFFER_BYTES,
             REPLICA_SOCKET_TIMEOUT_MS,
             SECURITY_INTER_BROKER_PROTOCOL,
             UNCLEAN_LEADER_ELECTION_ENABLE,

@@ -7,6 +7,7 @@ import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.LinkException.Cause;
 import io.barnabas.server.link.ResponseHandler;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ final class NettyBrokerLink implements BrokerLink {
     private final int brokerId;
     private volatile EndPoint endPoint;
     private final String clientId;
+    private volatile int receiveBufferBytes;
 
     private final Queue<PendingRequest> outbox = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
@@ -71,6 +73,11 @@ final class NettyBrokerLink implements BrokerLink {
     @Override
     public ScheduledExecutorService loop() {
         return loop;
+    }
+
+    @Override
+    public void setReceiveBufferBytes(int bytes) {
+        receiveBufferBytes = bytes;
     }
 
     @Override
@@ -137,7 +144,9 @@ final class NettyBrokerLink implements BrokerLink {
 
     /** Returns the bootstrap for a new connection of this link. */
     Bootstrap bootstrap() {
-        return links.bootstrap(loop);
+        Bootstrap bootstrap = links.bootstrap(loop);
+        // The size must be set before connecting, because the handshake fixes the scale of the TCP window.
+        return receiveBufferBytes > 0 ? bootstrap.option(ChannelOption.SO_RCVBUF, receiveBufferBytes) : bootstrap;
     }
 
     /** Takes over a new connection and sends the waiting requests. Called on the event loop. */

@@ -34,6 +34,10 @@ import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.LinkException.Cause;
 import io.barnabas.server.link.ResponseHandler;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -104,6 +108,41 @@ class NettyBrokerLinksTest {
 
     private static byte[] shutDown(RequestHeader request) {
         return ScriptedPeer.frame(request, new ControlledShutdownResponseData().setErrorCode((short) 7));
+    }
+
+    @Test
+    void shouldSetTheReceiveBufferBeforeConnecting() {
+        // Given
+        BrokerLink link = to(1);
+
+        // When
+        link.setReceiveBufferBytes(20_000);
+
+        // Then
+        int bytes = receiveBufferBytesOfNewSocket(link);
+        assertTrue(bytes == 20_000 || bytes == 40_000, "Linux doubles the size, but it is " + bytes);
+    }
+
+    @Test
+    void shouldLeaveTheReceiveBufferToTheSystemWithoutASize() {
+        // Given
+        NettyBrokerLink link = (NettyBrokerLink) to(1);
+
+        // When
+        link.setReceiveBufferBytes(-1);
+
+        // Then
+        assertNull(link.bootstrap().config().options().get(ChannelOption.SO_RCVBUF));
+    }
+
+    private static int receiveBufferBytesOfNewSocket(BrokerLink link) {
+        Bootstrap bootstrap = ((NettyBrokerLink) link).bootstrap().handler(new ChannelInboundHandlerAdapter());
+        Channel channel = bootstrap.register().syncUninterruptibly().channel();
+        try {
+            return channel.config().getOption(ChannelOption.SO_RCVBUF);
+        } finally {
+            channel.close().syncUninterruptibly();
+        }
     }
 
     @Test
