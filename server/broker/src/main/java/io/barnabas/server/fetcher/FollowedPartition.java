@@ -63,7 +63,7 @@ final class FollowedPartition implements Runnable {
     private long fetchOffset;
     private long logStartOffset;
     private int lastFetchedEpoch = -1;
-    private boolean caughtUp;
+    private volatile boolean caughtUp;
 
     /** Whether the leader has accepted the log's tail in this role. */
     private boolean matched;
@@ -92,7 +92,9 @@ final class FollowedPartition implements Runnable {
 
     boolean delayed;
 
-    FollowedPartition(OwnedPartition owned, Uuid topicId, int leaderEpoch, ReplicaFetcher fetcher) {
+    /** @param caughtUp whether it counts as caught up until the first response */
+    FollowedPartition(OwnedPartition owned, Uuid topicId, int leaderEpoch, ReplicaFetcher fetcher, boolean caughtUp) {
+        this.caughtUp = caughtUp;
         this.topicPartition = owned.partition().topicPartition();
         this.topicId = topicId;
         this.owned = owned;
@@ -140,7 +142,7 @@ final class FollowedPartition implements Runnable {
         return lastFetchedEpoch;
     }
 
-    /** Whether it had everything up to the leader's high watermark after the last response. */
+    /** Whether it had everything up to the leader's high watermark after the last response. Thread-safe. */
     boolean isCaughtUp() {
         return caughtUp;
     }

@@ -7,6 +7,7 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.metrics.NamedGauge;
 import io.barnabas.metadata.EndPoint;
+import io.barnabas.partition.Follower;
 import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.replica.OwnedPartition;
 import io.barnabas.server.replica.ReplicaFetchers;
@@ -241,9 +242,22 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
         if (fetcher == null) {
             return role;
         }
-        FollowedPartition fetched = new FollowedPartition(role.owned(), role.topicId(), role.leaderEpoch(), fetcher);
+        FollowedPartition fetched =
+                new FollowedPartition(role.owned(), role.topicId(), role.leaderEpoch(), fetcher, isInSync(role));
         fetched.begin();
         return new Role(role.owned(), role.topicId(), role.leaderId(), role.leaderEpoch(), fetched);
+    }
+
+    /**
+     * Whether producers may be waiting for this replica, so that it must not be throttled. A follower learns the ISR only with a new
+     * role, so a former fetcher in the same role knows better.
+     */
+    private boolean isInSync(Role role) {
+        if (role.fetched() != null) {
+            return role.fetched().isCaughtUp();
+        }
+        return role.owned().partition().state() instanceof Follower follower
+                && follower.isr().contains(config.brokerId());
     }
 
     /**

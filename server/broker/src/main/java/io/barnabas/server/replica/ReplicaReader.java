@@ -87,12 +87,12 @@ final class ReplicaReader {
                 && !isHeldBack(hosted.partition(), position);
     }
 
-    /** Whether a follower gets no records now because it would make the leader exceed its limit. */
+    /** Whether a follower gets no records now because it would make the leader exceed its limit. Producers wait for one that joins the ISR. */
     private boolean isHeldBack(Partition partition, FetchPartition position) {
         return position.replicaId() >= 0
                 && leaderQuota.isThrottled(partition.topicPartition())
                 && leaderQuota.isQuotaExceeded()
-                && !(partition.state() instanceof Leader leader && leader.isInSync(position.replicaId()));
+                && !(partition.state() instanceof Leader leader && leader.mayBeInSync(position.replicaId()));
     }
 
     /** Counts the request that is being answered, and the bytes that followers get from throttled partitions. */

@@ -49,6 +49,8 @@ final class FetcherFixture {
     final Map<TopicPartition, Owned> owned = new HashMap<>();
     final Metrics metrics = new Metrics();
     final LeaderFetchers fetchers;
+    /** The ISR of the next roles. */
+    List<Integer> isr = List.of(1, 2);
 
     FetcherFixture() {
         this(NEWEST, 1, FollowerThrottle.NONE);
@@ -103,7 +105,7 @@ final class FetcherFixture {
     Owned become(TopicPartition tp, int leaderId, int leaderEpoch, Uuid topicId) {
         Owned replica = owned.computeIfAbsent(tp, Owned::new);
         replica.partition.makeFollower(
-                new LeaderAndIsrState(0, leaderId, leaderEpoch, 0, List.of(1, 2), List.of(1, 2)), replica.log);
+                new LeaderAndIsrState(0, leaderId, leaderEpoch, 0, isr, List.of(1, 2)), replica.log);
         fetchers.follow(replica, topicId, leaderId, leaderEpoch);
         return replica;
     }

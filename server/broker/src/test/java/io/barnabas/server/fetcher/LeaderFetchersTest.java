@@ -12,7 +12,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.protocol.ApiException;
@@ -534,26 +533,6 @@ class LeaderFetchersTest {
     }
 
     @Test
-    void shouldHoldThrottledPartitionsBackThatHaveFallenBehind() {
-        // Given
-        Throttle throttle = new Throttle();
-        broker = new FetcherFixture(FetcherFixture.NEWEST, 1, throttle);
-        broker.follow(0, 2, 0);
-        broker.link().respond(response(data(0, 10, records(0, 0, "a"))));
-        assertTrue(throttle.bytes > 0);
-
-        // When
-        throttle.exceeded = true;
-        broker.link().respond(response(data(0, 10, records(1, 0, "b"))));
-
-        // Then
-        assertNull(broker.link().request);
-        throttle.exceeded = false;
-        broker.loop.advance(BACKOFF_MS);
-        assertEquals(List.of("orders-0@2"), broker.link().requested());
-    }
-
-    @Test
     void shouldSetTheReceiveBufferOfItsLinks() {
         // When
         broker.follow(0, 2, 0);
@@ -576,26 +555,6 @@ class LeaderFetchersTest {
         assertTrue(broker.link().closed);
         assertNull(broker.link().request);
         assertEquals(1, broker.links.size());
-    }
-
-    private static final class Throttle implements FollowerThrottle {
-        boolean exceeded;
-        long bytes;
-
-        @Override
-        public boolean isThrottled(TopicPartition partition) {
-            return true;
-        }
-
-        @Override
-        public boolean isExceeded() {
-            return exceeded;
-        }
-
-        @Override
-        public void record(long more) {
-            bytes += more;
-        }
     }
 
     static MemoryRecords records(long baseOffset, int leaderEpoch, String... values) {

@@ -69,6 +69,26 @@ class LeaderSideTest {
     }
 
     @Test
+    void shouldNotThrottleAFollowerWhileItJoinsTheIsr() {
+        // Given
+        live(0, 1);
+        lead(List.of(0), List.of(0, 1));
+        fetch(1, 66, 0);
+        assertEquals(1, broker.peers.proposals.size());
+        broker.leaderQuota.markThrottled("orders", Set.of(0));
+        broker.leaderQuota.updateQuota(1);
+        broker.leaderQuota.record(1_000);
+
+        // When
+        var produce = broker.produce(ACKS_ALL, 0);
+        broker.loop.run();
+
+        // Then
+        assertEquals(0, produce.completed, "the producer waits for this follower already");
+        assertEquals(1, fetch(1, 66, 0).completed);
+    }
+
+    @Test
     void shouldAnswerAcksAllWhenTheControllerConfirmsTheSmallerSet() {
         // Given
         lead(List.of(0, 1), List.of(0, 1));
