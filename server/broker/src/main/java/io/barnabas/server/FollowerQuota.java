@@ -12,8 +12,8 @@ record FollowerQuota(ReplicationQuotaManager quota) implements FollowerThrottle 
     }
 
     @Override
-    public boolean isExceeded() {
-        return quota.isQuotaExceeded();
+    public long availableBytes() {
+        return quota.availableBytes();
     }
 
     @Override

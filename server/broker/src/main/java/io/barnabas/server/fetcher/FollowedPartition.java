@@ -22,7 +22,7 @@ import io.barnabas.storage.log.epoch.EpochEndOffset;
  *        any state -- epoch fenced, disk failed, role changed --&gt; STOPPED, until there is a new role
  * </pre>
  */
-final class FollowedPartition implements Runnable {
+final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate {
     /** The next request that the partition needs. */
     enum Phase {
         /** Requests the leader's end offset of the log's latest leader epoch (OffsetForLeaderEpoch). */
@@ -84,13 +84,11 @@ final class FollowedPartition implements Runnable {
     /** Whether the next request must contain it. */
     boolean changed;
 
-    /** The number of consecutive failures. {@link ReplicaFetcher} owns this field and the backoff state. */
+    /** The number of consecutive failures. {@link ReplicaFetcher} owns this field. */
     int failures;
 
     /** The number of consecutive fetches that were answered with OFFSET_OUT_OF_RANGE. */
     int outOfRange;
-
-    boolean delayed;
 
     /** @param caughtUp whether it counts as caught up until the first response */
     FollowedPartition(OwnedPartition owned, Uuid topicId, int leaderEpoch, ReplicaFetcher fetcher, boolean caughtUp) {
@@ -102,7 +100,8 @@ final class FollowedPartition implements Runnable {
         this.fetcher = fetcher;
     }
 
-    TopicPartition topicPartition() {
+    @Override
+    public TopicPartition topicPartition() {
         return topicPartition;
     }
 
@@ -143,7 +142,8 @@ final class FollowedPartition implements Runnable {
     }
 
     /** Whether it had everything up to the leader's high watermark after the last response. Thread-safe. */
-    boolean isCaughtUp() {
+    @Override
+    public boolean isCaughtUp() {
         return caughtUp;
     }
 
@@ -162,7 +162,8 @@ final class FollowedPartition implements Runnable {
         released = true;
     }
 
-    boolean isReleased() {
+    @Override
+    public boolean isReleased() {
         return released;
     }
 

@@ -15,8 +15,8 @@ public interface FollowerThrottle {
         }
 
         @Override
-        public boolean isExceeded() {
-            return false;
+        public long availableBytes() {
+            return Long.MAX_VALUE;
         }
 
         @Override
@@ -26,8 +26,8 @@ public interface FollowerThrottle {
     /** Whether the throttle is for this partition. */
     boolean isThrottled(TopicPartition partition);
 
-    /** Whether throttled partitions have to wait now. */
-    boolean isExceeded();
+    /** The bytes that throttled partitions may fetch now. Negative while they have to wait. */
+    long availableBytes();
 
     /** Counts bytes fetched for a throttled partition. */
     void record(long bytes);

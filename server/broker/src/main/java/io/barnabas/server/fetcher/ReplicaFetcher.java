@@ -61,6 +61,7 @@ final class ReplicaFetcher {
     private final FetcherMeters meters;
     private final FetchSessionClient session;
     private final LeaderOffsetRequests offsetRequests;
+    private final ThrottledPartitions<FollowedPartition> throttled;
 
     /** All partitions of this fetcher, fetched or not; by topic id or name, then index. */
     private final Map<Object, Map<Integer, FollowedPartition>> byTopic = new LinkedHashMap<>();
@@ -98,6 +99,8 @@ final class ReplicaFetcher {
         this.log = log;
         this.session = new FetchSessionClient(config);
         this.offsetRequests = new LeaderOffsetRequests(config);
+        this.throttled =
+                new ThrottledPartitions<>(throttle, config.replication().fetchMaxBytes(), link.loop(), this::resume);
         link.setReceiveBufferBytes(config.replication().socketReceiveBufferBytes());
     }
 
@@ -231,7 +234,7 @@ final class ReplicaFetcher {
 
     private FetchRequestData nextFetch() {
         FetchRequestData request = session.next()
-                .setMaxWaitMs(config.replication().fetchWaitMaxMs())
+                .setMaxWaitMs(throttled.limitWaitMs(config.replication().fetchWaitMaxMs()))
                 .setMinBytes(config.replication().fetchMinBytes())
                 .setMaxBytes(config.replication().fetchResponseMaxBytes());
         if (FetcherVersions.hasReplicaState(session.version())) {
@@ -452,8 +455,9 @@ final class ReplicaFetcher {
     private void schedule(FollowedPartition partition) {
         switch (partition.phase()) {
             case FETCHING -> {
-                if (isHeldBack(partition)) {
-                    delay(partition);
+                if (throttled.mustWait(partition)) {
+                    session.remove(partition);
+                    throttled.add(partition);
                 } else if (partition.wanted) {
                     session.markChanged(partition);
                 } else {
@@ -465,8 +469,9 @@ final class ReplicaFetcher {
         }
     }
 
-    private boolean isHeldBack(FollowedPartition partition) {
-        return throttle.isExceeded() && !partition.isCaughtUp() && throttle.isThrottled(partition.topicPartition());
+    private void resume(List<FollowedPartition> partitions) {
+        partitions.forEach(session::add);
+        proceed();
     }
 
     private void onError(FollowedPartition partition, Errors error) {
@@ -494,9 +499,7 @@ final class ReplicaFetcher {
     private void delay(FollowedPartition partition, int failuresInARow) {
         session.remove(partition);
         offsetRequests.remove(partition);
-        partition.delayed = true;
         afterBackoff(failuresInARow, () -> {
-            partition.delayed = false;
             if (!partition.isReleased() && activity != Activity.CLOSED) {
                 schedule(partition);
                 proceed();

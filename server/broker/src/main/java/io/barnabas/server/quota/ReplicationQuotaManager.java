@@ -70,12 +70,18 @@ public final class ReplicationQuotaManager {
 
     /** Whether the recent replication rate exceeds the limit. */
     public boolean isQuotaExceeded() {
+        return availableBytes() < 0;
+    }
+
+    /** The bytes that can be copied now without exceeding the limit. Negative while it is exceeded. */
+    public long availableBytes() {
         long limit = bytesPerSecond;
         if (limit == UNLIMITED) {
-            return false;
+            return UNLIMITED;
         }
         synchronized (rate) {
-            return rate.rate(clockMs.getAsLong()) > limit;
+            long nowMs = clockMs.getAsLong();
+            return (long) Math.floor((double) limit * rate.elapsedMs(nowMs) / 1000 - rate.sum(nowMs));
         }
     }
 

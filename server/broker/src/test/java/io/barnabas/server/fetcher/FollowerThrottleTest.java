@@ -4,6 +4,7 @@ import static io.barnabas.server.fetcher.FetcherFixture.BACKOFF_MS;
 import static io.barnabas.server.fetcher.FetcherFixture.data;
 import static io.barnabas.server.fetcher.FetcherFixture.response;
 import static io.barnabas.server.fetcher.LeaderFetchersTest.records;
+import static io.barnabas.server.fetcher.ThrottledPartitions.CHECK_INTERVAL_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -26,12 +27,12 @@ class FollowerThrottleTest {
         assertTrue(throttle.bytes > 0);
 
         // When
-        throttle.exceeded = true;
+        throttle.availableBytes = -1;
         broker.link().respond(response(data(0, 10, records(1, 0, "b"))));
 
         // Then
         assertNull(broker.link().request);
-        throttle.exceeded = false;
+        throttle.availableBytes = 0;
         broker.loop.advance(BACKOFF_MS);
         assertEquals(List.of("orders-0@2"), broker.link().requested());
     }
@@ -39,7 +40,7 @@ class FollowerThrottleTest {
     @Test
     void shouldThrottleOnlyReplicasOutsideTheIsrInANewLeaderEpoch() {
         // Given
-        throttle.exceeded = true;
+        throttle.availableBytes = -1;
         broker.isr = List.of(2);
         broker.follow(0, 2, 0);
         broker.follow(1, 2, 0);
@@ -59,7 +60,7 @@ class FollowerThrottleTest {
         broker.isr = List.of(2);
         broker.follow(0, 2, 0);
         broker.link().respond(response(data(0, 1, records(0, 0, "a"))));
-        throttle.exceeded = true;
+        throttle.availableBytes = -1;
 
         // When
         broker.fetchers.resize(2);
@@ -69,18 +70,95 @@ class FollowerThrottleTest {
         assertNotNull(broker.link().request);
     }
 
+    @Test
+    void shouldResumeThrottledPartitionsInTurns() {
+        // Given
+        holdBack(3);
+        throttle.availableBytes = 0;
+        broker.loop.advance(CHECK_INTERVAL_MS);
+        assertEquals(List.of("orders-0@0"), broker.link().requested());
+
+        // When
+        throttle.availableBytes = -1;
+        broker.link().respond(response(data(0, 10, records(0, 0, "a"))));
+        throttle.availableBytes = 0;
+        broker.loop.advance(CHECK_INTERVAL_MS);
+
+        // Then
+        assertEquals(List.of("orders-1@0"), broker.link().requested());
+        assertEquals(List.of("orders-0"), broker.link().forgotten());
+    }
+
+    @Test
+    void shouldResumeAsManyPartitionsAsTheThrottleHasRoomFor() {
+        // Given
+        holdBack(3);
+
+        // When
+        throttle.availableBytes = 1_500_000;
+        broker.loop.advance(CHECK_INTERVAL_MS);
+
+        // Then
+        assertEquals(List.of("orders-0@0", "orders-1@0"), broker.link().requested());
+    }
+
+    @Test
+    void shouldResumeAllPartitionsThatAreNoLongerThrottled() {
+        // Given
+        holdBack(3);
+        broker.fetchers.unfollow(FetcherFixture.orders(1));
+
+        // When
+        throttle.throttled = false;
+        broker.loop.advance(CHECK_INTERVAL_MS);
+
+        // Then
+        assertEquals(List.of("orders-0@0", "orders-2@0"), broker.link().requested());
+    }
+
+    @Test
+    void shouldKeepFetchesShortOnlyWhileAPartitionWaitsForTheThrottle() {
+        // Given
+        holdBack(1);
+        broker.isr = List.of(1, 2);
+
+        // When
+        broker.follow(1, 2, 0);
+
+        // Then
+        assertEquals(CHECK_INTERVAL_MS, broker.link().fetch().maxWaitMs());
+        throttle.availableBytes = 0;
+        broker.loop.advance(CHECK_INTERVAL_MS);
+        broker.link().respond(response());
+        assertEquals(500, broker.link().fetch().maxWaitMs());
+    }
+
+    /** Follows partitions outside their ISR, while the throttle is exceeded for some time. */
+    private void holdBack(int partitions) {
+        throttle.availableBytes = -1;
+        broker.isr = List.of(2);
+        for (int i = 0; i < partitions; i++) {
+            broker.follow(i, 2, 0);
+        }
+        for (int i = 0; i < 10; i++) {
+            broker.loop.advance(CHECK_INTERVAL_MS);
+        }
+        assertNull(broker.link().request);
+    }
+
     private static final class Throttle implements FollowerThrottle {
-        boolean exceeded;
+        long availableBytes;
+        boolean throttled = true;
         long bytes;
 
         @Override
         public boolean isThrottled(TopicPartition partition) {
-            return true;
+            return throttled;
         }
 
         @Override
-        public boolean isExceeded() {
-            return exceeded;
+        public long availableBytes() {
+            return availableBytes;
         }
 
         @Override
