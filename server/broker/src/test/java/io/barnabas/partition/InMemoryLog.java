@@ -30,6 +30,7 @@ public final class InMemoryLog extends FakePartitionLog {
 
     private volatile List<Batch> batches = List.of();
     private final TreeMap<Integer, Long> epochs = new TreeMap<>();
+    private Runnable beforeNewEpoch = () -> {};
     private volatile long logStartOffset;
     private volatile long highWatermark;
     private volatile long emptySegmentAt;
@@ -121,6 +122,11 @@ public final class InMemoryLog extends FakePartitionLog {
 
     public void minInSyncReplicas(int replicas) {
         minInSyncReplicas = replicas;
+    }
+
+    /** Runs the action while a new leader records its epoch, which takes a write to a file in a real log. */
+    public void beforeNewEpoch(Runnable action) {
+        beforeNewEpoch = action;
     }
 
     public void deletable(boolean isDeletable) {
@@ -270,6 +276,7 @@ public final class InMemoryLog extends FakePartitionLog {
 
     @Override
     public void assignEpochStartOffset(int leaderEpoch, long startOffset) {
+        beforeNewEpoch.run();
         epochs.putIfAbsent(leaderEpoch, startOffset);
     }
 

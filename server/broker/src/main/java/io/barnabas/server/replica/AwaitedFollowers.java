@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * The followers that have not yet fetched a partition since this broker became its leader.
+ * The followers that have not yet fetched a partition in the leader epoch in which this broker leads it.
  *
  * <p>A follower sends one fetch at a time. If that fetch already waits here for records of other partitions, a new
  * partition gets its first fetch only after {@code replica.fetch.wait.max.ms}, and no record of it is acknowledged
@@ -41,8 +41,11 @@ final class AwaitedFollowers {
         this.clockNs = clockNs;
     }
 
-    /** Registers the followers that have not fetched this newly led partition, and wakes their waiting fetches. Any thread. */
-    void onLeader(Partition partition, Leader leader) {
+    /** If this broker leads the partition, registers the followers that have not fetched it yet, and wakes their fetches. Any thread. */
+    void onRole(Partition partition) {
+        if (!(partition.state() instanceof Leader leader)) {
+            return;
+        }
         for (Replica replica : leader.followers()) {
             if (replica.progress().logEndOffset() < 0) {
                 Follower follower = followers.computeIfAbsent(replica.brokerId(), id -> new Follower());
@@ -52,11 +55,12 @@ final class AwaitedFollowers {
         }
     }
 
-    /** Notes that the follower fetches this partition. Any thread. */
-    void onFetch(int brokerId, FetchPartition partition) {
+    /** Notes that the follower fetches this partition. In another leader epoch it is refused, and must come again. Any thread. */
+    void onFetch(int brokerId, Partition partition, FetchPartition position) {
         Follower follower = followers.get(brokerId);
-        if (follower != null) {
-            follower.partitions.remove(new TopicPartition(partition.topic(), partition.partition()));
+        int epoch = position.currentLeaderEpoch();
+        if (follower != null && (epoch < 0 || epoch == partition.state().leaderEpoch())) {
+            follower.partitions.remove(partition.topicPartition());
         }
     }
 

@@ -202,11 +202,9 @@ final class LeaderAndIsrApplier {
         if (isNew) {
             // Added last, so that other threads see the partition with its role.
             partitions.put(hosted);
+            awaitedFollowers.onRole(hosted.partition());
         }
         notifyFetchers(hosted, isNew);
-        if (hosted.partition().state() instanceof Leader leader) {
-            awaitedFollowers.onLeader(hosted.partition(), leader);
-        }
         StateChangeLogger.onRole(brokerId, hosted, before, state);
         return outcome;
     }
@@ -294,6 +292,10 @@ final class LeaderAndIsrApplier {
                 }
                 // Also if nothing has changed: the controller has confirmed the role.
                 partition.setFenced(false);
+                if (partitions.get(partition.topicPartition()) == hosted) {
+                    // Later, a fetch that was refused a moment ago could already count as one in the new epoch.
+                    awaitedFollowers.onRole(partition);
+                }
                 hosted.notifyRole();
             });
         } catch (ApiException e) {

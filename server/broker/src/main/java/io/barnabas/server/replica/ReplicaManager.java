@@ -514,7 +514,7 @@ public final class ReplicaManager {
             HostedPartition hosted = partitions.get(position.topic(), position.partition());
             if (hosted != null && hosted.mayBe(position.topicId())) {
                 if (isAwaited) {
-                    awaitedFollowers.onFetch(follower, position);
+                    awaitedFollowers.onFetch(follower, hosted.partition(), position);
                 }
                 isrManager.onFollowerFetch(hosted, position);
             }

@@ -3,7 +3,9 @@ package io.barnabas.server.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.common.Uuid;
+import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.protocol.Errors;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +46,53 @@ class AwaitedFollowersTest {
         assertEquals(0, after.completed);
         broker.loop.advance(1);
         assertEquals(1, after.completed);
+    }
+
+    @Test
+    void shouldStillAwaitAFollowerThatHasFetchedInTheOldLeaderEpoch() {
+        // Given
+        broker.lead(List.of(0, 1), 0, 1);
+        fetch(0, 1);
+        beginLeaderEpoch(1);
+
+        // When
+        assertEquals(List.of(Errors.FENCED_LEADER_EPOCH), fetchInLeaderEpoch(0).errors());
+
+        // Then
+        assertWaitIsShort();
+    }
+
+    @Test
+    void shouldStillAwaitAFollowerThatWasRefusedWhileTheLeaderEpochBegan() {
+        // Given
+        broker.lead(List.of(0, 1), 0, 1);
+        fetch(0, 1);
+        List<Errors> errors = new ArrayList<>();
+        broker.log(1).beforeNewEpoch(() -> errors.addAll(fetchInLeaderEpoch(1).errors()));
+
+        // When
+        beginLeaderEpoch(1);
+
+        // Then
+        assertEquals(List.of(Errors.UNKNOWN_LEADER_EPOCH), errors);
+        assertWaitIsShort();
+    }
+
+    private void beginLeaderEpoch(int epoch) {
+        broker.manager.becomeLeaderOrFollower(ReplicaFixture.leaderAndIsr(1, 0, epoch, List.of(0, 1), 1), (short) 7);
+        broker.loop.run();
+    }
+
+    private ReplicaFixture.Fetch fetchInLeaderEpoch(int epoch) {
+        FetchPartition position = ReplicaFixture.position(1, 0, 1_000_000);
+        position.update(new FetchRequestData.FetchPartition().setCurrentLeaderEpoch(epoch));
+        return broker.fetch(ReplicaFixture.follower(1), List.of(position));
+    }
+
+    private void assertWaitIsShort() {
+        var withoutThePartition = fetch(0);
+        broker.loop.advance(AwaitedFollowers.SHORT_WAIT_MS);
+        assertEquals(1, withoutThePartition.completed);
     }
 
     @Test
