@@ -198,7 +198,7 @@ final class BrokerChanges {
         Set<TopicPartition> moving = movingAmong(concerned);
         return repair(concerned)
                 .and(new Decision(
-                        topicDeletion.onBrokerStartup(brokers),
+                        topicDeletion.retry(brokers),
                         // The other brokers must learn that these replicas are not offline any more.
                         List.of(new Notice.LiveBrokersChanged(), new Notice.MetadataChanged(concerned)),
                         moving.isEmpty() ? List.of() : List.of(new ReassignmentsProgressed(moving))));
@@ -254,13 +254,14 @@ final class BrokerChanges {
 
     /**
      * Sends LeaderAndIsr to the brokers with a failed log directory. The broker reports its lost replicas in its response to LeaderAndIsr.
+     * The event also says that a stalled directory has resumed, so the broker's deletions are retried.
      */
     Decision onLogDirEvents(Set<String> notifications, Set<Integer> brokers) {
-        return new Decision(
-                List.of(new ControllerRecord.NotificationsHandled(
-                        ControllerRecord.NotificationsHandled.Kind.LOG_DIR_EVENT, notifications)),
-                List.of(new Notice.ReplicasQueried(brokers)),
-                List.of());
+        List<ControllerRecord> records = new ArrayList<>(topicDeletion.retry(brokers));
+        List<ControllerEvent> followUps = records.isEmpty() ? List.of() : List.of(new ResumeTopicDeletions());
+        records.add(new ControllerRecord.NotificationsHandled(
+                ControllerRecord.NotificationsHandled.Kind.LOG_DIR_EVENT, notifications));
+        return new Decision(records, List.of(new Notice.ReplicasQueried(brokers)), followUps);
     }
 
     Decision onLeaderAndIsrResponse(int broker, Set<TopicPartition> online, Set<TopicPartition> offline) {

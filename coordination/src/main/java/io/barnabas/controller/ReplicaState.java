@@ -5,7 +5,7 @@ package io.barnabas.controller;
  *
  * <pre>
  *   (none) -- StopReplica sent --> DELETION_STARTED -- broker says done --> DELETION_SUCCESSFUL
- *   DELETION_STARTED -- broker fails, or says it cannot --> DELETION_INELIGIBLE -- broker is back --> (none)
+ *   DELETION_STARTED -- broker fails, or says it cannot --> DELETION_INELIGIBLE -- broker or disk is back --> (none)
  * </pre>
  */
 public enum ReplicaState {

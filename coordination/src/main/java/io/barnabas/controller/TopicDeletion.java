@@ -85,7 +85,9 @@ final class TopicDeletion {
         List<ControllerRecord> records = new ArrayList<>();
         new TreeMap<>(outcome).forEach((partition, error) -> {
             PartitionAndReplica replica = new PartitionAndReplica(partition, brokerId);
-            if (has(replica, ReplicaState.DELETION_STARTED)) {
+            // The error of an earlier attempt may arrive after the retry has begun.
+            if (has(replica, ReplicaState.DELETION_STARTED)
+                    || (error == Errors.NONE && has(replica, ReplicaState.DELETION_INELIGIBLE))) {
                 ReplicaState state =
                         error == Errors.NONE ? ReplicaState.DELETION_SUCCESSFUL : ReplicaState.DELETION_INELIGIBLE;
                 records.add(new ReplicaDeletionChanged(replica, state));
@@ -107,8 +109,8 @@ final class TopicDeletion {
         return records;
     }
 
-    /** Retries the failed deletions on these brokers, which have restarted. */
-    List<ControllerRecord> onBrokerStartup(Collection<Integer> brokers) {
+    /** Retries the unfinished deletions on these brokers, which have restarted or have a log directory again. */
+    List<ControllerRecord> retry(Collection<Integer> brokers) {
         List<ControllerRecord> records = new ArrayList<>();
         context.deletions().forEach((replica, state) -> {
             if (brokers.contains(replica.replica()) && state != ReplicaState.DELETION_SUCCESSFUL) {

@@ -5,6 +5,7 @@ import static io.barnabas.controller.Transcript.brokers;
 import static io.barnabas.controller.Transcript.state;
 import static io.barnabas.controller.Transcript.topic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
@@ -27,6 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests requested and scheduled elections, failed directories, and notifications of brokers. */
 class ControllerElectionsTest {
@@ -249,6 +252,28 @@ class ControllerElectionsTest {
         String done = transcript.on(new StopReplicaResponseReceived(1, Map.of(T0, Errors.NONE, T1, Errors.NONE)));
 
         // Then
+        assertEquals("remove topic t\n", done);
+    }
+
+    /** The event of the resumed directory may overtake the error of the stalled one. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRetryADeletionWhenALogDirectoryResumes(boolean isErrorLate) {
+        // Given
+        Transcript transcript = withT();
+        transcript.on(new TopicDeletion(Set.of("t")));
+        transcript.on(new StopReplicaResponseReceived(2, Map.of(T0, Errors.NONE, T1, Errors.NONE)));
+        var error = new StopReplicaResponseReceived(1, Map.of(T0, Errors.KAFKA_STORAGE_ERROR, T1, Errors.NONE));
+        var resumed = new LogDirEventNotification(Set.of("event"), Set.of(1));
+
+        // When
+        String retry = isErrorLate
+                ? transcript.on(resumed) + transcript.on(error)
+                : transcript.on(error) + transcript.on(resumed);
+        String done = transcript.on(new StopReplicaResponseReceived(1, Map.of(T0, Errors.NONE)));
+
+        // Then
+        assertTrue(retry.contains("StopReplica"), retry);
         assertEquals("remove topic t\n", done);
     }
 
