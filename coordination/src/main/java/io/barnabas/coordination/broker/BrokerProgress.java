@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -111,6 +112,11 @@ final class BrokerProgress {
     private static Write put(String path, Optional<Node> present, byte[] data) {
         return present.map(node -> Write.setData(path, data, node.stat().version()))
                 .orElseGet(() -> Write.create(path, data));
+    }
+
+    /** The thread that may wait for the disk of the memory. */
+    Executor disk() {
+        return disk;
     }
 
     boolean isRestored() {

@@ -3,6 +3,7 @@ package io.barnabas.coordination.broker;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.concurrent.Futures;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.CoordinationException;
@@ -116,9 +117,13 @@ final class BrokerRegistry {
         return attempt(registration.withTimestampMs(environment.time().milliseconds()), List.of(), 1)
                 .thenApply(epoch -> {
                     brokerEpoch = epoch;
+                    boolean isFirst = lastOwnEpoch == BrokerRegistration.NO_EPOCH;
                     lastOwnEpoch = epoch;
                     watch(registration.id(), epoch);
-                    environment.memory().remember(epoch);
+                    // The disk of a running broker may hang, and must not hold up the thread of the store.
+                    Loop.tryExecute(
+                            isFirst ? Runnable::run : progress.disk(),
+                            () -> environment.memory().remember(epoch));
                     LOG.info(
                             "Registered broker {} at path {} with addresses: {}, czxid (broker epoch): {}",
                             registration.id(),
@@ -201,11 +206,11 @@ final class BrokerRegistry {
         }
         BrokerRegistration theirs =
                 BrokerIdZNode.decode(ours.id(), node.data(), node.stat().czxid());
-        var remembered = environment.memory().lastBrokerEpoch();
         boolean ownOfOldSession = lastOwnEpoch == theirs.epoch();
         if (ownOfOldSession) {
             return takeOver(ours, node, theirs.epoch(), "has lost its session", attempt);
         }
+        var remembered = environment.memory().lastBrokerEpoch();
         boolean ofPredecessor = remembered.isPresent() && remembered.getAsLong() == theirs.epoch();
         return anyResponds(ours, theirs).thenCompose(answering -> {
             if (answering.isPresent()) {
