@@ -45,6 +45,7 @@ public final class LogSettings {
                 config.get(TransactionConfigs.PRODUCER_ID_EXPIRATION_CHECK_INTERVAL_MS),
                 new LogDirLimits(
                         config.get(BarnabasConfigs.LOG_DIR_UNFLUSHED_BYTES),
-                        config.get(BarnabasConfigs.LOG_DIR_RESERVED_BYTES)));
+                        config.get(BarnabasConfigs.LOG_DIR_RESERVED_BYTES),
+                        config.get(BarnabasConfigs.LOG_DIR_TIMEOUT_MS)));
     }
 }

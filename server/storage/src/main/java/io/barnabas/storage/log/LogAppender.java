@@ -266,6 +266,7 @@ final class LogAppender {
             }
         }
         log.offsets.updateFirstUnstableOffset();
+        log.logDir().watch().onProgress();
         log.logDir().threads().onWrite(size, beginNs, local.context().time().nanoseconds());
         if (lastOffset + 1 - local.recoveryPoint() >= local.config().flushMessages()) {
             flush.flush(log.logEndOffset());

@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.compression.BufferSupplier;
@@ -8,6 +9,7 @@ import io.barnabas.storage.space.DiskSpace;
 import io.barnabas.storage.space.FileDescriptors;
 import io.barnabas.storage.space.NoSpace;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -16,6 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -48,7 +52,8 @@ public final class LogDir implements AutoCloseable {
     private final BufferSupplier decompressionBuffers = new BufferSupplier(16);
 
     private final StrayDirs strays = new StrayDirs();
-    private final AtomicBoolean hasUnflushedDeletions = new AtomicBoolean();
+    private final DiskWatch watch = new DiskWatch();
+    private final Set<TopicPartition> unflushedDeletions = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean offline = new AtomicBoolean();
 
     /** The calls of {@link #isGapReportDue} since a log got a gap; -1 while no log has one. */
@@ -56,7 +61,7 @@ public final class LogDir implements AutoCloseable {
 
     private volatile Consumer<LogDir> onFailure = dir -> {};
     private volatile KeyFiles keys;
-    private FileChannel lockChannel;
+    private volatile FileChannel lockChannel;
 
     /**
      * Creates the object without accessing the disk.
@@ -85,6 +90,29 @@ public final class LogDir implements AutoCloseable {
 
     DiskThreads threads() {
         return threads;
+    }
+
+    /** Tracks whether its disk responds. */
+    public DiskWatch watch() {
+        return watch;
+    }
+
+    /** Whether a write may wait for the disk, so that it must not run on an event loop. */
+    boolean isSlow() {
+        return threads.isSlow() || watch.mayBlock();
+    }
+
+    /** Writes a byte to {@code .lock} and waits until the device has it. An error is a response too. */
+    public void probe() {
+        FileChannel channel = lockChannel;
+        try {
+            if (channel != null) {
+                channel.write(ByteBuffer.wrap(new byte[] {'\n'}), 0);
+                channel.force(false);
+            }
+        } catch (IOException e) {
+            LOG.debug("The probe of log directory {} failed", path, e);
+        }
     }
 
     /** Stops the threads that write to its logs. */
@@ -171,19 +199,29 @@ public final class LogDir implements AutoCloseable {
     }
 
     /** Records that the directory of a log was renamed for its deletion. */
-    public void onDeletion() {
-        hasUnflushedDeletions.set(true);
+    public void onDeletion(TopicPartition tp) {
+        unflushedDeletions.add(tp);
     }
 
-    /** Makes the renames of deleted logs durable with one fsync, so that a power failure brings none of them back. */
+    /** Whether the deletion of this partition's log is not durable, because the disk is stalled. */
+    public boolean delaysDeletion(TopicPartition tp) {
+        return watch.state().isStalled() && unflushedDeletions.contains(tp);
+    }
+
+    /** Makes the renames of deleted logs durable with one fsync, so that a power failure brings none of them back. Skips a stalled disk. */
     public void flushDeletions() {
-        if (!isOffline() && hasUnflushedDeletions.getAndSet(false)) {
-            try {
-                PlatformFiles.flushDirectory(path);
-            } catch (IOException e) {
-                onDeletion();
-                LOG.error("Deleted logs may come back after a power failure", failed("Error while flushing", e));
-            }
+        if (isOffline() || unflushedDeletions.isEmpty() || watch.state().isStalled()) {
+            return;
+        }
+        Set<TopicPartition> renamed = Set.copyOf(unflushedDeletions);
+        watch.begin();
+        try {
+            PlatformFiles.flushDirectory(path);
+            unflushedDeletions.removeAll(renamed);
+        } catch (IOException e) {
+            LOG.error("Deleted logs may come back after a power failure", failed("Error while flushing", e));
+        } finally {
+            watch.end();
         }
     }
 

@@ -7,14 +7,13 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import java.io.IOException;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The state that the parts of a {@link UnifiedLog} share: segments, leader epochs, producers and offsets. Changes need
  * the lock.
  */
 final class LogState {
-    final ReentrantLock lock = new ReentrantLock();
+    final LogLock lock;
     final LocalLog local;
     final LeaderEpochFileCache epochs;
     final ProducerState producers;
@@ -26,6 +25,7 @@ final class LogState {
     private volatile int layout;
 
     LogState(LocalLog local, LeaderEpochFileCache epochs, ProducerState producers, long logStartOffset) {
+        this.lock = new LogLock(local.context().logDir().watch());
         this.local = local;
         this.epochs = epochs;
         this.producers = producers;

@@ -96,7 +96,7 @@ public final class UnifiedLog implements PartitionLog {
 
     @Override
     public boolean appendsMayBlock() {
-        return logDir().threads().isSlow() || config().flushMessages() != Long.MAX_VALUE;
+        return logDir().isSlow() || config().flushMessages() != Long.MAX_VALUE;
     }
 
     @Override

@@ -51,6 +51,11 @@ final class FutureLogs {
         return logs.values();
     }
 
+    /** The partition's future log; null if it has none. */
+    UnifiedLog get(TopicPartition tp) {
+        return logs.get(tp);
+    }
+
     boolean has(TopicPartition tp) {
         return logs.containsKey(tp);
     }
@@ -93,7 +98,7 @@ final class FutureLogs {
 
     private void deleteLeftOvers(TopicPartition tp) throws IOException {
         for (LogDir dir : dirs) {
-            if (dir.isOffline()) {
+            if (dir.isOffline() || dir.watch().state().isStalled()) {
                 continue;
             }
             List<Path> found = new ArrayList<>();

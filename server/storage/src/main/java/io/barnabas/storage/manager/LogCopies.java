@@ -26,19 +26,19 @@ public final class LogCopies {
 
     private final LogDirs dirs;
     private final FutureLogs futureLogs;
-    private final Object creationLock;
+    private final PartitionLocks locks;
     private final LogLoading loading;
     private final SetAsideLogs strays;
 
     /**
      * Creates the port over the parts of the log manager.
      *
-     * @param creationLock the monitor under which logs are created and deleted
+     * @param locks under which logs are created and deleted
      */
-    LogCopies(LogDirs dirs, FutureLogs futureLogs, Object creationLock, LogLoading loading, SetAsideLogs strays) {
+    LogCopies(LogDirs dirs, FutureLogs futureLogs, PartitionLocks locks, LogLoading loading, SetAsideLogs strays) {
         this.dirs = dirs;
         this.futureLogs = futureLogs;
-        this.creationLock = creationLock;
+        this.locks = locks;
         this.loading = loading;
         this.strays = strays;
     }
@@ -91,13 +91,15 @@ public final class LogCopies {
 
     void deleteLeftovers(Predicate<Path> which) throws IOException {
         List<Path> found = new ArrayList<>();
-        synchronized (creationLock) {
-            for (LogDir dir : dirs.online()) {
-                Stream.concat(marked(dir, LogFileNames.DELETE_DIR), marked(dir, LogFileNames.FUTURE_DIR))
-                        .forEach(found::add);
-            }
-            futureLogs.all().forEach(log -> found.remove(log.directory()));
+        // A log that is being deleted gets its new name first.
+        locks.awaitRunning();
+        for (LogDir dir : dirs.online()) {
+            Stream.concat(marked(dir, LogFileNames.DELETE_DIR), marked(dir, LogFileNames.FUTURE_DIR))
+                    .forEach(found::add);
         }
+        // A future log that is being created has its directory before it is known.
+        locks.awaitRunning();
+        futureLogs.all().forEach(log -> found.remove(log.directory()));
         for (Path directory : found) {
             if (which.test(directory)) {
                 LOG.info("Deleting {} now", directory);

@@ -11,7 +11,6 @@ import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -24,12 +23,12 @@ import org.slf4j.LoggerFactory;
 final class LogDeleter {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
-    private final ScheduledExecutorService scheduler;
+    private final LogDirWork work;
     private final Supplier<Uuid> ids;
 
-    LogDeleter(ScheduledExecutorService scheduler, Supplier<Uuid> ids) {
+    LogDeleter(LogDirWork work, Supplier<Uuid> ids) {
         this.ids = ids;
-        this.scheduler = scheduler;
+        this.work = work;
     }
 
     /** Renames the log's directory and schedules its deletion. */
@@ -41,12 +40,13 @@ final class LogDeleter {
             log.closeHandlers();
             return;
         }
-        log.logDir().onDeletion();
+        log.logDir().onDeletion(log.topicPartition());
         LOG.info(
                 "Log for partition {} is renamed to {} and is scheduled for deletion",
                 log.topicPartition(),
                 log.directory());
-        scheduler.schedule(() -> delete(log), log.config().fileDeleteDelayMs(), TimeUnit.MILLISECONDS);
+        work.scheduler(log.logDir())
+                .schedule(() -> delete(log), log.config().fileDeleteDelayMs(), TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -85,24 +85,25 @@ final class LogDeleter {
             }
             return;
         }
-        dir.onDeletion();
+        dir.onDeletion(tp);
         LOG.info("Log for partition {} is renamed to {} and is scheduled for deletion", tp, to);
-        scheduleDirectory(to, config);
+        scheduleDirectory(dir, to, config);
     }
 
     /** Schedules the deletion of a directory that an earlier run has renamed. */
-    void scheduleDirectory(Path directory, LogConfig config) {
-        scheduler.schedule(
-                () -> {
-                    try {
-                        PlatformFiles.deleteTree(directory);
-                        LOG.info("Deleted log directory {}.", directory);
-                    } catch (IOException e) {
-                        LOG.error("Could not delete {}", directory, e);
-                    }
-                },
-                config.fileDeleteDelayMs(),
-                TimeUnit.MILLISECONDS);
+    void scheduleDirectory(LogDir dir, Path directory, LogConfig config) {
+        work.scheduler(dir)
+                .schedule(
+                        () -> {
+                            try {
+                                PlatformFiles.deleteTree(directory);
+                                LOG.info("Deleted log directory {}.", directory);
+                            } catch (IOException e) {
+                                LOG.error("Could not delete {}", directory, e);
+                            }
+                        },
+                        config.fileDeleteDelayMs(),
+                        TimeUnit.MILLISECONDS);
     }
 
     String unique() {

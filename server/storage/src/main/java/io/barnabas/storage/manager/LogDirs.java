@@ -4,6 +4,9 @@ import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.KeyFiles;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.LogRepair;
@@ -15,13 +18,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,8 +66,11 @@ final class LogDirs {
         return keys;
     }
 
-    /** Publishes which directories are offline. */
+    /** Publishes which directories are offline or hang. */
     void register(Metrics metrics) {
+        metrics.gauge(MetricName.of("kafka.log", "LogManager", "HangingLogDirectoryCount"), () -> (int) all().stream()
+                .filter(dir -> dir.watch().state() == DiskState.HANGING)
+                .count());
         metrics.gauge(MetricName.of("kafka.log", "LogManager", "OfflineLogDirectoryCount"), () ->
                 (int) all().stream().filter(LogDir::isOffline).count());
         for (LogDir dir : all()) {
@@ -81,14 +87,12 @@ final class LogDirs {
         void write(LogCheckpoints checkpoints, Supplier<Collection<UnifiedLog>> logs) throws IOException;
     }
 
-    /** Writes one checkpoint file in each directory that is online. */
-    void checkpoint(String what, CheckpointWriter writer, Function<LogDir, Collection<UnifiedLog>> logsIn) {
-        for (LogDir dir : online()) {
-            try {
-                writer.write(checkpoints(dir), () -> logsIn.apply(dir));
-            } catch (IOException e) {
-                dir.failed("Disk error while writing " + what, e);
-            }
+    /** Writes one checkpoint file of a directory. */
+    void checkpoint(LogDir dir, String what, CheckpointWriter writer, Supplier<Collection<UnifiedLog>> logs) {
+        try {
+            writer.write(checkpoints(dir), logs);
+        } catch (IOException e) {
+            dir.failed("Disk error while writing " + what, e);
         }
     }
 
@@ -127,7 +131,7 @@ final class LogDirs {
                 }
             }
         } catch (IOException e) {
-            unlock();
+            all().forEach(LogDirs::unlock);
             throw e;
         }
         locked = true;
@@ -192,23 +196,18 @@ final class LogDirs {
         dirs.values().forEach(checkpoints -> checkpoints.settle(tp));
     }
 
-    void unlock() {
-        for (LogDir dir : dirs.keySet()) {
-            try {
-                dir.close();
-            } catch (IOException e) {
-                LOG.warn("Error while releasing the lock of {}", dir, e);
-            }
+    static void unlock(LogDir dir) {
+        try {
+            dir.close();
+        } catch (IOException e) {
+            LOG.warn("Error while releasing the lock of {}", dir, e);
         }
-        locked = false;
     }
 
-    /** Checks the free space of all volumes, and which stray directories still take some. */
-    void checkFreeSpace() {
-        for (LogDir dir : online()) {
-            dir.space().look();
-            dir.strays().forgetRemoved();
-        }
+    /** Checks the free space of a volume, and which stray directories still take some. */
+    static void checkFreeSpace(LogDir dir) {
+        dir.space().look();
+        dir.strays().forgetRemoved();
     }
 
     /** Requests the roles from the controller while some of these logs await one. Call it once a second. */
@@ -230,18 +229,24 @@ final class LogDirs {
         }
     }
 
-    /** Returns the online directory with the fewest logs, preferring those with free space. Empty if none is online. */
-    Optional<LogDir> emptiest() {
-        LogDir best = null;
-        long fewest = Long.MAX_VALUE;
-        boolean anyRoom = online().stream().anyMatch(dir -> !dir.space().isFull());
-        for (LogDir dir : dirs.keySet()) {
-            int count = logCounts.getOrDefault(dir, 0);
-            if (!dir.isOffline() && count < fewest && (!anyRoom || !dir.space().isFull())) {
-                best = dir;
-                fewest = count;
-            }
+    /**
+     * Chooses the directory for a new log. Without a usable preference, that is the online one with the fewest logs. Those that respond
+     * come first, and among them those with free space.
+     *
+     * @param preferred null for none
+     * @throws ApiException KAFKA_STORAGE_ERROR if none is online
+     */
+    LogDir forNewLog(LogDir preferred) {
+        if (preferred != null
+                && !preferred.isOffline()
+                && !preferred.watch().state().isStalled()) {
+            return preferred;
         }
-        return Optional.ofNullable(best);
+        return online().stream()
+                .min(Comparator.comparing((LogDir dir) -> dir.watch().state())
+                        .thenComparing(dir -> dir.space().isFull())
+                        .thenComparing(dir -> logCounts.getOrDefault(dir, 0)))
+                .orElseThrow(() ->
+                        new ApiException(Errors.KAFKA_STORAGE_ERROR, "No log directory of " + all() + " is online"));
     }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.storage.manager;
 
 import io.barnabas.common.Failures;
+import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.UnifiedLog;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * the most of them are flushed until half the limit is left. The operating system has usually written these bytes
  * already, so the flush mainly moves the recovery points.
  *
- * <p>A flush waits for the disk, so it runs on its own thread, which exists only while there is work.
+ * <p>Each directory has a flusher. A flush waits for the disk, so it runs on its own thread, which exists only while there is work.
  */
 final class LogFlusher {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
@@ -33,25 +34,24 @@ final class LogFlusher {
      *
      * @param maxUnflushedBytes of one log directory
      */
-    LogFlusher(long maxUnflushedBytes, LogEnvironment.Pools pools) {
-        this.thread = pools.create("log-flusher", 1);
+    LogFlusher(LogDir dir, long maxUnflushedBytes, LogEnvironment.Pools pools) {
+        this.thread = pools.create("log-flusher-" + dir, 1);
         this.maxUnflushedBytes = maxUnflushedBytes;
     }
 
     /**
      * Flushes logs on its own thread if necessary. Does nothing while the previous flush is running.
      *
-     * @param directories the logs of each
      * @param then run when it is done
      */
-    synchronized void start(List<Collection<UnifiedLog>> directories, Runnable then) {
-        if (stopped || busy || directories.stream().allMatch(logs -> unflushed(logs) <= maxUnflushedBytes)) {
+    synchronized void start(Collection<UnifiedLog> logs, Runnable then) {
+        if (stopped || busy || unflushed(logs) <= maxUnflushedBytes) {
             return;
         }
         busy = true;
         thread.execute(() -> {
             try {
-                directories.forEach(this::flush);
+                flush(logs);
                 if (!stopped) {
                     then.run();
                 }
@@ -61,8 +61,7 @@ final class LogFlusher {
         });
     }
 
-    /** Flushes logs of one directory on this thread if they have too many unflushed bytes. */
-    void flush(Collection<UnifiedLog> logs) {
+    private void flush(Collection<UnifiedLog> logs) {
         long left = unflushed(logs);
         if (left <= maxUnflushedBytes) {
             return;

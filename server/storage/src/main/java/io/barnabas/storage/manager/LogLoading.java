@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -99,7 +100,7 @@ public final class LogLoading {
 
     private final Set<LogDir> incomplete = ConcurrentHashMap.newKeySet();
     private final AtomicInteger loaded = new AtomicInteger();
-    private final List<ExecutorService> threads = new ArrayList<>();
+    private final Map<ExecutorService, LogDir> threads = new LinkedHashMap<>();
     private final CountDownLatch done = new CountDownLatch(1);
     private final AtomicInteger running = new AtomicInteger();
     private volatile List<LogDirLoader> directories = List.of();
@@ -159,7 +160,7 @@ public final class LogLoading {
             int wanted = Math.min(threadsPerDirectory, directory.partitions().size());
             for (int i = 0; i < wanted; i++) {
                 ExecutorService thread = pools.create("log-recovery-" + directory.dir() + "-" + i, 1);
-                threads.add(thread);
+                threads.put(thread, directory.dir());
                 starts.add(() -> thread.execute(() -> work(directory)));
             }
         }
@@ -173,6 +174,12 @@ public final class LogLoading {
     /** Whether the partition's log is there but not loaded yet. */
     boolean isLoading(TopicPartition tp) {
         return jobs.containsKey(tp);
+    }
+
+    /** The directory of a log that is not loaded yet; null if there is none. */
+    LogDir dirOf(TopicPartition tp) {
+        LoadJob job = jobs.get(tp);
+        return job == null ? null : job.directory().dir();
     }
 
     /** Gives a requested log priority over the others that wait. */
@@ -242,13 +249,19 @@ public final class LogLoading {
         done.await();
     }
 
-    /** Cancels all remaining logs and returns when no thread works on them. */
-    void stop() {
+    /** Cancels the remaining logs of a directory, and returns when no thread works on them. No other directory starts a further log. */
+    void stop(LogDir dir) {
         stopped = true;
-        waiting.values().forEach(Waiting::clear);
-        jobs.values().forEach(LoadJob::cancel);
-        threads.forEach(LogEnvironment::finish);
-        postponed.values().forEach(later -> later.job().cancel());
+        jobs.values().stream().filter(job -> job.directory().dir() == dir).forEach(LoadJob::cancel);
+        threads.forEach((thread, of) -> {
+            if (of == dir) {
+                LogEnvironment.finish(thread);
+            }
+        });
+        postponed.values().stream()
+                .map(Postponed::job)
+                .filter(job -> job.directory().dir() == dir)
+                .forEach(LoadJob::cancel);
     }
 
     private void work(LogDirLoader directory) {

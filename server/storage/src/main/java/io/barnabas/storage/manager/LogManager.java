@@ -15,14 +15,13 @@ import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.LogLoader;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.segment.LogFileNames;
-import io.barnabas.storage.space.FileDescriptors;
-import io.barnabas.storage.space.NoSpace;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +29,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,17 +37,14 @@ import org.slf4j.LoggerFactory;
  * All logs of a broker. It loads them at startup, creates and deletes them, flushes, checkpoints and cleans them up in
  * the background, and closes them at shutdown.
  *
- * <p>{@link #getLog} is safe from any thread and takes no lock. Only one log at a time is created or deleted.
+ * <p>{@link #getLog} is safe from any thread and takes no lock. The logs of a partition are created and deleted one at a time.
+ * That holds up no other partition, because a disk may hang.
  */
 public final class LogManager implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
-    /** The disk space of a new log: a directory, and a block for each of its files. */
-    private static final int NEW_LOG_BYTES = 32 * 1024;
-
     private final LogManagerSettings settings;
     private volatile int producerIdExpirationMs;
-    private final ScheduledExecutorService scheduler;
     private final Time time;
     private final LogEnvironment environment;
     private final LogDirs dirs;
@@ -59,7 +56,11 @@ public final class LogManager implements AutoCloseable {
     private final LogDeleter deleter;
     private final FutureLogs futureLogs;
     private final LogTasks tasks;
-    private final LogFlusher flusher;
+    private final Map<LogDir, LogFlusher> flushers = new HashMap<>();
+    private final PartitionLocks locks = new PartitionLocks();
+    private final LogDirWork work;
+    private final LogDirWatcher watcher;
+    private final LogCreator creator;
     private final LogConfigs configs;
     private final LogLoading loading;
     private final SetAsideLogs strays;
@@ -70,8 +71,7 @@ public final class LogManager implements AutoCloseable {
     private volatile Consumer<TopicPartition> settledListener = tp -> {};
 
     private volatile Runnable freeSpaceListener = () -> {};
-    private volatile boolean refusedLogs;
-    private volatile boolean logsWaitForDescriptors;
+    private boolean isShutDown;
     private volatile LogCleaning cleaning = LogCleaning.NONE;
 
     /**
@@ -95,21 +95,33 @@ public final class LogManager implements AutoCloseable {
         this.environment = environment;
         this.settings = settings;
         this.producerIdExpirationMs = settings.producerIdExpirationMs();
-        this.scheduler = scheduler;
         this.time = time;
-        this.deleter = new LogDeleter(scheduler, environment.ids());
         this.dirs = new LogDirs(settings, time, this::handleLogDirFailure);
+        this.work = new LogDirWork(dirs, scheduler);
+        this.deleter = new LogDeleter(work, environment.ids());
         this.futureLogs = new FutureLogs(dirs.all(), dirs.keys(), this::openNew);
+        this.creator = new LogCreator(dirs, futureLogs, environment.descriptors(), this::openNew, this::requestRoles);
+        this.watcher = new LogDirWatcher(dirs, settings.limits().timeoutMs(), environment.pools(), this::dirsOf);
         this.configs = new LogConfigs(defaultConfig, List.of(logs.values(), futureLogs.all()));
         this.loading = new LogLoading(new LoadingListener(), this::requestRoles, time);
         this.strays = new SetAsideLogs(dirs, this::context, configs, loading);
-        this.copies = new LogCopies(dirs, futureLogs, this, loading, strays);
+        this.copies = new LogCopies(dirs, futureLogs, locks, loading, strays);
         this.keys = new LogKeys(dirs.keys(), configs, loading, strays, copies, this::requestRoles);
-        this.tasks = new LogTasks(settings, scheduler, logs.values());
-        // Retention may free disk space, so it does not wait for its interval when a disk is full.
-        dirs.all().forEach(dir -> dir.space()
-                .setListeners(() -> scheduler.execute(this::cleanupLogs), this::onFreeSpace));
-        this.flusher = new LogFlusher(settings.limits().unflushedBytes(), environment.pools());
+        this.tasks = new LogTasks(settings, scheduler, work, this::logsIn);
+        for (LogDir dir : dirs.all()) {
+            // Retention may free disk space, so it does not wait for its interval when a disk is full.
+            dir.space().setListeners(() -> scheduler.execute(this::cleanupLogs), creator::onFreeSpace);
+            flushers.put(dir, new LogFlusher(dir, settings.limits().unflushedBytes(), environment.pools()));
+        }
+    }
+
+    /**
+     * Gives each log directory a thread for its background work, so that the scheduler never waits for a disk. Call before the logs load.
+     *
+     * @param byName creates a scheduler with one thread, which {@link #shutdown} stops
+     */
+    public void useThreads(Function<String, ScheduledExecutorService> byName) {
+        work.useThreads(byName);
     }
 
     /** Sets the listener for log directories that go offline. Their logs are no longer available. */
@@ -126,6 +138,10 @@ public final class LogManager implements AutoCloseable {
     /** Sets the log cleaner. It compacts logs and applies the retention of compacted logs. */
     public void useCleaning(LogCleaning cleaner) {
         cleaning = cleaner;
+    }
+
+    public LogDirWatcher watcher() {
+        return watcher;
     }
 
     public LogLoading loading() {
@@ -174,7 +190,7 @@ public final class LogManager implements AutoCloseable {
         List<LogDirLoader> found = dirs.findLogs(deleter::unique);
         loading.queue(found, this::loader);
         for (LogDirLoader each : found) {
-            each.deletedDirectories().forEach(path -> deleter.scheduleDirectory(path, configs.of(path)));
+            each.deletedDirectories().forEach(path -> deleter.scheduleDirectory(each.dir(), path, configs.of(path)));
         }
         loading.start(environment.pools(), settings.recoveryThreadsPerDataDir());
         tasks.start(this);
@@ -251,7 +267,7 @@ public final class LogManager implements AutoCloseable {
     }
 
     private LogContext context(LogDir dir, TopicPartition tp) {
-        return new LogContext(tp, dir, scheduler, time, () -> producerIdExpirationMs, flushes);
+        return new LogContext(tp, dir, work.scheduler(dir), time, () -> producerIdExpirationMs, flushes);
     }
 
     private UnifiedLog openNew(LogDir dir, TopicPartition tp, Path directory, LogConfig config) throws IOException {
@@ -295,7 +311,11 @@ public final class LogManager implements AutoCloseable {
      * @throws ApiException INCONSISTENT_TOPIC_ID if the directory belongs to another topic of this name, or the disk failed
      * @throws DiskFullException if disk space or file descriptors are lacking
      */
-    public synchronized UnifiedLog getOrCreateLog(TopicPartition tp, Optional<Uuid> topicId, boolean isNew) {
+    public UnifiedLog getOrCreateLog(TopicPartition tp, Optional<Uuid> topicId, boolean isNew) {
+        return locks.call(tp, () -> getOrCreate(tp, topicId, isNew));
+    }
+
+    private UnifiedLog getOrCreate(TopicPartition tp, Optional<Uuid> topicId, boolean isNew) {
         UnifiedLog log = logs.get(tp);
         if (log == null) {
             if (isLoading(tp)) {
@@ -306,17 +326,14 @@ public final class LogManager implements AutoCloseable {
                 throw new ApiException(
                         Errors.KAFKA_STORAGE_ERROR, "The log directory of " + tp + " is offline on this broker");
             }
-            log = create(tp);
+            log = creator.create(tp, configs.of(tp.topic()), cleaning);
             dirs.onCreated(tp);
             dirs.count(log, logs.put(tp, log));
             // The settings may have changed while the log waited for its key.
             configs.update(log);
         }
-        try {
-            topicId.ifPresent(log::assignTopicId);
-        } catch (DiskFullException e) {
-            refusedLogs = true;
-            throw e;
+        if (topicId.isPresent()) {
+            creator.assignTopicId(log, topicId.get());
         }
         return log;
     }
@@ -326,11 +343,10 @@ public final class LogManager implements AutoCloseable {
         return dirs.areAllOffline();
     }
 
-    private void onFreeSpace() {
-        if (refusedLogs) {
-            refusedLogs = false;
-            requestRoles();
-        }
+    private Stream<LogDir> dirsOf(TopicPartition tp) {
+        Stream<LogDir> coming = Stream.of(creator.dirOf(tp), loading.dirOf(tp));
+        Stream<UnifiedLog> open = Stream.of(futureLogs.get(tp), logs.get(tp)).filter(Objects::nonNull);
+        return Stream.concat(coming.filter(Objects::nonNull), open.map(UnifiedLog::logDir));
     }
 
     /** Sets the listener for free disk space or file descriptors after logs could not be created. It must not block. */
@@ -345,53 +361,9 @@ public final class LogManager implements AutoCloseable {
 
     /** Checks the free space of the volumes, and counts the file descriptors. */
     public void checkFreeSpace() {
-        environment.descriptors().count();
-        if (logsWaitForDescriptors && environment.descriptors().hasRoomForLogs()) {
-            logsWaitForDescriptors = false;
-            requestRoles();
-        }
-        dirs.checkFreeSpace();
+        creator.countDescriptors();
+        work.inEach("free space", LogDirs::checkFreeSpace);
         dirs.reportGaps(logs.values(), this::requestRoles);
-    }
-
-    private UnifiedLog create(TopicPartition tp) {
-        LogConfig config = configs.of(tp.topic());
-        dirs.keys().prepare(tp, config);
-        if (!environment.descriptors().tryTake(FileDescriptors.Use.LOG)) {
-            logsWaitForDescriptors = true;
-            throw LogDir.withoutDescriptors("A log for " + tp + " cannot be created", null);
-        }
-        LogDir preferred = futureLogs.takePreferred(tp);
-        LogDir dir = preferred == null || preferred.isOffline() ? emptiestLogDir() : preferred;
-        Path directory = dir.path().resolve(LogFileNames.directoryName(tp));
-        if (!dir.space().admits(NEW_LOG_BYTES, true)) {
-            refusedLogs = true;
-            throw dir.full("A log for " + tp + " cannot be created", null);
-        }
-        try {
-            dirs.checkpoints(dir).forget(tp);
-            cleaning.forget(tp, dir);
-            Files.createDirectories(directory);
-            UnifiedLog log = openNew(dir, tp, directory, config);
-            LOG.info(
-                    "Created log for partition {} in {} with properties {}",
-                    tp,
-                    directory,
-                    log.config().overrides());
-            return log;
-        } catch (IOException e) {
-            refusedLogs = true;
-            if (NoSpace.lacksDescriptors(e)) {
-                logsWaitForDescriptors = true;
-            }
-            throw dir.failed("Error while creating log for " + tp, e);
-        }
-    }
-
-    private LogDir emptiestLogDir() {
-        return dirs.emptiest()
-                .orElseThrow(() -> new ApiException(
-                        Errors.KAFKA_STORAGE_ERROR, "No log directory of " + dirs.all() + " is online"));
     }
 
     /**
@@ -400,7 +372,11 @@ public final class LogManager implements AutoCloseable {
      *
      * @return the log that was there, if it was loaded
      */
-    public synchronized Optional<UnifiedLog> asyncDelete(TopicPartition tp) {
+    public Optional<UnifiedLog> asyncDelete(TopicPartition tp) {
+        return locks.call(tp, () -> delete(tp));
+    }
+
+    private Optional<UnifiedLog> delete(TopicPartition tp) {
         futureLogs.abandon(tp);
         LogDir unloaded = loading.cancel(tp);
         if (unloaded != null) {
@@ -421,13 +397,15 @@ public final class LogManager implements AutoCloseable {
      *
      * @throws ApiException KAFKA_STORAGE_ERROR if that fails; the log directory is offline then
      */
-    public synchronized Path setAside(UnifiedLog log) {
-        futureLogs.abandon(log.topicPartition());
-        Path stray = deleter.setAside(log);
-        dirs.onSetAside(log);
-        dirs.count(null, logs.remove(log.topicPartition()));
-        cleaning.forget(log.topicPartition(), log.logDir());
-        return stray;
+    public Path setAside(UnifiedLog log) {
+        return locks.call(log.topicPartition(), () -> {
+            futureLogs.abandon(log.topicPartition());
+            Path stray = deleter.setAside(log);
+            dirs.onSetAside(log);
+            dirs.count(null, logs.remove(log.topicPartition()));
+            cleaning.forget(log.topicPartition(), log.logDir());
+            return stray;
+        });
     }
 
     /** The log directory of that path; empty when it is none of this broker's. */
@@ -446,19 +424,22 @@ public final class LogManager implements AutoCloseable {
      *
      * @throws ApiException KAFKA_STORAGE_ERROR
      */
-    public synchronized UnifiedLog createFutureLog(UnifiedLog present, LogDir dir) {
+    public UnifiedLog createFutureLog(UnifiedLog present, LogDir dir) {
         TopicPartition tp = present.topicPartition();
-        futureLogs.abandon(tp);
-        try {
-            dirs.checkpoints(dir).forget(tp);
-        } catch (IOException e) {
-            throw dir.failed("Error while creating future log for " + tp, e);
-        }
-        UnifiedLog future = futureLogs.create(present, dir);
-        configs.update(future);
-        // The cleaner now skips the partition. Otherwise the copy could miss a tombstone and keep the deleted record.
-        present.replacements().abort();
-        return future;
+        return locks.call(tp, () -> {
+            futureLogs.abandon(tp);
+            try {
+                dirs.checkpoints(dir).forget(tp);
+            } catch (IOException e) {
+                throw dir.failed("Error while creating future log for " + tp, e);
+            }
+            UnifiedLog future = futureLogs.create(present, dir);
+            configs.update(future);
+            // The cleaner now skips the partition. Otherwise the copy could miss a tombstone and keep the deleted
+            // record.
+            present.replacements().abort();
+            return future;
+        });
     }
 
     /** The future logs, which will replace current logs. */
@@ -473,22 +454,24 @@ public final class LogManager implements AutoCloseable {
      * @param onReplaced run before the log that was present is closed
      * @throws ApiException KAFKA_STORAGE_ERROR when there is no future log, or its disk failed
      */
-    public synchronized void replaceCurrentWithFutureLog(TopicPartition tp, Runnable onReplaced) {
-        UnifiedLog present = logs.get(tp);
-        UnifiedLog log = futureLogs.promote(tp);
-        dirs.count(log, logs.put(tp, log));
-        configs.update(log);
-        onReplaced.run();
-        if (present != null) {
-            cleaning.onMoved(present, log);
-            deleter.schedule(present);
-            futureLogs.onReplaced(present);
-        }
+    public void replaceCurrentWithFutureLog(TopicPartition tp, Runnable onReplaced) {
+        locks.run(tp, () -> {
+            UnifiedLog present = logs.get(tp);
+            UnifiedLog log = futureLogs.promote(tp);
+            dirs.count(log, logs.put(tp, log));
+            configs.update(log);
+            onReplaced.run();
+            if (present != null) {
+                cleaning.onMoved(present, log);
+                deleter.schedule(present);
+                futureLogs.onReplaced(present);
+            }
+        });
     }
 
     /** Deletes a partition's future log, if it has one. */
-    public synchronized void abandonFutureLog(TopicPartition tp) {
-        futureLogs.abandon(tp);
+    public void abandonFutureLog(TopicPartition tp) {
+        locks.run(tp, () -> futureLogs.abandon(tp));
     }
 
     /** Applies a topic's changed overrides to its logs. */
@@ -524,17 +507,17 @@ public final class LogManager implements AutoCloseable {
      */
     public void advanceRecoveryPoints() {
         checkpointLogRecoveryOffsets();
-        flusher.start(dirs.online().stream().map(this::logsIn).toList(), this::checkpointLogRecoveryOffsets);
+        dirs.online().forEach(dir -> flushers.get(dir).start(logsIn(dir), this::checkpointLogRecoveryOffsets));
     }
 
     /** Writes {@code recovery-point-offset-checkpoint}. */
     public void checkpointLogRecoveryOffsets() {
-        dirs.checkpoint("recovery points", LogCheckpoints::writeRecoveryPoints, this::logsIn);
+        checkpoint("recovery points", LogCheckpoints::writeRecoveryPoints);
     }
 
     /** Writes {@code log-start-offset-checkpoint}. */
     public void checkpointLogStartOffsets() {
-        dirs.checkpoint("log start offsets", LogCheckpoints::writeLogStartOffsets, this::logsIn);
+        checkpoint("log start offsets", LogCheckpoints::writeLogStartOffsets);
     }
 
     /**
@@ -542,7 +525,11 @@ public final class LogManager implements AutoCloseable {
      * replica.high.watermark.checkpoint.interval.ms}.
      */
     public void checkpointHighWatermarks() {
-        dirs.checkpoint("high watermarks", LogCheckpoints::writeHighWatermarks, this::logsIn);
+        checkpoint("high watermarks", LogCheckpoints::writeHighWatermarks);
+    }
+
+    private void checkpoint(String what, LogDirs.CheckpointWriter writer) {
+        work.inEach(what, dir -> dirs.checkpoint(dir, what, writer, () -> logsIn(dir)));
     }
 
     private Collection<UnifiedLog> logsIn(LogDir dir) {
@@ -576,17 +563,22 @@ public final class LogManager implements AutoCloseable {
      * @param brokerEpoch of the last registration; -1 keeps the one of the previous clean shutdown
      */
     public synchronized void shutdown(long brokerEpoch) {
+        if (isShutDown) {
+            return;
+        }
+        isShutDown = true;
         LOG.info("Shutting down.");
         tasks.stop();
-        flusher.stop();
-        dirs.all().forEach(LogDir::stopThreads);
-        if (loading.hasFoundLogs()) {
-            loading.stop();
-            new LogClosing(dirs, loading, settings.recoveryThreadsPerDataDir(), environment.pools())
-                    .close(this::logsIn, brokerEpoch);
-            logs.clear();
-        }
-        dirs.unlock();
+        new LogClosing(dirs, loading, watcher, settings.recoveryThreadsPerDataDir(), environment.pools())
+                .close(this::stopWork, this::logsIn, brokerEpoch);
+        // A checkpoint that returns from a hanging disk must still find its logs.
+        logs.values().removeIf(log -> !watcher.isGivenUp(log.logDir()));
         LOG.info("Shutdown complete.");
+    }
+
+    private void stopWork(LogDir dir) {
+        flushers.get(dir).stop();
+        dir.stopThreads();
+        work.stop(dir);
     }
 }

@@ -1,6 +1,8 @@
 package io.barnabas.storage.manager;
 
 import io.barnabas.common.Failures;
+import io.barnabas.storage.log.DiskWatch;
+import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.UnifiedLog;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -9,6 +11,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,35 +25,42 @@ final class LogTasks {
 
     private final LogManagerSettings settings;
     private final ScheduledExecutorService scheduler;
-    private final Collection<UnifiedLog> logs;
+    private final LogDirWork work;
+    private final Function<LogDir, Collection<UnifiedLog>> logsIn;
     private final List<Future<?>> running = new ArrayList<>();
 
     /**
      * Creates the tasks without starting them.
      *
      * @param scheduler must repeat a periodic task after a failure, like {@link io.barnabas.common.GuardedScheduler}
-     * @param logs the broker's logs: a view, not a copy
      */
-    LogTasks(LogManagerSettings settings, ScheduledExecutorService scheduler, Collection<UnifiedLog> logs) {
+    LogTasks(
+            LogManagerSettings settings,
+            ScheduledExecutorService scheduler,
+            LogDirWork work,
+            Function<LogDir, Collection<UnifiedLog>> logsIn) {
         this.settings = settings;
         this.scheduler = scheduler;
-        this.logs = logs;
+        this.work = work;
+        this.logsIn = logsIn;
     }
 
     void start(LogManager manager) {
         LOG.info("Starting log cleanup with a period of {} ms.", settings.retentionCheckMs());
         every(settings.retentionCheckMs(), manager::cleanupLogs);
         // A follower reads no old segments, so nothing else would notice that they are missing.
-        every(settings.retentionCheckMs(), () -> logs.forEach(log -> guarded(log, UnifiedLog::checkFiles)));
+        every(settings.retentionCheckMs(), () -> forEachLog("files", log -> true, UnifiedLog::checkFiles));
         LOG.info("Starting log flusher with a default period of {} ms.", settings.flushCheckMs());
         every(settings.flushCheckMs(), manager::flushDirtyLogs);
         every(settings.flushRecoveryOffsetCheckpointMs(), manager::advanceRecoveryPoints);
         every(settings.flushStartOffsetCheckpointMs(), manager::checkpointLogStartOffsets);
         running.add(scheduler.scheduleWithFixedDelay(
                 manager::checkFreeSpace, FREE_SPACE_CHECK_MS, FREE_SPACE_CHECK_MS, TimeUnit.MILLISECONDS));
+        running.add(scheduler.scheduleWithFixedDelay(
+                manager.watcher()::tick, DiskWatch.TICK_MS, DiskWatch.TICK_MS, TimeUnit.MILLISECONDS));
         // As in Apache Kafka, the first check follows a whole interval.
         long expiryMs = settings.producerIdExpirationCheckIntervalMs();
-        Runnable expire = () -> logs.forEach(log -> guarded(log, UnifiedLog::removeExpiredProducers));
+        Runnable expire = () -> forEachLog("producers", log -> true, UnifiedLog::removeExpiredProducers);
         if (expiryMs > 0) {
             running.add(scheduler.scheduleWithFixedDelay(expire, expiryMs, expiryMs, TimeUnit.MILLISECONDS));
         }
@@ -62,15 +72,15 @@ final class LogTasks {
     }
 
     void cleanupLogs(Predicate<UnifiedLog> which) {
-        logs.stream().filter(which).forEach(log -> guarded(log, UnifiedLog::deleteOldSegments));
+        forEachLog("retention", which, UnifiedLog::deleteOldSegments);
     }
 
     void flushDirtyLogs(long now) {
-        for (UnifiedLog log : logs) {
-            if (now - log.lastFlushTime() >= log.config().flushMs()) {
-                guarded(log, UnifiedLog::flush);
-            }
-        }
+        forEachLog("flush", log -> now - log.lastFlushTime() >= log.config().flushMs(), UnifiedLog::flush);
+    }
+
+    private void forEachLog(String kind, Predicate<UnifiedLog> which, Consumer<UnifiedLog> task) {
+        work.inEach(kind, dir -> logsIn.apply(dir).stream().filter(which).forEach(log -> guarded(log, task)));
     }
 
     private void every(long periodMs, Runnable task) {

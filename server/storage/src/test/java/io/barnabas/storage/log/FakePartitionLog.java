@@ -12,11 +12,17 @@ import java.util.concurrent.Executor;
 /** The base of fake logs: default settings, no producers and no limits. */
 public abstract class FakePartitionLog implements PartitionLog {
     private volatile Executor slowDisk;
+    private volatile Executor diskThreads = Runnable::run;
     private volatile boolean isTailInDoubt;
 
     /** From now on appends may block, and belong on these threads. Null makes the disk healthy again. */
     public void slowDisk(Executor threads) {
         slowDisk = threads;
+    }
+
+    /** Sets the disk threads of a healthy disk. */
+    public void useDiskThreads(Executor threads) {
+        diskThreads = threads;
     }
 
     @Override
@@ -41,7 +47,7 @@ public abstract class FakePartitionLog implements PartitionLog {
 
     @Override
     public Executor diskThreads() {
-        return slowDisk == null ? Runnable::run : slowDisk;
+        return slowDisk == null ? diskThreads : slowDisk;
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.util.function.Function;
 
 /** Sets up log managers for tests. */
 public final class LogManagers {
-    public static final LogDirLimits LIMITS = new LogDirLimits(64L * 1024 * 1024, 64L * 1024 * 1024);
+    public static final LogDirLimits LIMITS = new LogDirLimits(64L * 1024 * 1024, 64L * 1024 * 1024, 30_000);
 
     private LogManagers() {}
 

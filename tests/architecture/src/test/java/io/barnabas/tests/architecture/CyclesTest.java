@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Counts the files that depend on each other in a circle. Their number may only fall. */
 class CyclesTest {
     /** Lower it when the test reports fewer. */
-    private static final int FILES_IN_CYCLES = 132;
+    private static final int FILES_IN_CYCLES = 130;
 
     @Test
     void shouldHaveNoMoreFilesInCycles() {

@@ -55,6 +55,13 @@ public final class BarnabasConfigs {
                     "Free space in bytes that producers cannot use on the volume of a log directory. The"
                             + " reserve is at most a tenth of the volume. 0 disables the reserve.")
             .atLeast(0);
+    public static final ConfigKey<Integer> LOG_DIR_TIMEOUT_MS = int32(
+                    "barnabas.log.dir.timeout.ms",
+                    30_000,
+                    MEDIUM,
+                    "Time in milliseconds without progress after which a log directory counts as hanging. Its leaders"
+                            + " move where another in-sync replica exists, and a stop does not wait for it.")
+            .atLeast(4_000);
     public static final ConfigKey<Long> LOG_DIR_UNFLUSHED_BYTES = int64(
                     "barnabas.log.dir.unflushed.bytes",
                     64L * 1024 * 1024,
@@ -141,6 +148,7 @@ public final class BarnabasConfigs {
             FAILURE_DETECTION_PROBE_INTERVAL_MS,
             ELECTION_CANDIDATE_WAIT_MS,
             LOG_DIR_RESERVED_BYTES,
+            LOG_DIR_TIMEOUT_MS,
             LOG_DIR_UNFLUSHED_BYTES,
             AUTHORIZER_DENIAL_LOG_INTERVAL_MS,
             SLOW_REQUEST_MS,

@@ -4,25 +4,24 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The cleaned offsets of logs, stored in {@code cleaner-offset-checkpoint} of every log directory. A log without an
- * entry counts as never cleaned, which costs only time. Thread-safe.
+ * entry counts as never cleaned, which costs only time. Thread-safe, with a lock for each directory.
  */
 final class CleanerCheckpoints {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogCleaner");
 
-    private final Map<LogDir, Directory> directories = new LinkedHashMap<>();
+    private final Map<LogDir, Directory> directories = new ConcurrentHashMap<>();
 
     private static final class Directory {
         final OffsetCheckpointFile file;
-        final Map<TopicPartition, Long> offsets = new HashMap<>();
+        final Map<TopicPartition, Long> offsets = new ConcurrentHashMap<>();
 
         Directory(OffsetCheckpointFile file) {
             this.file = file;
@@ -30,7 +29,7 @@ final class CleanerCheckpoints {
     }
 
     /** Reads the directory's file. A malformed file counts as empty. */
-    synchronized void read(LogDir dir) {
+    void read(LogDir dir) {
         Directory directory = directory(dir);
         try {
             directory.offsets.putAll(directory.file.read());
@@ -44,23 +43,29 @@ final class CleanerCheckpoints {
     }
 
     /** The first dirty offset of the log, if it was cleaned before. */
-    synchronized OptionalLong get(LogDir dir, TopicPartition tp) {
+    OptionalLong get(LogDir dir, TopicPartition tp) {
         Long offset = directory(dir).offsets.get(tp);
         return offset == null ? OptionalLong.empty() : OptionalLong.of(offset);
     }
 
     /** Notes where the log's dirty part begins. */
-    synchronized void put(LogDir dir, TopicPartition tp, long offset) {
-        Long before = directory(dir).offsets.put(tp, offset);
-        if (before == null || before != offset) {
-            write(dir);
+    void put(LogDir dir, TopicPartition tp, long offset) {
+        Directory directory = directory(dir);
+        synchronized (directory) {
+            Long before = directory.offsets.put(tp, offset);
+            if (before == null || before != offset) {
+                write(dir);
+            }
         }
     }
 
     /** Forgets the log. */
-    synchronized void remove(LogDir dir, TopicPartition tp) {
-        if (directory(dir).offsets.remove(tp) != null) {
-            write(dir);
+    void remove(LogDir dir, TopicPartition tp) {
+        Directory directory = directory(dir);
+        synchronized (directory) {
+            if (directory.offsets.remove(tp) != null) {
+                write(dir);
+            }
         }
     }
 

@@ -6,27 +6,26 @@ import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Chooses the next log to clean, and tracks the logs that are being cleaned or cannot be cleaned. Thread-safe. */
+/** Chooses the next log to clean, and tracks the logs that are being cleaned or cannot be cleaned. Thread-safe. It has no lock, which a thread could hold while its disk hangs. */
 final class CleanerManager {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogCleaner");
 
     private final Logs logs;
     private final CleanerCheckpoints checkpoints;
     private final Time time;
-    private final Set<UnifiedLog> inProgress = new HashSet<>();
-    /** The logs whose cleaning has failed. The set is changed under the lock, and metrics read it without. */
+    private final Set<UnifiedLog> inProgress = ConcurrentHashMap.newKeySet();
+    /** The logs whose cleaning has failed. */
     private final Set<UnifiedLog> uncleanable = ConcurrentHashMap.newKeySet();
 
     private volatile double dirtiestRatio;
@@ -72,8 +71,12 @@ final class CleanerManager {
         return Collections.unmodifiableSet(uncleanable);
     }
 
-    /** The dirtiest log of those that are due, now in progress until {@link #done}. */
-    synchronized Optional<CleanableLog> takeFilthiest() {
+    /**
+     * The dirtiest log of those that are due, now in progress until {@link #done}.
+     *
+     * @param onVisit receives each directory before it is accessed, and that of the result last
+     */
+    Optional<CleanableLog> takeFilthiest(Consumer<LogDir> onVisit) {
         long now = time.milliseconds();
         lastRunMs = now;
         double dirtiest = 0;
@@ -82,6 +85,7 @@ final class CleanerManager {
         uncleanable.removeIf(log -> !isServed(log));
         for (UnifiedLog log : logs.all()) {
             if (isFree(log)) {
+                onVisit.accept(log.logDir());
                 CleanableLog candidate = lookAt(log, now);
                 boolean better = candidate != null
                         && candidate.totalBytes() > 0
@@ -97,10 +101,20 @@ final class CleanerManager {
         }
         dirtiestRatio = dirtiest;
         maxCompactionDelayMs = maxDelayMs;
-        if (filthiest != null) {
-            inProgress.add(filthiest.log());
+        return filthiest == null ? Optional.empty() : take(filthiest.log(), now, onVisit);
+    }
+
+    /** Looks at the log again when it is taken, because another thread may have cleaned it meanwhile. */
+    private Optional<CleanableLog> take(UnifiedLog log, long now, Consumer<LogDir> onVisit) {
+        if (!inProgress.add(log)) {
+            return takeFilthiest(onVisit);
         }
-        return Optional.ofNullable(filthiest);
+        onVisit.accept(log.logDir());
+        Optional<CleanableLog> taken = Optional.ofNullable(lookAt(log, now)).filter(CleanableLog::isDue);
+        if (taken.isEmpty()) {
+            done(log);
+        }
+        return taken;
     }
 
     /**
@@ -130,20 +144,24 @@ final class CleanerManager {
         }
     }
 
-    /** Returns idle compacted logs for retention, and marks them as in progress until {@link #done}. */
-    synchronized List<UnifiedLog> takeDeletable() {
-        List<UnifiedLog> free = new ArrayList<>();
+    /** Runs the work for each idle compacted log, which is in progress meanwhile. */
+    void forEachIdle(Consumer<UnifiedLog> work) {
         for (UnifiedLog log : logs.all()) {
-            if (isFree(log)) {
-                free.add(log);
+            if (isFree(log) && inProgress.add(log)) {
+                try {
+                    work.accept(log);
+                } finally {
+                    done(log);
+                }
             }
         }
-        inProgress.addAll(free);
-        return free;
     }
 
     private boolean isFree(UnifiedLog log) {
-        return mayBeCleaned(log) && !inProgress.contains(log) && !uncleanable.contains(log);
+        return mayBeCleaned(log)
+                && !inProgress.contains(log)
+                && !uncleanable.contains(log)
+                && !log.logDir().watch().state().isStalled();
     }
 
     /** Whether the log may still be cleaned: it is compacted, online, served, not waiting for its key, and not moving. */
@@ -171,7 +189,7 @@ final class CleanerManager {
     }
 
     /** Marks the log as no longer in progress. */
-    synchronized void done(UnifiedLog log) {
+    void done(UnifiedLog log) {
         inProgress.remove(log);
     }
 
@@ -181,7 +199,7 @@ final class CleanerManager {
     }
 
     /** Excludes the log from cleaning until the next start. */
-    synchronized void markUncleanable(UnifiedLog log, Exception reason) {
+    void markUncleanable(UnifiedLog log, Exception reason) {
         LOG.warn(
                 "Unexpected exception thrown when cleaning log {}. Marking its partition ({}) as uncleanable",
                 log,
@@ -191,7 +209,7 @@ final class CleanerManager {
     }
 
     /** Partitions whose logs cannot be cleaned. */
-    synchronized Set<TopicPartition> uncleanablePartitions() {
+    Set<TopicPartition> uncleanablePartitions() {
         Set<TopicPartition> partitions = new HashSet<>();
         uncleanable.forEach(log -> partitions.add(log.topicPartition()));
         return partitions;

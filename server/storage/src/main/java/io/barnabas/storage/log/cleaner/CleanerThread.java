@@ -5,6 +5,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.storage.compaction.OffsetMap;
 import io.barnabas.storage.log.DiskFullException;
+import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.ReplacementAbortedException;
 import io.barnabas.storage.log.SegmentReplacement;
 import io.barnabas.storage.log.UnifiedLog;
@@ -28,6 +29,8 @@ public final class CleanerThread {
     private final BufferSupplier buffers = new BufferSupplier(4);
     private volatile Cleaning.Result lastResult;
     private volatile boolean dead;
+    /** The directory that the thread works in; null between two rounds. */
+    private volatile LogDir visited;
 
     CleanerThread(
             int id,
@@ -58,21 +61,23 @@ public final class CleanerThread {
         return dead;
     }
 
+    /** Whether the thread works in a directory whose disk is stalled. Thread-safe. */
+    boolean isBlocked() {
+        LogDir dir = visited;
+        return dir != null && dir.watch().state().isStalled();
+    }
+
     /** Cleans the dirtiest log, then does the retention of all compacted ones; false if nothing was cleaned. */
     public boolean doWork() {
-        CleanableLog cleanable = manager.takeFilthiest().orElse(null);
+        CleanableLog cleanable = manager.takeFilthiest(dir -> visited = dir).orElse(null);
         boolean cleaned = cleanable != null && clean(cleanable);
-        for (UnifiedLog log : manager.takeDeletable()) {
-            try {
-                deleteOldSegments(log);
-            } finally {
-                manager.done(log);
-            }
-        }
+        manager.forEachIdle(this::deleteOldSegments);
+        visited = null;
         return cleaned;
     }
 
     private void deleteOldSegments(UnifiedLog log) {
+        visited = log.logDir();
         try {
             log.deleteOldSegments();
         } catch (ApiException e) {

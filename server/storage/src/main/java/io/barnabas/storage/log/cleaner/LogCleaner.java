@@ -5,9 +5,11 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
+import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.manager.LogCleaning;
+import io.barnabas.storage.manager.LogDirWatcher;
 import io.barnabas.storage.manager.LogManager;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,6 +43,7 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
     private final List<CleanerThread> workers = new CopyOnWriteArrayList<>();
 
     private final Collection<LogDir> dirs;
+    private final LogDirWatcher watcher;
     private final ReentrantLock pauseLock = new ReentrantLock();
     private final Condition stopped = pauseLock.newCondition();
     private volatile CleanerSettings settings;
@@ -77,6 +80,7 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
                 checkpoints,
                 time);
         this.dirs = logManager.logDirs();
+        this.watcher = logManager.watcher();
         dirs.stream().filter(dir -> !dir.isOffline()).forEach(checkpoints::read);
     }
 
@@ -90,6 +94,26 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
     public synchronized void start() {
         LOG.info("Starting the log cleaner");
         resize(settings.threads());
+        watcher.addListener(new LogDirWatcher.Listener() {
+            @Override
+            public void onStateChange(DiskState state) {
+                if (state == DiskState.HANGING) {
+                    replaceBlockedThreads();
+                }
+            }
+        });
+    }
+
+    /** Starts new threads for those that work in a stalled directory. The old ones end when their disk responds. */
+    private synchronized void replaceBlockedThreads() {
+        for (int id = 0; id < running.size(); id++) {
+            if (workers.get(id).isBlocked()) {
+                LOG.warn("Log cleaner thread {} waits for a hanging log directory. A new thread takes its place", id);
+                running.remove(id).shutdown();
+                workers.remove(id);
+                startThread(id);
+            }
+        }
     }
 
     /** Takes other settings: the number of threads and the rate at once, the rest with the next cleaning of each. */
@@ -108,13 +132,16 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
             running.remove(running.size() - 1).shutdown();
         }
         while (running.size() < count) {
-            int id = running.size();
-            ScheduledExecutorService executor = threads.apply(id);
-            running.add(executor);
-            CleanerThread thread = newWorker(id);
-            workers.add(thread);
-            executor.execute(() -> work(thread, executor));
+            startThread(running.size());
         }
+    }
+
+    private void startThread(int id) {
+        ScheduledExecutorService executor = threads.apply(id);
+        running.add(id, executor);
+        CleanerThread thread = newWorker(id);
+        workers.add(id, thread);
+        executor.execute(() -> work(thread, executor));
     }
 
     private void work(CleanerThread thread, ScheduledExecutorService executor) {
