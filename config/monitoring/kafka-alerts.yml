@@ -146,6 +146,15 @@ groups:
             logs/server.log names the directory and the error. Repair the disk, then restart the broker. Replace it only
             while all partitions have a leader: otherwise the other replicas can lose their records (docs/storage.md).
 
+      - alert: KafkaLogDirectoryHangs
+        expr: kafka_log_logmanager_hanginglogdirectorycount > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "Log directories of {{ $labels.instance }} that hang: {{ $value }}"
+          description: >-
+            logs/server.log names the directory. Check the device and the kernel's log. Partitions without another in-sync
+            replica wait for it. The directory resumes without a restart when the disk responds (docs/storage.md).
+
       - alert: KafkaStrayLogs
         expr: kafka_log_logmanager_straylogcount > 0
         labels: {severity: warning}

@@ -23,6 +23,7 @@ tests:
       - {series: 'kafka_server_erasure_oldestopenerasurems{job="kafka",instance="b3"}', values: 84000000+60000x60}
       - {series: 'kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent{job="kafka",instance="b2"}', values: 0.1+0x60}
       - {series: 'kafka_log_logmanager_offlinelogdirectorycount{job="kafka",instance="b2"}', values: 1+0x60}
+      - {series: 'kafka_log_logmanager_hanginglogdirectorycount{job="kafka",instance="b2"}', values: 1+0x60}
       - {series: 'kafka_log_logmanager_straylogcount{job="kafka",instance="b2"}', values: 1+0x60}
       - {series: 'kafka_log_directory_refuses_writes{job="kafka",instance="b2",logDirectory="/d"}', values: 1+0x60}
       - {series: 'kafka_log_directory_free_bytes{job="kafka",instance="b2",logDirectory="/d"}', values: 90-1x60}
@@ -56,6 +57,7 @@ tests:
           - {labels: '{alertname="KafkaEncryptedTopicExposed"}', value: 1}
           - {labels: '{alertname="KafkaErasureOpen"}', value: 1}
           - {labels: '{alertname="KafkaLogDirectoryFailed"}', value: 1}
+          - {labels: '{alertname="KafkaLogDirectoryHangs"}', value: 1}
           - {labels: '{alertname="KafkaStrayLogs"}', value: 1}
           - {labels: '{alertname="KafkaDiskFull"}', value: 1}
           - {labels: '{alertname="KafkaDiskAlmostFull"}', value: 1}
@@ -91,6 +93,7 @@ tests:
       - {series: 'kafka_server_erasure_oldestopenerasurems{job="kafka",instance="b3"}', values: 80000000+60000x60}
       - {series: 'kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent{job="kafka",instance="b2"}', values: 0.9+0x60}
       - {series: 'kafka_log_logmanager_offlinelogdirectorycount{job="kafka",instance="b2"}', values: 0+0x60}
+      - {series: 'kafka_log_logmanager_hanginglogdirectorycount{job="kafka",instance="b2"}', values: 0+0x60}
       - {series: 'kafka_log_logmanager_straylogcount{job="kafka",instance="b2"}', values: 0+0x60}
       - {series: 'kafka_log_directory_refuses_writes{job="kafka",instance="b2",logDirectory="/d"}', values: 0+0x60}
       - {series: 'kafka_log_directory_free_bytes{job="kafka",instance="b2",logDirectory="/d"}', values: 900-1x60}

@@ -15,7 +15,7 @@ public final class GuardedScheduler extends ScheduledThreadPoolExecutor {
      * @param name of its threads, which start on demand
      */
     public GuardedScheduler(String name, int threads) {
-        super(threads, DaemonThreads.named(name));
+        super(threads, SharedThread.named(name));
         setRemoveOnCancelPolicy(true);
         setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }

@@ -504,8 +504,7 @@ public final class Partition {
         if (fenced) {
             throw new ApiException(
                     Errors.NOT_LEADER_OR_FOLLOWER,
-                    "Broker " + localBrokerId + " has lost its registration and waits for its role in "
-                            + topicPartition);
+                    "Broker " + localBrokerId + " waits for its role in " + topicPartition);
         }
     }
 

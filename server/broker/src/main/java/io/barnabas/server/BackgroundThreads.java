@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -28,7 +29,12 @@ final class BackgroundThreads {
 
     private final ScheduledThreadPoolExecutor scheduler = named("kafka-scheduler");
     private final ScheduledThreadPoolExecutor logScheduler = named("log-scheduler");
+    private final ScheduledThreadPoolExecutor logMover = named("log-mover");
     private final ScheduledThreadPoolExecutor stateChanges = named("replica-state-changes");
+    /** One thread, and one more for each that waits for a stalled disk. Their user limits the number. */
+    private final ExecutorService stateWorkers =
+            Executors.newCachedThreadPool(DaemonThreads.named("replica-state-worker"));
+
     private final ScheduledThreadPoolExecutor coordinatorTimers = named("group-coordinator-timer");
     private final ScheduledThreadPoolExecutor groupLoader = named("group-metadata-manager-0");
     private final ScheduledThreadPoolExecutor transactionLoader = named("transaction-log-manager-0");
@@ -50,7 +56,8 @@ final class BackgroundThreads {
         return named("kafka-log-cleaner-thread-" + number);
     }
 
-    private static ScheduledThreadPoolExecutor named(String name) {
+    /** An executor with one thread. The caller must stop it. */
+    static ScheduledThreadPoolExecutor named(String name) {
         return new GuardedScheduler(name, 1);
     }
 
@@ -63,7 +70,9 @@ final class BackgroundThreads {
         return new BrokerExecutors(
                 scheduler,
                 logScheduler,
+                logMover,
                 stateChanges,
+                stateWorkers,
                 coordinatorTimers,
                 groupLoader,
                 transactionLoader,
@@ -108,10 +117,12 @@ final class BackgroundThreads {
         // The controller's requests hand work to the other threads, and would fail half done if one of those refused
         // it.
         stop(List.of(stateChanges));
+        stateWorkers.shutdown();
         stop(slowWork);
         stop(List.of(
                 scheduler,
                 logScheduler,
+                logMover,
                 coordinatorTimers,
                 groupLoader,
                 transactionLoader,

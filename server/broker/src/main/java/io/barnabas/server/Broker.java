@@ -60,13 +60,16 @@ import io.barnabas.server.replica.ReplicaManagerConfig;
 import io.barnabas.server.replica.ReplicaPeers;
 import io.barnabas.server.replica.RequestTimer;
 import io.barnabas.server.threads.BrokerExecutors;
+import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.PartitionLog;
+import io.barnabas.storage.manager.LogDirWatcher;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -344,6 +347,7 @@ public final class Broker {
         // Before the first LeaderAndIsr request.
         ports.logs().setSettledListener(tp -> localBroker.onLogSettled(tp, this::requestLeaderAndIsr));
         ports.logs().setFreeSpaceListener(this::requestLeaderAndIsr);
+        followDisks();
         followConfigs(ports.coordination().configStore());
         controller = ports.coordination()
                 .startController(
@@ -357,13 +361,34 @@ public final class Broker {
                                 ports.time(),
                                 ports.metrics()));
         features.all().forEach(feature -> feature.start(services));
-        replicaManager.start(ports.executors().scheduler(), logScheduler);
+        replicaManager.start(ports.executors().scheduler(), ports.executors().logMover());
         ports.coordination().startFailureDetection(config.failureDetection());
         long checkpointMs = config.replication().highWatermarkCheckpointIntervalMs();
         if (checkpointMs > 0) {
             logScheduler.scheduleWithFixedDelay(
                     replicaManager::checkpointHighWatermarks, checkpointMs, checkpointMs, TimeUnit.MILLISECONDS);
         }
+    }
+
+    private void followDisks() {
+        Executor stateChanges = ports.executors().stateChanges();
+        replicaManager.useWorkers(ports.executors().stateWorkers(), stateChanges);
+        ports.logManager().watcher().addListener(new LogDirWatcher.Listener() {
+            @Override
+            public void onStateChange(DiskState state) {
+                replicaManager.onDiskState(state, stateChanges);
+                if (state == DiskState.STALLED) {
+                    // A fetcher waits for all appends of its response, also with its partitions of other disks.
+                    fetchers.restart();
+                }
+            }
+        });
+    }
+
+    /** Takes work away from event loops, after one of them was found blocked. Never blocks. */
+    void onBlockedLoop() {
+        replicaManager.onBlockedLoop();
+        fetchers.restart();
     }
 
     private void followConfigs(ConfigStore store) {

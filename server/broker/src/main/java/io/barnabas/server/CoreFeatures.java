@@ -111,7 +111,7 @@ public final class CoreFeatures {
 
         @Override
         public void start(ApiServices services) {
-            strays.start(context.executors().logScheduler());
+            strays.start(context.executors().logMover());
         }
 
         @Override

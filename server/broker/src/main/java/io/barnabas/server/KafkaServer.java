@@ -36,6 +36,7 @@ import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.cleaner.LogCleaner;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import io.barnabas.storage.log.cleaner.SegmentRewriter;
+import io.barnabas.storage.manager.LogDirWatcher;
 import io.barnabas.storage.manager.LogManager;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -176,6 +177,7 @@ public final class KafkaServer {
                 coordination.configStore(), config.zooKeeper().connectionTimeoutMs());
         LogConfig defaults = LogConfig.of(config.topicConfigDefaults());
         logManager = new LogManager(LogSettings.of(config, config.logDirs()), defaults, threads.logScheduler(), time);
+        logManager.useThreads(BackgroundThreads::named);
         overrides.start((topic, configs) -> threads.scheduler().execute(() -> {
             // A log that was created while this task waited may have newer settings.
             if (configs.equals(overrides.apply(topic))) {
@@ -266,6 +268,7 @@ public final class KafkaServer {
         socketServer =
                 new SocketServer(Listeners.socketServerConfig(brokerId, config, security), broker.handlers(), time);
         socketServer.bind();
+        replaceBlockedLoops();
         broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.logs(logManager));
         broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.producers(logManager));
         ifMade(cleaner, made -> broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.cleaner(made)));
@@ -289,6 +292,19 @@ public final class KafkaServer {
         socketServer.enableRequestProcessing(ready);
         ready.values().forEach(plugins::awaitStart);
         monitoring.start(view(brokerId, clusterId, security), clusterId, socketServer, threads.scheduler());
+    }
+
+    private void replaceBlockedLoops() {
+        logManager.watcher().addListener(new LogDirWatcher.Listener() {
+            @Override
+            public void onTick(boolean isAnyStalled) {
+                boolean ofClients = socketServer.replaceBlockedThreads(isAnyStalled);
+                boolean ofFetchers = links.replaceBlockedThreads(isAnyStalled);
+                if (ofClients || ofFetchers) {
+                    broker.onBlockedLoop();
+                }
+            }
+        });
     }
 
     private BrokerView view(int brokerId, String clusterId, BrokerSecurity security) {
@@ -398,6 +414,7 @@ public final class KafkaServer {
     private void stop() {
         LOG.info("{}shutting down", id);
         monitoring.onControlledShutdown();
+        ifMade(logManager, made -> made.watcher().onStopping());
         List.of(
                         new Step("registration", () -> ifMade(coordination, ClusterCoordination::leave)),
                         new Step(

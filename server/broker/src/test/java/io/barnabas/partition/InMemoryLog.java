@@ -43,9 +43,15 @@ public final class InMemoryLog extends FakePartitionLog {
     private volatile int reads;
     private int visits;
     private Runnable retentionListener = () -> {};
+    private volatile Runnable beforeAppend = () -> {};
     private volatile int groups;
     private volatile AppendContext lastContext;
     private ProducerStateManager producers;
+
+    /** Sets what happens while an append of the leader waits for the disk. */
+    public void beforeAppend(Runnable action) {
+        beforeAppend = action;
+    }
 
     /** From now on the leader's appends follow the rules for producers and transactions. */
     public void trackProducers() {
@@ -143,6 +149,7 @@ public final class InMemoryLog extends FakePartitionLog {
         if (failure != null) {
             throw failure;
         }
+        beforeAppend.run();
         lastContext = context;
         long first = logEndOffset();
         long timestamp = -1;

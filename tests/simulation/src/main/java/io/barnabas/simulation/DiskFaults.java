@@ -1,9 +1,12 @@
 package io.barnabas.simulation;
 
 import io.barnabas.simulation.broker.SimBroker;
+import io.barnabas.simulation.disk.SimDiskThreads;
 import io.barnabas.simulation.files.SimVolume;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimProcess;
+import io.barnabas.storage.log.LogDir;
+import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 
@@ -29,6 +32,22 @@ final class DiskFaults {
         queue.note("volume " + index + " of broker " + broker.id() + " has only " + leftBytes + " bytes left");
         volume.fill(leftBytes);
         queue.afterMs(durationMs, "room again", volume::makeRoom);
+    }
+
+    /** Makes one directory of a broker hang for a time, or all directories of all brokers. */
+    void hang(SimBroker broker, List<SimBroker> all) {
+        boolean isShared = random.nextInt(4) == 0;
+        int durationMs = 2_000 + random.nextInt(8_000);
+        for (SimBroker each : isShared ? all : List.of(broker)) {
+            if (each.isServing()) {
+                List<LogDir> dirs =
+                        isShared ? each.logDirs() : List.of(each.logDirs().get(random.nextInt(2)));
+                queue.note("directories " + dirs + " of " + each.process() + " hang");
+                SimDiskThreads threads = each.diskThreads();
+                dirs.forEach(threads::hang);
+                queue.afterMs(durationMs + random.nextInt(1_000), "the disks respond again", threads::resume);
+            }
+        }
     }
 
     /** Makes a volume fail soon. The process goes on, and is replaced after a time. */

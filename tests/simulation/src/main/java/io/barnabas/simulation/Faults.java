@@ -105,7 +105,7 @@ final class Faults {
     }
 
     private void strikeAny(SimBroker broker) {
-        switch (random.nextInt(24)) {
+        switch (random.nextInt(25)) {
             case 0, 1, 2 -> kill(broker);
             case 3 -> losePower(broker);
             case 4, 5 -> pause(broker);
@@ -125,6 +125,7 @@ final class Faults {
             case 18 -> diskFaults.fill(broker, soon());
             case 19, 20 -> diskFaults.interrupt(broker, powerFails ? this::losePower : this::kill);
             case 21, 22 -> strikeLast(broker);
+            case 23 -> diskFaults.hang(broker, brokers);
             default -> other(broker);
         }
     }
@@ -329,6 +330,9 @@ final class Faults {
         }
         for (SimBroker broker : brokers) {
             broker.disk().breakAppends(0);
+            if (broker.isAlive()) {
+                broker.diskThreads().resume();
+            }
             broker.disk().volumes().forEach(SimVolume::makeRoom);
             if (broker.isAlive() && broker.process().isPaused()) {
                 broker.process().resume(queue);

@@ -179,6 +179,11 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
             return;
         }
         numFetchers = Math.max(1, newNumFetchers);
+        restart();
+    }
+
+    /** Replaces all fetchers with new ones. */
+    public synchronized void restart() {
         for (Leader leader : leaders.values()) {
             restart(leader);
         }
@@ -287,7 +292,8 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
                     ports,
                     new FetcherLogger(config.brokerId(), leader.id, index),
                     new FetcherMeters(ports.metrics(), index, leader.id, endPoint),
-                    ports.links().open(leader.id, endPoint, "broker-" + config.brokerId() + "-fetcher-" + index),
+                    ports.links()
+                            .openForFetcher(leader.id, endPoint, "broker-" + config.brokerId() + "-fetcher-" + index),
                     diskThreads,
                     this::regroup);
             leader.fetchers.put(index, fetcher);

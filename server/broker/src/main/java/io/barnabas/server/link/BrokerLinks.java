@@ -13,4 +13,9 @@ public interface BrokerLinks {
      * @param clientId how this broker names itself in the requests' headers, e.g. {@code broker-1-fetcher-0}
      */
     BrokerLink open(int brokerId, EndPoint endPoint, String clientId);
+
+    /** As {@link #open}, for a link whose loop appends to logs. A disk that hangs can block that loop, but not those of other links. */
+    default BrokerLink openForFetcher(int brokerId, EndPoint endPoint, String clientId) {
+        return open(brokerId, endPoint, clientId);
+    }
 }

@@ -74,9 +74,10 @@ public final class NetworkMetrics {
         return added;
     }
 
-    /** Returns the metrics for a new connection of a listener that has called {@link #ofListener}. */
+    /** Returns the metrics for a new connection of a listener that has called {@link #ofListener}. Spare threads count as the first. */
     ConnectionMetrics ofConnection(EventLoop loop, String listener) {
-        return new ConnectionMetrics(byLoop.get(loop).ofListeners.get(listener));
+        return new ConnectionMetrics(
+                byLoop.getOrDefault(loop, processors.get(0)).ofListeners.get(listener));
     }
 
     /** Registers the metrics. Call it once, and only if the metrics have a reader. */

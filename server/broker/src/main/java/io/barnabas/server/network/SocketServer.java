@@ -1,6 +1,5 @@
 package io.barnabas.server.network;
 
-import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.server.config.HeapBudget;
@@ -11,14 +10,14 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.util.concurrent.EventExecutor;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +42,7 @@ public final class SocketServer implements AutoCloseable {
     private final NetworkTransport transport;
     private final ByteBufAllocator allocator;
     private final EventLoopGroup acceptors;
-    private final EventLoopGroup networkThreads;
+    private final DiskLoops networkThreads;
     private final ConnectionQuotas quotas;
     private final LoginThreads loginThreads = new LoginThreads();
     private final ConnectionServices services;
@@ -76,8 +75,15 @@ public final class SocketServer implements AutoCloseable {
         this.quotas = quotas;
         this.acceptors = transport.newGroup(1, "data-plane-kafka-socket-acceptor-" + config.brokerId());
         IdleTime idleTime = new IdleTime(transport.io(), time);
-        this.networkThreads = NetworkTransport.newGroup(
-                config.numNetworkThreads(), "data-plane-kafka-network-thread-" + config.brokerId(), idleTime);
+        Map<EventLoop, ConnectionSweeper> sweepers = new ConcurrentHashMap<>();
+        Consumer<EventLoop> addSweeper = loop -> sweepers.put(loop, new ConnectionSweeper(time, sweepIntervalMs));
+        this.networkThreads = new DiskLoops(
+                config.numNetworkThreads(),
+                "data-plane-kafka-network-thread-" + config.brokerId(),
+                idleTime,
+                transport.io(),
+                addSweeper);
+        networkThreads.running().forEach(addSweeper);
         this.services = new ConnectionServices(
                 config,
                 handlers,
@@ -88,7 +94,7 @@ public final class SocketServer implements AutoCloseable {
                 new PeerLogger(config.brokerId(), time),
                 time,
                 loginThreads,
-                newSweepers(networkThreads, time, sweepIntervalMs));
+                sweepers);
         this.listeners = new BoundListeners(logPrefix, this::bootstrap);
     }
 
@@ -154,25 +160,7 @@ public final class SocketServer implements AutoCloseable {
      * @throws RejectedExecutionException when the server is being closed
      */
     public void execute(Runnable task) {
-        EventExecutor thread = currentNetworkThread();
-        if (thread.isShuttingDown()) {
-            throw new RejectedExecutionException("The network threads end");
-        }
-        // Scheduled, because a network thread runs all its plain tasks before it reads from connections again.
-        thread.schedule(Failures.guarded(task), 0, TimeUnit.NANOSECONDS).addListener(outcome -> {
-            if (outcome.isCancelled()) {
-                task.run();
-            }
-        });
-    }
-
-    private EventExecutor currentNetworkThread() {
-        for (EventExecutor thread : networkThreads) {
-            if (thread.inEventLoop()) {
-                return thread;
-            }
-        }
-        return networkThreads.next();
+        networkThreads.executeAfterIo(task);
     }
 
     /**
@@ -182,8 +170,7 @@ public final class SocketServer implements AutoCloseable {
     public void stopProcessingRequests() {
         LOG.info("{} Stopping socket server request processors", logPrefix);
         listeners.close();
-        services.sweepers()
-                .forEach((loop, sweeper) -> loop.submit(sweeper::drain).awaitUninterruptibly(SHUTDOWN_TIMEOUT_MS));
+        awaitSweepers(ConnectionSweeper::drain);
         LOG.info("{} Stopped socket server request processors", logPrefix);
     }
 
@@ -193,14 +180,23 @@ public final class SocketServer implements AutoCloseable {
         LOG.info("{} Shutting down socket server", logPrefix);
         listeners.close();
         // Close the connections first, because an event loop that shuts down drops the remaining steps of a close.
-        services.sweepers()
-                .forEach((loop, sweeper) -> loop.submit(sweeper::closeAll).awaitUninterruptibly(SHUTDOWN_TIMEOUT_MS));
+        awaitSweepers(ConnectionSweeper::closeAll);
         acceptors.shutdownGracefully(0, SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        networkThreads.shutdownGracefully(0, SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        networkThreads.close(SHUTDOWN_TIMEOUT_MS);
         acceptors.terminationFuture().awaitUninterruptibly(SHUTDOWN_TIMEOUT_MS);
-        networkThreads.terminationFuture().awaitUninterruptibly(SHUTDOWN_TIMEOUT_MS);
         loginThreads.close();
         LOG.info("{} Shutdown completed", logPrefix);
+    }
+
+    private void awaitSweepers(Consumer<ConnectionSweeper> task) {
+        for (EventLoop loop : networkThreads.running()) {
+            loop.submit(() -> task.accept(services.sweeperOf(loop))).awaitUninterruptibly(SHUTDOWN_TIMEOUT_MS);
+        }
+    }
+
+    /** Replaces network threads that wait for a stalled disk. See {@link DiskLoops#check}. Thread-safe. */
+    public boolean replaceBlockedThreads(boolean isDiskStalled) {
+        return networkThreads.check(isDiskStalled);
     }
 
     /** The metrics of the listeners and network threads. */
@@ -247,13 +243,5 @@ public final class SocketServer implements AutoCloseable {
                 }
             });
         }
-    }
-
-    private static Map<EventLoop, ConnectionSweeper> newSweepers(EventLoopGroup group, Time time, long intervalMs) {
-        IdentityHashMap<EventLoop, ConnectionSweeper> sweepers = new IdentityHashMap<>();
-        for (EventExecutor loop : group) {
-            sweepers.put((EventLoop) loop, new ConnectionSweeper(time, intervalMs));
-        }
-        return sweepers;
     }
 }

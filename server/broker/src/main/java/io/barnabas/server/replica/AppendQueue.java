@@ -50,15 +50,34 @@ final class AppendQueue implements Runnable {
         return true;
     }
 
+    /** Refuses the appends that wait, so that their requests release their memory. Thread-safe. */
+    void refuseWaiting() {
+        for (PartitionAppend append = waiting.poll(); append != null; append = waiting.poll()) {
+            size.decrementAndGet();
+            append.refuseForStall();
+        }
+    }
+
+    /** Runs the appends that wait for the end of an event loop's iteration. Call it if that loop may be blocked. */
+    void flush() {
+        if (size.get() > 0) {
+            hosted.executeAlways(this);
+        }
+    }
+
     /** Appends what waits, up to a size or a marker. Runs as an event of the partition's owner. */
     @Override
     public void run() {
-        int counted = size.get();
+        int counted = Math.max(0, size.get());
         int taken = 0;
         long bytes = 0;
         List<PartitionAppend> group = new ArrayList<>(counted);
         while (taken < counted && bytes < MAX_GROUP_BYTES) {
             PartitionAppend append = waiting.poll();
+            if (append == null) {
+                // The others have been refused meanwhile.
+                break;
+            }
             taken++;
             bytes += append.sizeInBytes();
             if (append.runChecks()) {

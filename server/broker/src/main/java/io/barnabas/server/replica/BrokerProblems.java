@@ -13,6 +13,7 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.Offline;
 import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.StrayDir;
 import io.barnabas.storage.log.UnifiedLog;
@@ -72,8 +73,8 @@ public final class BrokerProblems {
     public DescribeProblemsResponseData describe() {
         return new DescribeProblemsResponseData()
                 .setProblems(Stream.of(
-                                List.of(noZooKeeper(), failedDirectories(), fullDirectories(), gaps(), withheldLogs()),
-                                List.of(failedKeyCheck()),
+                                List.of(noZooKeeper(), failedDirectories(), hangingDirectories(), fullDirectories()),
+                                List.of(gaps(), withheldLogs(), failedKeyCheck()),
                                 offlineReplicas(),
                                 List.of(blockedDeletions(), lateTransactions(), unknownTopics(), strayLogs()))
                         .flatMap(List::stream)
@@ -96,6 +97,18 @@ public final class BrokerProblems {
                 "Their replicas are offline until the broker's next start. Repair the disk. Replace it only while all"
                         + " partitions have a leader: see \"A lost disk or machine\" in docs/storage.md.");
         logs.logDirs().stream().filter(LogDir::isOffline).forEach(dir -> add(problem, "", dir.path() + " has failed."));
+        return problem;
+    }
+
+    private DescribedProblem hangingDirectories() {
+        DescribedProblem problem = problem(
+                "Hanging log directories",
+                "Their leaders move where another in-sync replica exists. The others refuse writes. Check the device"
+                        + " and the kernel's log. They resume without a restart when the disk responds. See \"Hanging"
+                        + " disks\" in docs/storage.md.");
+        logs.logDirs().stream()
+                .filter(dir -> dir.watch().state() == DiskState.HANGING)
+                .forEach(dir -> add(problem, "", dir.path() + " does not respond."));
         return problem;
     }
 

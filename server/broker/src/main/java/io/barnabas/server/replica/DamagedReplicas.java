@@ -8,7 +8,7 @@ import io.barnabas.partition.LeaderAndIsrState;
 import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.manager.KeptLog;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
  *
  * <p>A log that is older than an erasure goes the same way, but is withheld where a damaged one would be served. As the only in-sync
  * replica it keeps the lead, so that no shorter log is elected. Until its new copy is complete, elections see the end of the old log,
- * which is put back if it wins. Used on the thread that applies the controller's requests.
+ * which is put back if it wins. Thread-safe for different partitions.
  */
 final class DamagedReplicas {
     /** The time in which a replica that has the records can join the ISR, before it would learn a higher log start offset. */
@@ -34,11 +34,11 @@ final class DamagedReplicas {
     private final PartitionLogs logs;
     private final ReplicaFetchers fetchers;
     private final LongSupplier nowMs;
-    private final Map<LogRepair, Long> aloneSinceMs = new WeakHashMap<>();
-    private final Map<LogRepair, Survey> surveys = new WeakHashMap<>();
+    private final Map<LogRepair, Long> aloneSinceMs = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<LogRepair, Survey> surveys = Collections.synchronizedMap(new WeakHashMap<>());
 
     /** The ends of logs that were set aside, until the new log has its mark. A full disk can delay that. */
-    private final Map<Replica, Long> unmarked = new HashMap<>();
+    private final Map<Replica, Long> unmarked = new ConcurrentHashMap<>();
 
     private volatile Others others;
 
@@ -184,7 +184,7 @@ final class DamagedReplicas {
         stopServing(hosted);
         logs.setAside(tp, problem + ", and is copied anew from broker " + role.leaderId() + ".");
         unmarked.put(new Replica(topicId, tp), damaged.logEndOffset());
-        logs.allowCleanShutdown(false);
+        updateCleanShutdown();
         PartitionLog empty = logs.getOrCreate(tp, topicId, true);
         logs.repair(tp).ifPresent(repair -> markIfReplaced(tp, topicId, repair));
         logs.withholdIfOutdated(tp);
@@ -209,8 +209,12 @@ final class DamagedReplicas {
         if (oldEnd != null) {
             repair.markIncomplete(oldEnd);
             unmarked.remove(replica);
-            logs.allowCleanShutdown(unmarked.isEmpty());
+            updateCleanShutdown();
         }
+    }
+
+    private synchronized void updateCleanShutdown() {
+        logs.allowCleanShutdown(unmarked.isEmpty());
     }
 
     private static ApiException refusal(String reason) {

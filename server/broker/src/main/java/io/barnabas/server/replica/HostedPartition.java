@@ -33,6 +33,8 @@ final class HostedPartition implements OwnedPartition {
     private final List<AppendCheck> checks;
     private final Map<Integer, FollowerFetch> waitingFollowerFetches = new ConcurrentHashMap<>(2);
     private int producerEntries;
+    private int fences;
+    private volatile boolean stalled;
     private volatile Uuid topicId = Uuid.ZERO_UUID;
     /** The replicas that a reassignment adds. Null while there is no reassignment. */
     private volatile List<Integer> addedReplicas;
@@ -81,6 +83,46 @@ final class HostedPartition implements OwnedPartition {
 
     PartitionOwner owner() {
         return owner;
+    }
+
+    /** Whether its disk is stalled. */
+    boolean isStalled() {
+        return stalled;
+    }
+
+    void setStalled(boolean isStalled) {
+        stalled = isStalled;
+        if (isStalled) {
+            appends.refuseWaiting();
+        }
+    }
+
+    /** Refuses clients from now on, even if an event of the owner waits for the disk. Returns false if it did so already. */
+    synchronized boolean fence() {
+        fences++;
+        boolean wasFenced = partition.isFenced();
+        partition.setFenced(true);
+        return !wasFenced;
+    }
+
+    /** Fences the partition, and notifies its waiting requests and its listener. Never blocks. */
+    void fenceAndNotify() {
+        if (fence()) {
+            onRoleChange();
+            owner.executeAlways(this::notifyRole);
+        }
+    }
+
+    /** The number of calls of {@link #fence} so far. */
+    synchronized int fences() {
+        return fences;
+    }
+
+    /** Serves clients again, unless there was a further {@link #fence} while the role waited for the disk. */
+    synchronized void unfence(int knownFences) {
+        if (fences == knownFences) {
+            partition.setFenced(false);
+        }
     }
 
     /** Counts the records that go in and out. */

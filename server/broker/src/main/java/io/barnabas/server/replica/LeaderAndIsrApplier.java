@@ -20,9 +20,12 @@ import io.barnabas.partition.Partition;
 import io.barnabas.partition.PartitionState;
 import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.PartitionLog;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -37,28 +40,23 @@ final class LeaderAndIsrApplier {
     private final PartitionRegistry partitions;
     private final PartitionLogs logs;
     private final WaitingRoles waiting;
+    private final DiskSteps steps;
+    private final StalledReplicas stalled;
     private final ReplicaFetchers fetchers;
     private final AwaitedFollowers awaitedFollowers;
     private final DamagedReplicas damaged;
     private final Function<TopicPartition, HostedPartition> newPartition;
 
     /** The replicas that have had a leader since ZooKeeper was restored. */
-    private final Set<TopicPartition> ledSinceRestore = new HashSet<>();
+    private final Set<TopicPartition> ledSinceRestore = ConcurrentHashMap.newKeySet();
 
     private volatile BooleanSupplier restored = () -> false;
-
-    /** The controller that sent a request. */
-    record Controller(int id, int epoch) {
-        static Controller of(LeaderAndIsrRequestData request) {
-            return new Controller(request.controllerId(), request.controllerEpoch());
-        }
-    }
 
     LeaderAndIsrApplier(
             int brokerId,
             PartitionRegistry partitions,
             PartitionLogs logs,
-            WaitingRoles waiting,
+            DelayedChanges delayed,
             ReplicaFetchers fetchers,
             AwaitedFollowers awaitedFollowers,
             DamagedReplicas damaged,
@@ -66,7 +64,9 @@ final class LeaderAndIsrApplier {
         this.brokerId = brokerId;
         this.partitions = partitions;
         this.logs = logs;
-        this.waiting = waiting;
+        this.waiting = delayed.roles();
+        this.steps = delayed.steps();
+        this.stalled = delayed.stalled();
         this.fetchers = fetchers;
         this.awaitedFollowers = awaitedFollowers;
         this.damaged = damaged;
@@ -80,14 +80,14 @@ final class LeaderAndIsrApplier {
     /** Applies a request whose epochs have been checked. */
     LeaderAndIsrResponseData apply(LeaderAndIsrRequestData request, short version) {
         prepareLogs(request);
+        Iterator<Errors> results = steps.run(stepsOf(request)).iterator();
         LeaderAndIsrResponseData response = new LeaderAndIsrResponseData();
         int changed = 0;
         for (LeaderAndIsrTopicState topic : request.topicStates()) {
             LeaderAndIsrTopicError topicErrors = new LeaderAndIsrTopicError().setTopicId(topic.topicId());
             response.topics().add(topicErrors);
             for (LeaderAndIsrPartitionState state : topic.partitionStates()) {
-                state.setTopicName(topic.topicName());
-                Errors error = apply(Controller.of(request), topic.topicId(), state);
+                Errors error = results.next();
                 changed += error == Errors.NONE ? 1 : 0;
                 List<LeaderAndIsrPartitionError> errors = version >= FIRST_VERSION_BY_TOPIC_ID
                         ? topicErrors.partitionErrors()
@@ -97,8 +97,7 @@ final class LeaderAndIsrApplier {
             forgetTrafficOfLeader(topic.topicName());
         }
         for (LeaderAndIsrPartitionState state : request.ungroupedPartitionStates()) {
-            response.partitionErrors()
-                    .add(partitionError(state, apply(Controller.of(request), Uuid.ZERO_UUID, state), version));
+            response.partitionErrors().add(partitionError(state, results.next(), version));
             changed++;
         }
         if (version < FIRST_VERSION_BY_TOPIC_ID) {
@@ -111,6 +110,31 @@ final class LeaderAndIsrApplier {
                 request.controllerEpoch(),
                 changed);
         return response;
+    }
+
+    private List<DiskSteps.Step> stepsOf(LeaderAndIsrRequestData request) {
+        var controller = new WaitingRoles.Controller(request.controllerId(), request.controllerEpoch());
+        List<DiskSteps.Step> all = new ArrayList<>();
+        for (LeaderAndIsrTopicState topic : request.topicStates()) {
+            for (LeaderAndIsrPartitionState state : topic.partitionStates()) {
+                state.setTopicName(topic.topicName());
+                all.add(stepOf(new WaitingRoles.Role(controller, topic.topicId(), state)));
+            }
+        }
+        for (LeaderAndIsrPartitionState state : request.ungroupedPartitionStates()) {
+            all.add(stepOf(new WaitingRoles.Role(controller, Uuid.ZERO_UUID, state)));
+        }
+        return all;
+    }
+
+    /** The step that applies a role. */
+    DiskSteps.Step stepOf(WaitingRoles.Role role) {
+        TopicPartition tp =
+                new TopicPartition(role.state().topicName(), role.state().partitionIndex());
+        return new DiskSteps.Step(tp, () -> apply(tp, role), () -> {
+            Errors refusal = whyRefused(tp, role);
+            return refusal == Errors.NONE ? stalled.postponeRole(tp, role) : refusal;
+        });
     }
 
     private void forgetTrafficOfLeader(String topic) {
@@ -159,29 +183,23 @@ final class LeaderAndIsrApplier {
     /** Applies the waiting role after the partition's log has loaded or failed to load. */
     Errors onLogSettled(TopicPartition tp) {
         WaitingRoles.Role role = waiting.take(tp);
-        return role == null ? Errors.NONE : apply(role.controller(), role.topicId(), role.state());
+        return role == null ? Errors.NONE : steps.run(List.of(stepOf(role))).get(0);
     }
 
-    private Errors apply(Controller controller, Uuid topicId, LeaderAndIsrPartitionState state) {
-        TopicPartition tp = new TopicPartition(state.topicName(), state.partitionIndex());
+    private Errors apply(TopicPartition tp, WaitingRoles.Role role) {
+        Errors refusal = whyRefused(tp, role);
+        if (refusal != Errors.NONE) {
+            return refusal;
+        }
+        Uuid topicId = role.topicId();
+        LeaderAndIsrPartitionState state = role.state();
         HostedPartition hosted = partitions.get(tp);
         boolean isNew = hosted == null;
         if (isNew) {
             hosted = newPartition.apply(tp);
         }
-        Errors refusal = whyRefused(hosted, topicId, state);
-        if (refusal != Errors.NONE) {
-            LOG.warn(
-                    "[Broker id={}] Refused LeaderAndIsr of controller {} epoch {} for partition {}: {}",
-                    brokerId,
-                    controller.id(),
-                    controller.epoch(),
-                    tp,
-                    refusal);
-            return refusal;
-        }
         if (isNew && logs.isLoading(tp)) {
-            waiting.put(tp, new WaitingRoles.Role(controller, topicId, state));
+            waiting.put(tp, role);
             if (state.leader() == brokerId) {
                 logs.prioritize(tp);
             }
@@ -198,7 +216,11 @@ final class LeaderAndIsrApplier {
         }
         hosted.onReassignment(state.addingReplicas(), state.removingReplicas());
         PartitionState before = hosted.partition().state();
-        Errors outcome = changeRole(hosted, topicId, state.isNew(), LeaderAndIsrState.of(state, controller.epoch()));
+        Errors outcome = changeRole(
+                hosted,
+                topicId,
+                state.isNew(),
+                LeaderAndIsrState.of(state, role.controller().epoch()));
         if (isNew) {
             // Added last, so that other threads see the partition with its role.
             partitions.put(hosted);
@@ -235,15 +257,26 @@ final class LeaderAndIsrApplier {
         }
     }
 
-    private Errors whyRefused(HostedPartition hosted, Uuid topicId, LeaderAndIsrPartitionState state) {
-        boolean bothIdsKnown =
-                !topicId.equals(Uuid.ZERO_UUID) && !hosted.topicId().equals(Uuid.ZERO_UUID);
-        if (bothIdsKnown && !topicId.equals(hosted.topicId())) {
+    private Errors whyRefused(TopicPartition tp, WaitingRoles.Role role) {
+        Errors refusal = whyRefused(tp, role.topicId(), role.state());
+        if (refusal != Errors.NONE) {
+            LOG.warn(
+                    "[Broker id={}] Refused LeaderAndIsr of controller {} epoch {} for partition {}: {}",
+                    brokerId,
+                    role.controller().id(),
+                    role.controller().epoch(),
+                    tp,
+                    refusal);
+        }
+        return refusal;
+    }
+
+    private Errors whyRefused(TopicPartition tp, Uuid topicId, LeaderAndIsrPartitionState state) {
+        HostedPartition hosted = partitions.get(tp);
+        if (hosted != null && !hosted.mayBe(topicId)) {
             return Errors.INCONSISTENT_TOPIC_ID;
         }
-        int known = Math.max(
-                hosted.partition().state().leaderEpoch(),
-                waiting.leaderEpoch(hosted.partition().topicPartition()));
+        int known = Math.max(hosted == null ? -1 : hosted.partition().state().leaderEpoch(), waiting.leaderEpoch(tp));
         if (state.leaderEpoch() < known) {
             return Errors.STALE_CONTROLLER_EPOCH;
         }
@@ -268,6 +301,7 @@ final class LeaderAndIsrApplier {
 
     private Errors changeRole(HostedPartition hosted, Uuid topicId, boolean isNew, LeaderAndIsrState leaderAndIsr) {
         Partition partition = hosted.partition();
+        int fences = hosted.fences();
         try {
             PartitionLog log = damaged.logFor(
                     hosted, topicId, leaderAndIsr, logs.getOrCreate(partition.topicPartition(), topicId, isNew));
@@ -291,7 +325,7 @@ final class LeaderAndIsrApplier {
                     partition.makeFollower(leaderAndIsr, log);
                 }
                 // Also if nothing has changed: the controller has confirmed the role.
-                partition.setFenced(false);
+                hosted.unfence(fences);
                 if (partitions.get(partition.topicPartition()) == hosted) {
                     // Later, a fetch that was refused a moment ago could already count as one in the new epoch.
                     awaitedFollowers.onRole(partition);

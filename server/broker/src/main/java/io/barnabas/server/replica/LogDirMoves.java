@@ -117,7 +117,7 @@ final class LogDirMoves {
         if (isOver(tp, hosted, move)) {
             return;
         }
-        if (quota.isQuotaExceeded()) {
+        if (quota.isQuotaExceeded() || hosted.isStalled()) {
             scheduler.schedule(() -> copy(tp, hosted, move), BACKOFF_MS, TimeUnit.MILLISECONDS);
             return;
         }

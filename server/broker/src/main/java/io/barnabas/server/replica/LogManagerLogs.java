@@ -4,6 +4,8 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.replica.PartitionLogs.LastBatch;
+import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.PartitionLog;
@@ -13,6 +15,7 @@ import io.barnabas.storage.manager.KeptLog;
 import io.barnabas.storage.manager.LogDirAtStart;
 import io.barnabas.storage.manager.LogManager;
 import io.barnabas.storage.manager.ReplacedLog;
+import io.barnabas.storage.space.DiskSpace;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -109,6 +112,21 @@ public class LogManagerLogs implements PartitionLogs {
     @Override
     public void flushDeletions() {
         logManager.logDirs().forEach(LogDir::flushDeletions);
+    }
+
+    @Override
+    public boolean isDeletionDelayed(TopicPartition topicPartition) {
+        return logManager.logDirs().stream().anyMatch(dir -> dir.delaysDeletion(topicPartition));
+    }
+
+    @Override
+    public DiskState diskState(TopicPartition topicPartition) {
+        return logManager.watcher().state(topicPartition);
+    }
+
+    @Override
+    public boolean isAnyDiskStalled() {
+        return logManager.watcher().isAnyStalled();
     }
 
     @Override
@@ -275,6 +293,11 @@ public class LogManagerLogs implements PartitionLogs {
         if (dir.isOffline()) {
             return new Directory(path, Errors.KAFKA_STORAGE_ERROR, -1, -1, Map.of());
         }
+        // The values of the last check, because the volume may hang.
+        DiskSpace.Room room = dir.space().lastRoom();
+        if (!room.equals(DiskSpace.Room.UNKNOWN) || dir.watch().state().isStalled()) {
+            return new Directory(path, Errors.NONE, room.totalBytes(), room.usableBytes(), logs);
+        }
         try {
             FileStore volume = Files.getFileStore(dir.path());
             return new Directory(path, Errors.NONE, volume.getTotalSpace(), volume.getUsableSpace(), logs);
@@ -294,7 +317,10 @@ public class LogManagerLogs implements PartitionLogs {
     @Override
     public Errors checkDirectory(String directory) {
         LogDir dir = logManager.logDir(directory).orElse(null);
-        return dir == null ? Errors.LOG_DIR_NOT_FOUND : dir.isOffline() ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE;
+        if (dir == null) {
+            return Errors.LOG_DIR_NOT_FOUND;
+        }
+        return dir.isOffline() || dir.watch().state().isStalled() ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE;
     }
 
     @Override

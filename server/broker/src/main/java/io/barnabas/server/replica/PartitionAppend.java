@@ -169,10 +169,18 @@ public final class PartitionAppend {
     /** Hands the append to its partition; {@link ProduceOperation#onAppended} follows, now or later. */
     void start(HostedPartition target) {
         hosted = target;
-        if (!target.appends().add(this, operation.turnEnd())) {
+        if (target.isStalled()) {
+            refuseForStall();
+        } else if (!target.appends().add(this, operation.turnEnd())) {
             refuse(Errors.REQUEST_TIMED_OUT, "Too many requests wait for partition " + topic + "-" + partition);
             operation.onAppended();
         }
+    }
+
+    /** Completes an append that has not begun, because its partition's disk is stalled. */
+    void refuseForStall() {
+        refuse(Errors.KAFKA_STORAGE_ERROR, "The disk of partition " + topic + "-" + partition + " does not respond");
+        notifyOperation();
     }
 
     int sizeInBytes() {
@@ -389,6 +397,10 @@ public final class PartitionAppend {
             error = Errors.UNKNOWN_SERVER_ERROR;
         }
         release();
+        if (error == Errors.NONE && hosted.partition().isFenced()) {
+            // The write has waited for the disk, and another replica may lead by now.
+            error = Errors.NOT_LEADER_OR_FOLLOWER;
+        }
         notifyOperation();
     }
 

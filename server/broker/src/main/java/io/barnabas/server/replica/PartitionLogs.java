@@ -4,6 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.manager.KeptLog;
@@ -94,6 +95,15 @@ public interface PartitionLogs {
 
     /** Makes the renames of {@link #delete} durable, with one fsync for each log directory that had any. */
     void flushDeletions();
+
+    /** Whether {@link #flushDeletions} had to skip the deletion of this partition's log, because its disk is stalled. */
+    boolean isDeletionDelayed(TopicPartition topicPartition);
+
+    /** The state of the disks that the partition uses, or could get its log on. It does not access them. */
+    DiskState diskState(TopicPartition topicPartition);
+
+    /** Whether the disk of any directory is stalled. It does not access them. */
+    boolean isAnyDiskStalled();
 
     /**
      * Closes a loaded log that has no role, and keeps it as a stray directory. Does nothing if there is no log.

@@ -1,6 +1,7 @@
 package io.barnabas.server.replica;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.SharedThread;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -21,7 +22,8 @@ import org.slf4j.LoggerFactory;
  * <p>A thread runs the events of others for 20 ms at most. Then an executor continues, and the thread
  * returns to its own work: a network thread has connections that wait for it.
  *
- * <p>While the partition's appends may block, all its events run on the threads of its log directory.
+ * <p>While the partition's appends may block, all its events run on the threads of its log directory. So do the events
+ * that a {@link SharedThread} would run.
  */
 public final class PartitionOwner {
     /** The maximum number of waiting events. Each holds at most one request, whose memory has a separate limit. */
@@ -106,7 +108,7 @@ public final class PartitionOwner {
     /** Returns the threads that must run the event, or null if any thread may. */
     private Executor diskThreadsFor(Runnable event) {
         PartitionLog current = log.get();
-        return current != null && (event instanceof Blocking || current.appendsMayBlock())
+        return current != null && (event instanceof Blocking || current.appendsMayBlock() || SharedThread.isCurrent())
                 ? current.diskThreads()
                 : null;
     }

@@ -18,8 +18,11 @@ import io.barnabas.metadata.MetadataDelta;
 import io.barnabas.partition.Offline;
 import io.barnabas.partition.Partition;
 import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.storage.log.DiskState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -54,6 +57,8 @@ public final class ReplicaManager {
     private final LeaderAndIsrApplier leaderAndIsrApplier;
     private final ReplicaStopper stopper;
     private final WaitingRoles waitingRoles;
+    private final DiskSteps steps;
+    private final StalledReplicas stalled;
     private final IsrManager isrManager;
     private final AwaitedFollowers awaitedFollowers;
     private final LogDirMoves logDirMoves;
@@ -111,19 +116,22 @@ public final class ReplicaManager {
         ReplicaMetrics.register(metrics, partitions, config.maxTransactionTimeoutMs());
         this.reader = new ReplicaReader(
                 partitions, metadataCache, config.rackAwareReads(), peers.leaderQuota(), time::nanoseconds, traffic);
-        this.waitingRoles = new WaitingRoles(config.brokerId());
+        DelayedChanges delayed = DelayedChanges.of(config.brokerId(), partitions, logs, fetchers);
+        this.waitingRoles = delayed.roles();
+        this.steps = delayed.steps();
+        this.stalled = delayed.stalled();
         this.awaitedFollowers = new AwaitedFollowers(time::nanoseconds);
         this.damaged = new DamagedReplicas(config.brokerId(), logs, peers.fetchers(), nowMs);
         this.leaderAndIsrApplier = new LeaderAndIsrApplier(
                 config.brokerId(),
                 partitions,
                 logs,
-                waitingRoles,
+                delayed,
                 peers.fetchers(),
                 awaitedFollowers,
                 damaged,
                 tp -> host(new Partition(tp, config.brokerId(), lagTimeMaxMs, nowMs, this::isAlive), networkThreads));
-        this.stopper = new ReplicaStopper(config.brokerId(), partitions, logs, waitingRoles, peers.fetchers());
+        this.stopper = new ReplicaStopper(config.brokerId(), partitions, logs, delayed, peers.fetchers());
     }
 
     private HostedPartition host(Partition partition, Executor networkThreads) {
@@ -156,11 +164,67 @@ public final class ReplicaManager {
      * Starts to check for lagging followers. Call once.
      *
      * @param scheduler must not wait for a disk
-     * @param logScheduler copies logs to other log directories
+     * @param logMover copies logs to other log directories
      */
-    public void start(ScheduledExecutorService scheduler, ScheduledExecutorService logScheduler) {
+    public void start(ScheduledExecutorService scheduler, ScheduledExecutorService logMover) {
         isrManager.start(scheduler, partitions, lagTimeMaxMs);
-        logDirMoves.start(logScheduler);
+        logDirMoves.start(logMover);
+    }
+
+    /**
+     * Lets the controller's requests access the disks on other threads, so that they need not wait for a stalled one. Call once.
+     *
+     * @param workers start each task at once
+     * @param stateChanges the executor of the controller's requests
+     */
+    public void useWorkers(Executor workers, Executor stateChanges) {
+        steps.useWorkers(workers, late -> Loop.tryExecute(stateChanges, () -> onLateStep(late)));
+    }
+
+    private synchronized void onLateStep(DiskSteps.Step late) {
+        steps.release(late);
+        if (late.partition() != null && !waitingRoles.contains(late.partition())) {
+            // The step may have applied a role that was refused or has ended meanwhile.
+            stalled.suspend(late.partition());
+        }
+        resumeChanges();
+    }
+
+    /**
+     * Reacts to a new state of a disk. Never blocks.
+     *
+     * @param stateChanges the executor of the controller's requests
+     */
+    public void onDiskState(DiskState state, Executor stateChanges) {
+        partitions.forEach((tp, hosted) -> hosted.setStalled(logs.diskState(tp).isStalled()));
+        if (state == DiskState.HANGING) {
+            // The leaders on it refuse these roles.
+            logs.requestRoles();
+        }
+        Loop.tryExecute(stateChanges, this::resumeChanges);
+    }
+
+    /** Applies the stops and roles that have waited for their disks. */
+    private synchronized void resumeChanges() {
+        List<DiskSteps.Step> ready = new ArrayList<>();
+        for (TopicPartition tp : steps.takeReady()) {
+            stalled.takeStop(tp).ifPresent(delete -> ready.add(stopper.stepOf(tp, delete)));
+            Optional.ofNullable(waitingRoles.take(tp)).ifPresent(role -> ready.add(leaderAndIsrApplier.stepOf(role)));
+        }
+        if (steps.run(ready).stream().anyMatch(error -> error != Errors.NONE)) {
+            logs.requestRoles();
+        }
+        stalled.reportResumed();
+    }
+
+    /** Runs the appends that wait for an event loop. Call it when one is blocked. Never blocks. */
+    public void onBlockedLoop() {
+        partitions.forEach((tp, hosted) -> hosted.appends().flush());
+    }
+
+    /** Runs work on a log that has no role, unless its disk is stalled. Returns whether it has run. Blocks. */
+    synchronized boolean tryOnDisk(TopicPartition tp, Runnable work) {
+        return steps.tryRun(tp, work);
     }
 
     /** Applies LeaderAndIsr: gives partitions their roles, and creates their logs. Blocks. */
@@ -215,11 +279,7 @@ public final class ReplicaManager {
                         + " the controller has sent their roles again",
                 endedEpoch);
         waitingRoles.clear();
-        partitions.forEach((tp, hosted) -> hosted.executeAlways(() -> {
-            hosted.partition().setFenced(true);
-            hosted.notifyRole();
-            hosted.onRoleChange();
-        }));
+        partitions.forEach((tp, hosted) -> hosted.fenceAndNotify());
         isFencing = false;
     }
 

@@ -134,6 +134,10 @@ final class ReplicaReader {
         if (!hosted.mayBe(position.topicId())) {
             return PartitionRead.failed(Errors.INCONSISTENT_TOPIC_ID);
         }
+        if (hosted.isStalled() && hosted.partition().hasRecordsFor(position)) {
+            // Even a read from the page cache may need an index that a blocked writer holds.
+            return PartitionRead.failed(Errors.KAFKA_STORAGE_ERROR);
+        }
         Partition partition = hosted.partition();
         try {
             int elsewhere = preferredReadReplica(partition, position);

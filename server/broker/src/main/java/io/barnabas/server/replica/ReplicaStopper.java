@@ -13,6 +13,8 @@ import io.barnabas.metadata.MetadataDelta;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.partition.Partition;
+import java.util.ArrayList;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,46 +29,69 @@ final class ReplicaStopper {
     /** The leader epoch of a request that has none. */
     private static final int NO_EPOCH = -1;
 
+    private record Stop(TopicPartition partition, boolean delete, int leaderEpoch) {}
+
     private final int brokerId;
     private final PartitionRegistry partitions;
     private final PartitionLogs logs;
     private final WaitingRoles waiting;
+    private final DiskSteps steps;
+    private final StalledReplicas stalled;
     private final ReplicaFetchers fetchers;
 
     ReplicaStopper(
             int brokerId,
             PartitionRegistry partitions,
             PartitionLogs logs,
-            WaitingRoles waiting,
+            DelayedChanges delayed,
             ReplicaFetchers fetchers) {
         this.brokerId = brokerId;
         this.partitions = partitions;
         this.logs = logs;
-        this.waiting = waiting;
+        this.waiting = delayed.roles();
+        this.steps = delayed.steps();
+        this.stalled = delayed.stalled();
         this.fetchers = fetchers;
     }
 
     /** Applies a request whose epochs have been checked. It handles all three formats of StopReplica. */
     StopReplicaResponseData apply(StopReplicaRequestData request) {
+        List<Stop> stops = stopsOf(request);
+        stops.forEach(stop -> stalled.onStop(stop.partition()));
+        List<Errors> results = steps.run(stops.stream().map(this::stepOf).toList());
+        // The controller forgets a deleted topic when it has this response.
+        while (!steps.tryRun(null, logs::flushDeletions)) {
+            LOG.debug("[Broker id={}] A disk has stalled. Flushing the deletions on the others", brokerId);
+        }
         StopReplicaResponseData response = new StopReplicaResponseData();
+        for (int i = 0; i < stops.size(); i++) {
+            TopicPartition tp = stops.get(i).partition();
+            Errors error = stops.get(i).delete() && logs.isDeletionDelayed(tp) ? stalled.report(tp) : results.get(i);
+            response.partitionErrors()
+                    .add(new StopReplicaPartitionError()
+                            .setTopicName(tp.topic())
+                            .setPartitionIndex(tp.partition())
+                            .setErrorCode(error.code()));
+        }
+        stalled.reportResumed();
+        return response;
+    }
+
+    private static List<Stop> stopsOf(StopReplicaRequestData request) {
+        List<Stop> stops = new ArrayList<>();
         boolean delete = request.deletePartitions();
         request.ungroupedPartitions()
-                .forEach(partition -> stop(
-                        response,
-                        new TopicPartition(partition.topicName(), partition.partitionIndex()),
-                        delete,
-                        NO_EPOCH));
+                .forEach(partition -> stops.add(new Stop(
+                        new TopicPartition(partition.topicName(), partition.partitionIndex()), delete, NO_EPOCH)));
         request.topics().forEach(topic -> topic.partitionIndexes()
-                .forEach(index -> stop(response, new TopicPartition(topic.name(), index), delete, NO_EPOCH)));
+                .forEach(index -> stops.add(new Stop(new TopicPartition(topic.name(), index), delete, NO_EPOCH))));
         request.topicStates().forEach(topic -> {
             for (StopReplicaPartitionState state : topic.partitionStates()) {
                 TopicPartition tp = new TopicPartition(topic.topicName(), state.partitionIndex());
-                stop(response, tp, state.deletePartition(), state.leaderEpoch());
+                stops.add(new Stop(tp, state.deletePartition(), state.leaderEpoch()));
             }
         });
-        // The controller forgets a deleted topic when it has this response.
-        logs.flushDeletions();
-        return response;
+        return stops;
     }
 
     /**
@@ -88,7 +113,7 @@ final class ReplicaStopper {
         }
         boolean sameTopic = hosted == null || hosted.mayBe(topicId);
         int epoch = sameTopic && state.leader() != LeaderAndIsr.LEADER_DURING_DELETE ? state.leaderEpoch() : NO_EPOCH;
-        if (stop(tp, false, epoch) == Errors.NONE) {
+        if (steps.run(List.of(stepOf(new Stop(tp, false, epoch)))).get(0) == Errors.NONE) {
             LOG.info(
                     "[Broker id={}] Stopped the replica of {}: it has moved to brokers {}",
                     brokerId,
@@ -97,32 +122,45 @@ final class ReplicaStopper {
         }
     }
 
-    private void stop(StopReplicaResponseData response, TopicPartition tp, boolean delete, int leaderEpoch) {
-        Errors error;
-        try {
-            error = stop(tp, delete, leaderEpoch);
-        } catch (ApiException e) {
-            LOG.error("[Broker id={}] Could not stop replica {}: {}", brokerId, tp, e.getMessage());
-            error = e.error();
-        }
-        response.partitionErrors()
-                .add(new StopReplicaPartitionError()
-                        .setTopicName(tp.topic())
-                        .setPartitionIndex(tp.partition())
-                        .setErrorCode(error.code()));
+    /** The step of a stop that was postponed. Its epoch was checked then. */
+    DiskSteps.Step stepOf(TopicPartition tp, boolean delete) {
+        return stepOf(new Stop(tp, delete, NO_EPOCH));
     }
 
-    private Errors stop(TopicPartition tp, boolean delete, int leaderEpoch) {
-        HostedPartition hosted = partitions.get(tp);
-        boolean epochCounts = leaderEpoch != EPOCH_DURING_DELETE && leaderEpoch != NO_EPOCH;
-        if (epochCounts && leaderEpoch < waiting.leaderEpoch(tp)) {
-            return Errors.FENCED_LEADER_EPOCH;
+    private DiskSteps.Step stepOf(Stop stop) {
+        TopicPartition tp = stop.partition();
+        return new DiskSteps.Step(
+                tp,
+                () -> isOutdated(stop) ? Errors.FENCED_LEADER_EPOCH : tryStop(tp, stop.delete()),
+                () -> isOutdated(stop) ? Errors.FENCED_LEADER_EPOCH : stalled.postponeStop(tp, stop.delete()));
+    }
+
+    private boolean isOutdated(Stop stop) {
+        HostedPartition hosted = partitions.get(stop.partition());
+        int epoch = stop.leaderEpoch();
+        return epoch != EPOCH_DURING_DELETE
+                && epoch != NO_EPOCH
+                && (epoch < waiting.leaderEpoch(stop.partition())
+                        || (hosted != null && epoch < hosted.partition().state().leaderEpoch()));
+    }
+
+    private Errors tryStop(TopicPartition tp, boolean delete) {
+        try {
+            stop(tp, delete);
+            return Errors.NONE;
+        } catch (ApiException e) {
+            LOG.error("[Broker id={}] Could not stop replica {}: {}", brokerId, tp, e.getMessage());
+            return e.error();
         }
+    }
+
+    private void stop(TopicPartition tp, boolean delete) {
+        waiting.take(tp);
+        HostedPartition hosted = partitions.get(tp);
         if (hosted != null) {
             Partition partition = hosted.partition();
-            if (epochCounts && leaderEpoch < partition.state().leaderEpoch()) {
-                return Errors.FENCED_LEADER_EPOCH;
-            }
+            // At once, because the event below may wait for a write that must not be acknowledged any more.
+            hosted.fence();
             fetchers.unfollow(tp);
             // Remove the partition from the registry first, so that a woken request does not find it again.
             partitions.remove(tp);
@@ -132,11 +170,9 @@ final class ReplicaStopper {
             });
             hosted.onRoleChange();
         }
-        waiting.take(tp);
         if (delete) {
             logs.delete(tp);
         }
         LOG.debug("[Broker id={}] partition={} stopped, delete={}", brokerId, tp, delete);
-        return Errors.NONE;
     }
 }

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -138,7 +139,11 @@ public final class StrayLogs {
         if (!isSafeElsewhere(stored)) {
             return CompletableFuture.completedFuture(null);
         }
-        Optional<LastBatch> last = logs.lastBatch(tp);
+        AtomicReference<Optional<LastBatch>> read = new AtomicReference<>();
+        if (!replicas.tryOnDisk(tp, () -> read.set(logs.lastBatch(tp)))) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Optional<LastBatch> last = read.get();
         CompletableFuture<Boolean> proof = last.map(batch -> leaders.fetch(
                         stored.leader(),
                         fetch(new FetchTopic().setTopic(tp.topic()), stored, batch.lastOffset()),
@@ -147,23 +152,27 @@ public final class StrayLogs {
                 .orElseGet(() -> CompletableFuture.completedFuture(true));
         return proof.thenAcceptAsync(
                 isProven -> {
-                    if (!logs.topicId(tp).equals(topicId)
-                            || !hasMoved(tp, topicId)
-                            || replicas.hasRole(tp)
-                            || !logs.lastBatch(tp).equals(last)) {
-                        return;
-                    }
-                    if (isProven) {
-                        LOG.info("Deleting the log of {}: brokers {} have its records now", tp, stored.replicas());
-                        logs.delete(tp);
-                    } else {
-                        logs.setAside(
-                                tp,
-                                "The partition belongs to brokers " + stored.replicas()
-                                        + ", but its leader has not shown this log's last batch.");
+                    if (logs.topicId(tp).equals(topicId) && hasMoved(tp, topicId) && !replicas.hasRole(tp)) {
+                        replicas.tryOnDisk(tp, () -> removeIfUnchanged(tp, last, isProven, stored));
                     }
                 },
                 stateChanges);
+    }
+
+    private void removeIfUnchanged(
+            TopicPartition tp, Optional<LastBatch> last, boolean isProven, PartitionImage stored) {
+        if (!logs.lastBatch(tp).equals(last)) {
+            return;
+        }
+        if (isProven) {
+            LOG.info("Deleting the log of {}: brokers {} have its records now", tp, stored.replicas());
+            logs.delete(tp);
+        } else {
+            logs.setAside(
+                    tp,
+                    "The partition belongs to brokers " + stored.replicas()
+                            + ", but its leader has not shown this log's last batch.");
+        }
     }
 
     /**
@@ -200,9 +209,12 @@ public final class StrayLogs {
                 .thenAcceptAsync(
                         leads -> {
                             if (leads && logs.topicId(tp).equals(oldId) && !replicas.usesLog(tp)) {
-                                logs.setAside(
-                                        tp, "Broker " + partition.leader() + " leads a new topic of the same name.");
-                                logs.requestRoles();
+                                replicas.tryOnDisk(tp, () -> {
+                                    logs.setAside(
+                                            tp,
+                                            "Broker " + partition.leader() + " leads a new topic of the same name.");
+                                    logs.requestRoles();
+                                });
                             }
                         },
                         stateChanges);

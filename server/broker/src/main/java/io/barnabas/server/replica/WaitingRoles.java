@@ -3,27 +3,30 @@ package io.barnabas.server.replica;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.LeaderAndIsrRequestData.LeaderAndIsrPartitionState;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The latest roles of partitions whose logs are still being recovered. The controller already has its response. Clients get retriable
- * errors until the log is loaded and the role starts. Used on the thread that applies the controller's requests.
+ * The latest roles of partitions whose logs are still being recovered, or whose disks are stalled. The controller already has its response. Clients get retriable
+ * errors until the role starts. Thread-safe.
  */
 final class WaitingRoles {
     private static final Logger LOG = LoggerFactory.getLogger("state.change.logger");
+
+    /** The controller that sent a request. */
+    record Controller(int id, int epoch) {}
 
     /**
      * A role that waits to be applied.
      *
      * @param topicId the topic's id, {@link Uuid#ZERO_UUID} when unknown
      */
-    record Role(LeaderAndIsrApplier.Controller controller, Uuid topicId, LeaderAndIsrPartitionState state) {}
+    record Role(Controller controller, Uuid topicId, LeaderAndIsrPartitionState state) {}
 
     private final int brokerId;
-    private final Map<TopicPartition, Role> roles = new HashMap<>();
+    private final Map<TopicPartition, Role> roles = new ConcurrentHashMap<>();
 
     WaitingRoles(int brokerId) {
         this.brokerId = brokerId;
@@ -31,7 +34,7 @@ final class WaitingRoles {
 
     void put(TopicPartition tp, Role role) {
         LOG.info(
-                "[Broker id={}] Partition {} starts in leader epoch {} (leader {}) when its log is " + "recovered",
+                "[Broker id={}] Partition {} starts in leader epoch {} (leader {}) when its log is recovered and its disk responds",
                 brokerId,
                 tp,
                 role.state().leaderEpoch(),

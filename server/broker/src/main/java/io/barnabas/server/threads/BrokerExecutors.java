@@ -8,8 +8,10 @@ import java.util.function.Function;
  * The executors for background work. Unless stated otherwise, each one runs one task at a time, in order.
  *
  * @param scheduler time-outs, the check for lagging followers, changes of settings: nothing on it waits for a log directory
- * @param logScheduler flush, retention, deletion, checkpoints: may wait for the disk
- * @param stateChanges the controller's requests, in order: may wait for the disk
+ * @param logScheduler starts flushes, retention and checkpoints on the threads of the log directories: never waits for the disk
+ * @param logMover copies logs to other log directories, and checks stray logs: may wait for the disk
+ * @param stateChanges the controller's requests, in order: may wait for a disk that is not stalled
+ * @param stateWorkers access the disks for {@code stateChanges}. Each task starts at once
  * @param coordinatorTimers timers of the coordinators; nothing on it waits for the disk, so that they are on time
  * @param groupLoader loads partitions of groups and expires offsets: may wait for the disk
  * @param transactionLoader loads partitions of transactions and ends those that take too long: may wait for the disk
@@ -25,7 +27,9 @@ import java.util.function.Function;
 public record BrokerExecutors(
         ScheduledExecutorService scheduler,
         ScheduledExecutorService logScheduler,
+        ScheduledExecutorService logMover,
         Executor stateChanges,
+        Executor stateWorkers,
         ScheduledExecutorService coordinatorTimers,
         ScheduledExecutorService groupLoader,
         ScheduledExecutorService transactionLoader,

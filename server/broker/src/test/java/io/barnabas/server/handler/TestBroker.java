@@ -65,6 +65,7 @@ import io.barnabas.storage.manager.LogManager;
 import io.barnabas.storage.manager.LogManagers;
 import io.barnabas.storage.validation.SchemaId;
 import io.barnabas.storage.validation.SchemaIds;
+import io.barnabas.storage.validation.SchemaIds.Result;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -242,6 +243,8 @@ public final class TestBroker implements AutoCloseable {
                 scheduler,
                 scheduler,
                 scheduler,
+                scheduler,
+                Runnable::run,
                 scheduler,
                 scheduler,
                 scheduler,

@@ -5,6 +5,8 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.InMemoryLog;
+import io.barnabas.server.replica.PartitionLogs.LastBatch;
+import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.manager.KeptLog;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -29,6 +32,7 @@ final class FakeLogs implements PartitionLogs {
     final Set<String> prepared = new HashSet<>();
     final Map<TopicPartition, Uuid> topicIds = new HashMap<>();
     final List<TopicPartition> setAside = new ArrayList<>();
+    final Map<TopicPartition, DiskState> diskStates = new ConcurrentHashMap<>();
     int checkpoints;
     boolean rolesRequested;
     LastBatch lastBatch;
@@ -98,6 +102,21 @@ final class FakeLogs implements PartitionLogs {
     @Override
     public void flushDeletions() {
         flushedDeletions.add(deleted.size());
+    }
+
+    @Override
+    public boolean isDeletionDelayed(TopicPartition topicPartition) {
+        return false;
+    }
+
+    @Override
+    public DiskState diskState(TopicPartition topicPartition) {
+        return diskStates.getOrDefault(topicPartition, DiskState.RESPONSIVE);
+    }
+
+    @Override
+    public boolean isAnyDiskStalled() {
+        return diskStates.values().stream().anyMatch(DiskState::isStalled);
     }
 
     @Override

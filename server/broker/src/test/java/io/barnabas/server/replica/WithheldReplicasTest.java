@@ -106,7 +106,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
                 0,
                 registry,
                 logs,
-                new WaitingRoles(0),
+                DelayedChanges.of(0, registry, logs, peers),
                 peers,
                 new AwaitedFollowers(() -> 0),
                 damaged,

@@ -65,7 +65,7 @@ final class SmallDisk implements AutoCloseable {
         return Files.getFileStore(mountPoint).getUsableSpace();
     }
 
-    private static void run(String... command) {
+    static void run(String... command) {
         try {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -106,6 +106,7 @@ public final class SimBroker {
         all.put("log.dirs", "/d0,/d1");
         Random random = queue.random();
         all.putIfAbsent("log.segment.bytes", Integer.toString(1_024 << random.nextInt(5)));
+        all.putIfAbsent("barnabas.log.dir.timeout.ms", "4000");
         all.putIfAbsent("log.preallocate", Boolean.toString(random.nextInt(8) == 0));
         all.putIfAbsent("barnabas.log.dir.unflushed.bytes", Integer.toString(1_024 << random.nextInt(8)));
         this.config = KafkaConfig.of(all);
@@ -153,6 +154,11 @@ public final class SimBroker {
 
     public SimDiskThreads diskThreads() {
         return diskThreads;
+    }
+
+    /** The log directories of the present process. */
+    public List<LogDir> logDirs() {
+        return List.copyOf(storage.manager().logDirs());
     }
 
     public SimDisk disk() {
@@ -249,7 +255,7 @@ public final class SimBroker {
         }
         storage.manager().setLogDirFailureListener(this::onLogDirFailure);
         session = zooKeeper.connect(process);
-        diskThreads = new SimDiskThreads(thread("log-writer"));
+        diskThreads = storage.diskThreads();
         logs = new SimLogs(storage.manager(), disk, diskThreads, log -> hooks.log(id, log));
         CoordinationThreads threads = name -> {
             SimExecutor thread = thread(name);
@@ -340,7 +346,9 @@ public final class SimBroker {
         BrokerExecutors executors = new BrokerExecutors(
                 thread("kafka-scheduler"),
                 storage.scheduler(),
+                storage.scheduler(),
                 task -> stateChanges.execute(() -> ofProcess.runAwaiting(task)),
+                Runnable::run,
                 thread("group-coordinator-timer"),
                 thread("group-metadata-manager"),
                 thread("transaction-log-manager"),

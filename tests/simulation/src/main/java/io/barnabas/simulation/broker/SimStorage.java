@@ -8,6 +8,7 @@ import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.LogSettings;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.replica.TopicOverrides;
+import io.barnabas.simulation.disk.SimDiskThreads;
 import io.barnabas.simulation.disk.SimLogs;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimExecutor;
@@ -44,6 +45,7 @@ final class SimStorage {
     private final SimExecutor scheduler;
     private final LogManager manager;
     private final TopicOverrides overrides = SimLogs.overrides();
+    private final SimDiskThreads diskThreads;
     private LogCleaner cleaner;
 
     SimStorage(
@@ -51,6 +53,7 @@ final class SimStorage {
         this.queue = queue;
         this.process = process;
         this.config = config;
+        this.diskThreads = new SimDiskThreads(new SimExecutor(queue, process, "log-writer"));
         // The flush of a rolled segment throws after it has taken its directory offline.
         this.scheduler = new SimExecutor(
                 queue,
@@ -68,6 +71,10 @@ final class SimStorage {
 
     LogManager manager() {
         return manager;
+    }
+
+    SimDiskThreads diskThreads() {
+        return diskThreads;
     }
 
     SimExecutor scheduler() {
@@ -121,6 +128,10 @@ final class SimStorage {
         return new AbstractExecutorService() {
             @Override
             public void execute(Runnable task) {
+                if (manager.logDirs().stream()
+                        .anyMatch(dir -> name.equals("log-probe-" + dir) && diskThreads.tryHold(dir, task))) {
+                    return;
+                }
                 if (process.isAlive()) {
                     thread.schedule(task, queue.random().nextInt(MAX_POOL_DELAY_MS), TimeUnit.MILLISECONDS);
                 } else {

@@ -1,7 +1,13 @@
 package io.barnabas.simulation.disk;
 
 import io.barnabas.simulation.world.SimExecutor;
+import io.barnabas.storage.log.LogDir;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -10,6 +16,10 @@ import java.util.concurrent.TimeUnit;
 public final class SimDiskThreads implements Executor {
     private final SimExecutor thread;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
+    private final Map<LogDir, Executor> byDirectory = new HashMap<>();
+    /** The tasks that wait for each directory that hangs. */
+    private final Map<LogDir, List<Runnable>> hanging = new LinkedHashMap<>();
+
     private int delayMs;
     private boolean isAwaited;
 
@@ -20,6 +30,40 @@ public final class SimDiskThreads implements Executor {
     /** @param delayMs of each task from now on; 0 for healthy disks */
     public void slowDown(int delayMs) {
         this.delayMs = delayMs;
+    }
+
+    /**
+     * Makes a directory hang: an operation does not end, and no probe returns. Its threads stop only when the broker has noticed that,
+     * because the only thread of the simulation could not wait for them.
+     */
+    public void hang(LogDir dir) {
+        if (hanging.putIfAbsent(dir, new ArrayList<>()) == null) {
+            dir.watch().begin();
+        }
+    }
+
+    /** Lets all directories respond again. */
+    public void resume() {
+        Map<LogDir, List<Runnable>> ended = new LinkedHashMap<>(hanging);
+        hanging.clear();
+        ended.forEach((dir, tasks) -> {
+            dir.watch().end();
+            tasks.forEach(this::execute);
+        });
+    }
+
+    /** Keeps a task until this directory responds. Returns false if it does not hang. */
+    public boolean tryHold(LogDir dir, Runnable task) {
+        return hanging.containsKey(dir) && hanging.get(dir).add(task);
+    }
+
+    /** The threads of one directory. */
+    Executor of(LogDir directory) {
+        return byDirectory.computeIfAbsent(directory, dir -> task -> {
+            if (!dir.watch().state().isStalled() || !tryHold(dir, task)) {
+                execute(task);
+            }
+        });
     }
 
     boolean isSlow() {

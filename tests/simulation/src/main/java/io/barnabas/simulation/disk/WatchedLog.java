@@ -94,6 +94,6 @@ public final class WatchedLog extends ForwardingLog {
 
     @Override
     public Executor diskThreads() {
-        return threads;
+        return threads.of(real.logDir());
     }
 }

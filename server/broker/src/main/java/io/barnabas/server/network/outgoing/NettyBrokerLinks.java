@@ -1,22 +1,30 @@
 package io.barnabas.server.network.outgoing;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.SharedThread;
 import io.barnabas.common.Time;
 import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.common.security.ClientSecurity;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.BrokerLinks;
+import io.barnabas.server.network.DiskLoops;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -27,7 +35,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Links to other brokers over TCP. They share a few event loops: as many as half the processors, at most {@link
  * #MAX_LOOPS}; a new link gets the loop with the fewest. A loop's thread starts with its first link, so a broker alone
- * has none.
+ * has none. Fetchers have as many loops of their own, because a disk can block those.
  */
 public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NettyBrokerLinks.class);
@@ -37,6 +45,8 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
     private final NetworkTransport transport;
     private final ByteBufAllocator allocator;
     private final EventLoopGroup group;
+    private final List<EventLoop> sharedLoops = new ArrayList<>();
+    private final DiskLoops fetcherLoops;
     private final Map<EventLoop, List<NettyBrokerLink>> links = new LinkedHashMap<>();
     private final HostLookup hosts = new HostLookup();
     private final int connectTimeoutMs;
@@ -72,14 +82,30 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
         int loops = Math.max(1, Math.min(MAX_LOOPS, Runtime.getRuntime().availableProcessors() / 2));
         this.transport = transport;
         this.allocator = NetworkTransport.newAllocator(loops);
-        this.group = transport.newGroup(loops, "broker-link-" + brokerId);
+        this.group = new MultiThreadIoEventLoopGroup(loops, sharedThreads("broker-link-" + brokerId), transport.io());
+        this.fetcherLoops =
+                new DiskLoops(loops, "replica-fetcher-" + brokerId, transport.io(), transport.io(), spare -> {});
         this.connectTimeoutMs = connectTimeoutMs;
         this.onSuspect = onSuspect;
         this.time = time;
         this.security = security;
         for (EventExecutor loop : group) {
-            links.put((EventLoop) loop, new ArrayList<>());
+            sharedLoops.add((EventLoop) loop);
         }
+    }
+
+    private static ThreadFactory sharedThreads(String name) {
+        final class Marked extends FastThreadLocalThread implements SharedThread {
+            Marked(Runnable task, String threadName) {
+                super(task, threadName);
+            }
+        }
+        return new DefaultThreadFactory(name, true) {
+            @Override
+            protected Thread newThread(Runnable task, String threadName) {
+                return new Marked(task, threadName);
+            }
+        };
     }
 
     /**
@@ -98,25 +124,34 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
     }
 
     @Override
-    public synchronized BrokerLink open(int brokerId, EndPoint endPoint, String clientId) {
-        EventLoop loop = leastLoaded();
+    public BrokerLink open(int brokerId, EndPoint endPoint, String clientId) {
+        return open(sharedLoops, brokerId, endPoint, clientId);
+    }
+
+    @Override
+    public BrokerLink openForFetcher(int brokerId, EndPoint endPoint, String clientId) {
+        return open(fetcherLoops.inUse(), brokerId, endPoint, clientId);
+    }
+
+    private synchronized BrokerLink open(List<EventLoop> loops, int brokerId, EndPoint endPoint, String clientId) {
+        EventLoop loop = Collections.min(
+                loops, Comparator.comparingInt(each -> linksOf(each).size()));
         NettyBrokerLink link = new NettyBrokerLink(this, loop, brokerId, endPoint, clientId);
         if (closed) {
             link.close();
         } else {
-            links.get(loop).add(link);
+            linksOf(loop).add(link);
         }
         return link;
     }
 
-    private EventLoop leastLoaded() {
-        EventLoop least = null;
-        for (Map.Entry<EventLoop, List<NettyBrokerLink>> entry : links.entrySet()) {
-            if (least == null || entry.getValue().size() < links.get(least).size()) {
-                least = entry.getKey();
-            }
-        }
-        return least;
+    private List<NettyBrokerLink> linksOf(EventLoop loop) {
+        return links.computeIfAbsent(loop, key -> new ArrayList<>());
+    }
+
+    /** Opens further fetchers on other threads than those that wait for a stalled disk. See {@link DiskLoops#check}. */
+    public boolean replaceBlockedThreads(boolean isDiskStalled) {
+        return fetcherLoops.check(isDiskStalled);
     }
 
     synchronized void onClosed(NettyBrokerLink link) {
@@ -164,6 +199,7 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
         }
         open.forEach(NettyBrokerLink::close);
         hosts.close();
+        fetcherLoops.close(SHUTDOWN_TIMEOUT_MS);
         group.shutdownGracefully(0, SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .awaitUninterruptibly(SHUTDOWN_TIMEOUT_MS);
     }
