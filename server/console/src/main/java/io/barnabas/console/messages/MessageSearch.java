@@ -186,6 +186,10 @@ public final class MessageSearch {
         answers.forEach((leader, answer) -> {
             Map<Integer, Fetched> parts = BrokerClient.await(answer);
             List<PartitionScan> scans = byLeader.get(leader);
+            // Next to other records, those of a partition may be missing because they are not read from the disk yet.
+            boolean isEmpty = parts != null
+                    && parts.values().stream()
+                            .allMatch(part -> part.records().sizeInBytes() == 0 && part.error() == Errors.NONE);
             for (PartitionScan scan : scans) {
                 Fetched part = parts == null ? null : parts.get(scan.partition);
                 if (part == null || part.error() != Errors.NONE) {
@@ -195,7 +199,7 @@ public final class MessageSearch {
                                     ? "Its leader does not answer."
                                     : part.error().message());
                     scan.stop();
-                } else if (part.records().firstBatch() != null || scan == scans.get(0)) {
+                } else if (part.records().firstBatch() != null || (isEmpty && scan == scans.get(0))) {
                     budget.onFetched(part.records().sizeInBytes());
                     // The messages of another partition can have made this one unnecessary.
                     if (!scan.isStopped()) {

@@ -24,6 +24,7 @@ import java.util.Map;
 /** Partitions with records, which all brokers of a cluster have. */
 public final class FakeLogs {
     private final Map<TopicPartition, List<MemoryRecords>> logs = new HashMap<>();
+    private int coldPartition = -1;
 
     public FakeLogs(FakeCluster cluster) {
         cluster.sendResponse(FetchRequestData.class, this::fetch);
@@ -34,6 +35,11 @@ public final class FakeLogs {
     public void append(String topic, int partition, MemoryRecords batch) {
         logs.computeIfAbsent(new TopicPartition(topic, partition), tp -> new ArrayList<>())
                 .add(batch);
+    }
+
+    /** The next fetch of this partition gets no records for it, as if they were being read from the disk. */
+    void makeCold(int partition) {
+        coldPartition = partition;
     }
 
     private List<MemoryRecords> log(String topic, int partition) {
@@ -50,6 +56,10 @@ public final class FakeLogs {
             for (FetchPartition asked : topic.partitions()) {
                 int max = Math.min(left, asked.partitionMaxBytes());
                 MemoryRecords part = read(log(topic.topic(), asked.partition()), asked.fetchOffset(), max, isEmpty);
+                if (asked.partition() == coldPartition) {
+                    coldPartition = -1;
+                    part = MemoryRecords.EMPTY;
+                }
                 left = Math.max(0, left - part.sizeInBytes());
                 isEmpty &= part.sizeInBytes() == 0;
                 parts.add(

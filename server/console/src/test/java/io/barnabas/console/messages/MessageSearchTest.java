@@ -91,6 +91,15 @@ class MessageSearchTest {
         assertEquals(List.of("a", "b", "c", "d", "e"), values(search(false, ALL, 10)));
     }
 
+    @Test
+    void shouldAskAgainForAPartitionWhoseRecordsWereNotReady() {
+        append(0, CompressionType.NONE, record(0, 10, "k", "a"));
+        append(2, CompressionType.NONE, record(0, 20, "k", "b"));
+        logs.makeCold(0);
+
+        assertEquals(List.of("a", "b"), values(search(false, ALL, 10)));
+    }
+
     /** Batches of all sizes and codecs, gaps between offsets, and times that go back. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
