@@ -299,7 +299,7 @@ public final class Partition {
                 null, null, current.highWatermark(), current.lastStableOffset(), current.logStartOffset());
     }
 
-    /** Reads records; see {@link ReadPosition} for who may see what. Never blocks on the writer. */
+    /** Reads records; see {@link ReadPosition} for who may see what. Never waits for the writer or the disk. */
     public LogReadInfo read(ReadPosition position, int maxBytes, boolean minOneMessage) {
         PartitionLog current = readableLog(position.currentLeaderEpoch(), position.leaderOnly());
         if (position.replicaId() >= 0) {
@@ -317,7 +317,8 @@ public final class Partition {
         long limit = limitOf(current, position.isolation());
         FetchDataInfo data = null;
         if (position.fetchOffset() != limit) {
-            data = current.read(position.fetchOffset(), maxBytes, position.isolation(), minOneMessage);
+            data = current.tryRead(
+                    position.fetchOffset(), maxBytes, position.isolation(), minOneMessage, position.prepareBytes());
         }
         return new LogReadInfo(data, null, highWatermark, lastStableOffset, logStartOffset);
     }

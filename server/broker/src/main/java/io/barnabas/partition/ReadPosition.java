@@ -29,6 +29,11 @@ public interface ReadPosition {
         return -1;
     }
 
+    /** The byte limit for records that need a preparation; 0 to start none. See {@code PartitionLog.tryRead}. */
+    default int prepareBytes() {
+        return Integer.MAX_VALUE;
+    }
+
     /** Whether only the leader may answer; else any in-sync replica may (KIP-392). */
     boolean leaderOnly();
 }

@@ -42,7 +42,9 @@ public final class InMemoryLog extends FakePartitionLog {
     private volatile ApiException readFailure;
     private volatile int reads;
     private int visits;
-    private Runnable retentionListener = () -> {};
+    private boolean isCold;
+    private boolean isPreparing;
+    private Runnable readListener = () -> {};
     private volatile Runnable beforeAppend = () -> {};
     private volatile int groups;
     private volatile AppendContext lastContext;
@@ -103,12 +105,12 @@ public final class InMemoryLog extends FakePartitionLog {
     /** Moves the log start offset like retention. */
     public void expireBelow(long offset) {
         maybeIncrementLogStartOffset(offset);
-        retentionListener.run();
+        readListener.run();
     }
 
     @Override
-    public void setRetentionListener(Runnable listener) {
-        retentionListener = listener;
+    public void setReadListener(Runnable listener) {
+        readListener = listener;
     }
 
     /** Every append fails with this from now on; null for none. */
@@ -249,6 +251,32 @@ public final class InMemoryLog extends FakePartitionLog {
         int size = minOneMessage ? Math.max(maxBytes, firstSize) : maxBytes;
         ByteBuffer records = ByteBuffer.wrap(found.toByteArray(), 0, Math.min(size, found.size()));
         return new FetchDataInfo(new MemoryRecords(records.slice()), size < firstSize, null);
+    }
+
+    /** From now on no records are ready, until {@link #finishPreparation}. */
+    public void makeCold() {
+        isCold = true;
+    }
+
+    public boolean isPreparing() {
+        return isPreparing;
+    }
+
+    public void finishPreparation() {
+        isCold = false;
+        isPreparing = false;
+        readListener.run();
+    }
+
+    @Override
+    public FetchDataInfo tryRead(
+            long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepareBytes) {
+        if (!isCold) {
+            return read(startOffset, maxBytes, isolation, minOneMessage);
+        }
+        boolean isNew = prepareBytes > 0 && !isPreparing;
+        isPreparing |= isNew;
+        return FetchDataInfo.notReady(Math.min(maxBytes, prepareBytes), isNew);
     }
 
     @Override

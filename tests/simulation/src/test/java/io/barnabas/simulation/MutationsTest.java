@@ -254,8 +254,9 @@ class MutationsTest {
     void shouldNoticeReadersThatSeeWhatIsNotCommitted() {
         expect("ReadersSeeOnlyCommitted", log(log -> new BrokenLog(log) {
             @Override
-            public FetchDataInfo read(long start, int maxBytes, FetchIsolation isolation, boolean minOneMessage) {
-                return log.read(start, maxBytes, FetchIsolation.LOG_END, minOneMessage);
+            public FetchDataInfo tryRead(
+                    long start, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepare) {
+                return log.tryRead(start, maxBytes, FetchIsolation.LOG_END, minOneMessage, prepare);
             }
         }));
     }
@@ -264,9 +265,10 @@ class MutationsTest {
     void shouldNoticeReadersThatMissSomething() {
         expect("ReadersMissNothing", log(log -> new BrokenLog(log) {
             @Override
-            public FetchDataInfo read(long start, int maxBytes, FetchIsolation isolation, boolean minOneMessage) {
+            public FetchDataInfo tryRead(
+                    long start, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepare) {
                 boolean skip = isolation == FetchIsolation.HIGH_WATERMARK && start + 4 < log.highWatermark();
-                return log.read(skip ? start + 4 : start, maxBytes, isolation, minOneMessage);
+                return log.tryRead(skip ? start + 4 : start, maxBytes, isolation, minOneMessage, prepare);
             }
         }));
     }

@@ -59,9 +59,11 @@ class TransactionMutationsTest {
             }
 
             @Override
-            public FetchDataInfo read(long start, int maxBytes, FetchIsolation isolation, boolean minOneMessage) {
-                FetchDataInfo found = log.read(start, maxBytes, all(isolation), minOneMessage);
-                return new FetchDataInfo(found.records(), found.firstEntryIncomplete(), List.of());
+            public FetchDataInfo tryRead(
+                    long start, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepare) {
+                FetchDataInfo found = log.tryRead(start, maxBytes, all(isolation), minOneMessage, prepare);
+                return new FetchDataInfo(
+                        found.records(), found.firstEntryIncomplete(), List.of(), found.cut(), found.pending());
             }
 
             private FetchIsolation all(FetchIsolation isolation) {
@@ -74,9 +76,11 @@ class TransactionMutationsTest {
     void shouldNoticeAnIndexOfAbortedTransactionsThatIsLost() {
         expect("ReadersSeeWhatIsCommitted", Mutations.log("", log -> new BrokenLog(log) {
             @Override
-            public FetchDataInfo read(long start, int maxBytes, FetchIsolation isolation, boolean minOneMessage) {
-                FetchDataInfo found = log.read(start, maxBytes, isolation, minOneMessage);
-                return new FetchDataInfo(found.records(), found.firstEntryIncomplete(), List.of());
+            public FetchDataInfo tryRead(
+                    long start, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepare) {
+                FetchDataInfo found = log.tryRead(start, maxBytes, isolation, minOneMessage, prepare);
+                return new FetchDataInfo(
+                        found.records(), found.firstEntryIncomplete(), List.of(), found.cut(), found.pending());
             }
         }));
     }

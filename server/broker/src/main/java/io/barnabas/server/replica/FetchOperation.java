@@ -1,21 +1,51 @@
 package io.barnabas.server.replica;
 
+import io.barnabas.storage.log.FetchDataInfo;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
  * A Fetch request in progress. It reads the active partitions of its subscription once. If that is not enough for a
  * response, it waits for changes and reads again. It begins and ends on its connection's event loop.
+ *
+ * <p>A partition whose records are not ready counts as one without records, and the end of their preparation is a change. A fetch has
+ * each {@link Wait} at most once.
  */
 public abstract class FetchOperation {
+    /** The limit of {@link Wait#HAND_OVER}. */
+    static final long HAND_OVER_MS = 5;
+
+    /** The limit of {@link Wait#DISK}. It is below the request time-outs of consumers. It is above that of the console and of other brokers, which would take an empty response for a result. */
+    public static final long DISK_WAIT_MS = 10_000;
+
+    /** A reason to delay the response. */
+    private enum Wait {
+        /**
+         * The fetch has started preparations. For records that are in the page cache, these take only a hand-over between threads. Without
+         * this wait, a slow consumer with other records to fetch would find each preparation expired.
+         */
+        HAND_OVER,
+        /** The fetch has less than its minimum of bytes. */
+        MIN_BYTES,
+        /**
+         * A consumer would get no records although they exist. It might ask again at once, or conclude that there are none. Followers
+         * do neither, and their next fetch keeps them in sync.
+         */
+        DISK
+    }
+
     private final FetchParams params;
     private final FetchSubscription subscription;
     private final FetchAccess permissions;
     private final Executor loop;
     private List<FetchPartition> wanted = List.of();
+    /** One bit for each {@link Wait}. */
+    private int pastWaits;
 
     /**
      * @param permissions equal to those of the session's last request only if {@link #readable} decides in the same way
@@ -65,15 +95,52 @@ public abstract class FetchOperation {
             select();
             beforeRead.run();
             PartitionRead[] reads = read(reader);
-            if (isWorthResponding(reads)) {
-                respond(reader, reads);
-            } else {
-                new DelayedFetch(reader, reads, counter, awaitedFollowers).await(timer);
-            }
+            respondOrWait(reader, reads, counter, awaitedFollowers, timer);
         } catch (RuntimeException | Error e) {
             abort();
             throw e;
         }
+    }
+
+    private void respondOrWait(
+            ReplicaReader reader,
+            PartitionRead[] reads,
+            WaitCounter counter,
+            AwaitedFollowers awaitedFollowers,
+            RequestTimer timer) {
+        Wait wait = nextWait(reads);
+        if (wait == null) {
+            respond(reader, reads);
+        } else {
+            pastWaits |= 1 << wait.ordinal();
+            new DelayedFetch(wait, reader, reads, counter, awaitedFollowers, timer).await();
+        }
+    }
+
+    /** Returns null if the response is due. */
+    private Wait nextWait(PartitionRead[] reads) {
+        boolean hasPending = false;
+        boolean hasNew = false;
+        boolean isEmpty = true;
+        for (PartitionRead read : reads) {
+            FetchDataInfo.Pending pending = read.pending();
+            hasPending |= pending != null;
+            hasNew |= pending != null && pending.isNew();
+            isEmpty &= read.sizeInBytes() == 0 && !read.isUrgent();
+        }
+        if (hasNew && !hasHad(Wait.HAND_OVER)) {
+            return Wait.HAND_OVER;
+        }
+        if (!hasHad(Wait.MIN_BYTES) && !isWorthResponding(reads)) {
+            return Wait.MIN_BYTES;
+        }
+        return hasPending && isEmpty && !params.isFromFollower() && !hasHad(Wait.DISK) && !isAbandoned()
+                ? Wait.DISK
+                : null;
+    }
+
+    private boolean hasHad(Wait wait) {
+        return (pastWaits & (1 << wait.ordinal())) != 0;
     }
 
     /** Whether a partition's records may be one empty batch. Otherwise the fetcher stays before it until a record follows. */
@@ -127,41 +194,78 @@ public abstract class FetchOperation {
      * one. The fetch of a follower also ends when another partition needs a fetch from that follower.
      */
     private final class DelayedFetch extends DelayedOperation {
+        private final Wait wait;
         private final ReplicaReader reader;
+        private final WaitCounter counter;
         private final AwaitedFollowers awaitedFollowers;
+        private final RequestTimer timer;
         private final Map<FetchPartition, Integer> bytes = new HashMap<>();
+        /** The partitions whose preparations end the wait when all are done. */
+        private final Set<FetchPartition> preparing;
+
         private long total;
 
         DelayedFetch(
-                ReplicaReader reader, PartitionRead[] reads, WaitCounter counter, AwaitedFollowers awaitedFollowers) {
+                Wait wait,
+                ReplicaReader reader,
+                PartitionRead[] reads,
+                WaitCounter counter,
+                AwaitedFollowers awaitedFollowers,
+                RequestTimer timer) {
             super(loop, counter);
+            this.wait = wait;
             this.reader = reader;
+            this.counter = counter;
             this.awaitedFollowers = awaitedFollowers;
+            this.timer = timer;
+            this.preparing = wait == Wait.MIN_BYTES ? Set.of() : new HashSet<>();
             for (int i = 0; i < reads.length; i++) {
+                FetchDataInfo.Pending pending = reads[i].pending();
                 if (reads[i].sizeInBytes() > 0) {
                     count(wanted.get(i), reads[i].sizeInBytes());
+                } else if (pending != null
+                        && (wait == Wait.DISK ? pending.bytes() > 0 : wait == Wait.HAND_OVER && pending.isNew())) {
+                    preparing.add(wanted.get(i));
                 }
             }
         }
 
-        void await(RequestTimer timer) {
+        void await() {
+            long waitMs =
+                    switch (wait) {
+                        case HAND_OVER -> HAND_OVER_MS;
+                        case MIN_BYTES -> params.maxWaitMs();
+                        case DISK -> DISK_WAIT_MS;
+                    };
             WaitList ofFollower = awaitedFollowers.fetchesOf(params.replicaId());
             if (!params.isFromFollower()) {
-                await(List.of(), timer, params.maxWaitMs());
+                await(List.of(), timer, waitMs);
             } else if (ofFollower == null || awaitedFollowers.isAwaited(params.replicaId())) {
                 // Without a list, the follower has no partition here yet, so no event would end its wait.
-                await(List.of(), timer, Math.min(params.maxWaitMs(), AwaitedFollowers.SHORT_WAIT_MS));
+                await(List.of(), timer, Math.min(waitMs, AwaitedFollowers.SHORT_WAIT_MS));
             } else {
-                await(List.of(ofFollower), timer, params.maxWaitMs());
+                await(List.of(ofFollower), timer, waitMs);
             }
             subscription.await(FetchOperation.this, this::onPartitionChange);
         }
 
-        /** Ends the wait if the change of a partition has made enough bytes readable. Several partitions may call at once. */
+        /** Ends the wait if the change of a partition has removed its reason. Several partitions may call at once. */
         private void onPartitionChange(FetchPartition partition) {
-            if (!hasEnded() && count(partition, reader.readableBytes(partition, params)) >= params.minBytes()) {
+            if (!hasEnded() && isOver(partition, reader.readableBytes(partition, params))) {
                 end();
             }
+        }
+
+        private synchronized boolean isOver(FetchPartition changed, int readable) {
+            if (readable == ReplicaReader.NOT_READY) {
+                return false;
+            }
+            long all = count(changed, readable);
+            if (wait == Wait.MIN_BYTES) {
+                return all >= params.minBytes();
+            }
+            preparing.remove(changed);
+            return preparing.isEmpty() || (wait == Wait.DISK && all > 0);
         }
 
         /** Sets the readable bytes of one partition, and returns those of all. */
@@ -187,7 +291,7 @@ public abstract class FetchOperation {
         void onComplete() {
             try {
                 select();
-                respond(reader, read(reader));
+                respondOrWait(reader, read(reader), counter, awaitedFollowers, timer);
             } catch (RuntimeException | Error e) {
                 abort();
                 throw e;

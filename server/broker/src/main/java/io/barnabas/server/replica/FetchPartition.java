@@ -31,6 +31,9 @@ public final class FetchPartition implements ReadPosition {
     /** When the partition was first found not to be here; 0 before. */
     private long missingSinceNs;
 
+    private boolean mayPrepare = true;
+    private boolean wasPending;
+
     /**
      * @param topic topic name; null if this broker does not know the topic id
      * @param topicId topic id, {@link Uuid#ZERO_UUID} in versions without them
@@ -89,9 +92,25 @@ public final class FetchPartition implements ReadPosition {
      * Remembers the hosted partition that a read has found.
      *
      * @param found the partition on this broker, null if it is not here
+     * @param isPreparationAllowed whether this read may start a preparation
      */
-    void onRead(HostedPartition found) {
+    void onRead(HostedPartition found, boolean isPreparationAllowed) {
         hosted = found;
+        mayPrepare = isPreparationAllowed;
+    }
+
+    /** Remembers whether the records of the last read were not ready. */
+    void setPending(boolean isPending) {
+        wasPending = isPending;
+    }
+
+    boolean wasPending() {
+        return wasPending;
+    }
+
+    @Override
+    public int prepareBytes() {
+        return mayPrepare ? Integer.MAX_VALUE : 0;
     }
 
     /** The partition as it was read last, null if it was not here. */

@@ -238,7 +238,7 @@ final class HostedPartition implements OwnedPartition {
 
     /** Continues with a copy of the log in another directory. Runs as an event of the partition's owner. */
     void replaceLog(PartitionLog copy) {
-        copy.setRetentionListener(this::onFetchChange);
+        copy.setReadListener(this::onFetchChange);
         partition.replaceLog(copy);
         onFetchChange();
     }

@@ -305,7 +305,7 @@ final class LeaderAndIsrApplier {
         try {
             PartitionLog log = damaged.logFor(
                     hosted, topicId, leaderAndIsr, logs.getOrCreate(partition.topicPartition(), topicId, isNew));
-            log.setRetentionListener(hosted::onFetchChange);
+            log.setReadListener(hosted::onFetchChange);
             hosted.setLogFailure(null);
             if (!topicId.equals(Uuid.ZERO_UUID)) {
                 hosted.onTopicId(topicId);

@@ -40,6 +40,11 @@ public record PartitionRead(Errors error, LogReadInfo info, int preferredReadRep
         return info == null ? 0 : info.sizeInBytes();
     }
 
+    /** The state of a read whose records are not ready yet, or else null. */
+    FetchDataInfo.Pending pending() {
+        return info == null || info.data() == null ? null : info.data().pending();
+    }
+
     /** Whether another replica should be asked instead; nothing was read then. */
     public boolean isElsewhere() {
         return preferredReadReplica != RackAwareReplicaSelector.NONE;

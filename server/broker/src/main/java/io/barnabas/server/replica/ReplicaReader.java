@@ -10,13 +10,17 @@ import io.barnabas.partition.LogReadInfo;
 import io.barnabas.partition.Partition;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.quota.ReplicationQuotaManager;
+import io.barnabas.storage.log.FetchDataInfo;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads partitions for fetches. Takes no lock of a log, so that readers never wait for a writer. */
+/** Reads partitions for fetches. Takes no lock of a log, so that readers never wait for a writer or the disk. */
 final class ReplicaReader {
+    /** The result of {@link #readableBytes} while the records are being prepared. */
+    static final int NOT_READY = -1;
+
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaReader.class);
 
     private final PartitionRegistry partitions;
@@ -47,18 +51,23 @@ final class ReplicaReader {
 
     /**
      * Reads the partitions in order until the byte limit is used up; the first that has records gets at least one. The
-     * subscription learns of every later change.
+     * subscription learns of every later change. Records that are not ready have a byte limit of their own, so that a fetch starts
+     * no more reads from the disk than its response can take.
      */
     PartitionRead[] read(FetchParams params, List<FetchPartition> wanted, FetchSubscription subscription) {
         PartitionRead[] reads = new PartitionRead[wanted.size()];
         int left = params.maxBytes();
+        long pendingBytes = 0;
         boolean minOneMessage = true;
         for (int i = 0; i < reads.length; i++) {
             FetchPartition position = wanted.get(i);
             HostedPartition hosted = partitions.get(position.topic(), position.partition());
-            position.onRead(hosted);
+            position.onRead(hosted, pendingBytes == 0 || pendingBytes < left);
             subscription.listen(position, hosted == null ? null : hosted.fetchWaits(params.isolation()));
             reads[i] = read(hosted, position, Math.min(position.maxBytes(), left), minOneMessage);
+            FetchDataInfo.Pending pending = reads[i].pending();
+            position.setPending(pending != null);
+            pendingBytes += pending == null ? 0 : pending.bytes();
             int size = reads[i].sizeInBytes();
             if (size > 0) {
                 minOneMessage = false;
@@ -69,15 +78,18 @@ final class ReplicaReader {
     }
 
     /**
-     * The number of bytes that one partition has for the fetcher now. An urgent result counts as more than enough. If
+     * The number of bytes that one partition has for the fetcher now, or {@link #NOT_READY}. An urgent result counts as more than enough. If
      * the fetcher waits for a single byte, at most 1 is returned, which saves looking up the records twice.
      */
     int readableBytes(FetchPartition position, FetchParams params) {
         HostedPartition hosted = partitions.get(position.topic(), position.partition());
-        if (params.minBytes() <= 1 && hasRecords(hosted, position)) {
+        if (params.minBytes() <= 1 && !position.wasPending() && hasRecords(hosted, position)) {
             return 1;
         }
         PartitionRead read = read(hosted, position, Math.min(position.maxBytes(), params.maxBytes()), true);
+        if (read.pending() != null) {
+            return NOT_READY;
+        }
         return read.isUrgent() ? Integer.MAX_VALUE : read.sizeInBytes();
     }
 

@@ -10,6 +10,7 @@ import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartit
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicState;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.manager.LogEnvironment;
 import io.barnabas.storage.space.DiskSpace;
 import io.barnabas.storage.space.Volume;
 import java.io.IOException;
@@ -33,7 +34,10 @@ class BrokerFamiliesTest {
             return 1000;
         }
     };
-    private final LogDir dir = new LogDir(Path.of("/data"), new DiskSpace("/data", volume, RESERVE, Time.SYSTEM));
+    private final LogDir dir = new LogDir(
+            Path.of("/data"),
+            new DiskSpace("/data", volume, RESERVE, Time.SYSTEM),
+            LogEnvironment.SYSTEM.pools()::create);
 
     @Test
     void shouldShowTotalsOfTheClusterOnItsControllerOnly() throws IOException {

@@ -118,6 +118,10 @@ final class EmptyBatches {
 
     private static FetchDataInfo upTo(FetchDataInfo read, FileRecords records, int size, Cut cut) {
         return new FetchDataInfo(
-                new FileRecords(records.channel(), records.position(), size), false, read.abortedTransactions(), cut);
+                new FileRecords(records.channel(), records.position(), size),
+                false,
+                read.abortedTransactions(),
+                cut,
+                null);
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Records;
 import io.barnabas.storage.log.index.AbortedTxn;
 import java.util.List;
@@ -12,20 +13,40 @@ import java.util.List;
  * @param firstEntryIncomplete true if not even the first batch fitted into the limit
  * @param abortedTransactions the aborted transactions within the records, oldest first; null unless the read was for
  *     {@link FetchIsolation#TXN_COMMITTED}
+ * @param pending null unless {@link PartitionLog#tryRead} has found that the records are not ready yet
  */
 public record FetchDataInfo(
-        Records records, boolean firstEntryIncomplete, List<AbortedTxn> abortedTransactions, Cut cut) {
-    /** The effect of {@link EmptyBatches} on a consumer's read. */
+        Records records, boolean firstEntryIncomplete, List<AbortedTxn> abortedTransactions, Cut cut, Pending pending) {
+    /** The reason why a read has stopped before its limits. */
     public enum Cut {
         NONE,
         /** The read has stopped before a run of empty batches. */
         BEFORE_EMPTY_BATCHES,
         /** The read consists of one empty batch. */
-        ONLY_EMPTY_BATCH
+        ONLY_EMPTY_BATCH,
+        /** The read has stopped before records that are not ready yet. */
+        BEFORE_UNPREPARED
     }
 
+    /**
+     * The state of a read that is not ready yet.
+     *
+     * @param bytes an estimate of the bytes that it waits for; 0 if the reader has allowed no preparation
+     * @param isNew whether this read has started the preparation
+     */
+    public record Pending(int bytes, boolean isNew) {}
+
     public FetchDataInfo(Records records, boolean firstEntryIncomplete, List<AbortedTxn> abortedTransactions) {
-        this(records, firstEntryIncomplete, abortedTransactions, Cut.NONE);
+        this(records, firstEntryIncomplete, abortedTransactions, Cut.NONE, null);
+    }
+
+    /** The result of a read that is not ready yet. It has no records. */
+    public static FetchDataInfo notReady(int bytes, boolean isNew) {
+        return new FetchDataInfo(MemoryRecords.EMPTY, false, null, Cut.NONE, new Pending(bytes, isNew));
+    }
+
+    FetchDataInfo endingBeforeUnprepared() {
+        return new FetchDataInfo(records, firstEntryIncomplete, abortedTransactions, Cut.BEFORE_UNPREPARED, null);
     }
 
     /** Whether waiting would not make the read longer. */

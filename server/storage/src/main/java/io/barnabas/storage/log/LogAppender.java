@@ -258,8 +258,9 @@ final class LogAppender {
             long end = log.logEndOffset();
             roll(lastOffset - end > Integer.MAX_VALUE ? firstOffset : end);
         }
-        writeWithEpochs(records, lastOffset);
         LogSegment active = local.segments().last();
+        active.beforeAppend(log.logEndOffset(), beginNs);
+        writeWithEpochs(records, lastOffset);
         for (MemoryRecords each : records) {
             for (RecordBatch batch : each.batches()) {
                 log.producers.replay(batch, active);

@@ -20,8 +20,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -48,6 +50,7 @@ public final class LogDir implements AutoCloseable {
     private final Path path;
     private final DiskSpace space;
     private final DiskThreads threads;
+    private final DiskReaders readers;
     /** The decompression buffers that all logs of the directory share. At most 1 MiB is kept. */
     private final BufferSupplier decompressionBuffers = new BufferSupplier(16);
 
@@ -67,11 +70,13 @@ public final class LogDir implements AutoCloseable {
      * Creates the object without accessing the disk.
      *
      * @param space the room left on its volume
+     * @param pools creates a pool with this name and number of threads
      */
-    public LogDir(Path path, DiskSpace space) {
+    public LogDir(Path path, DiskSpace space, BiFunction<String, Integer, ExecutorService> pools) {
         this.path = path;
         this.space = space;
         this.threads = new DiskThreads(path);
+        this.readers = new DiskReaders(pools.apply("log-reader-" + path, DiskReaders.THREADS));
         this.keys = new KeyFiles(List.of(this));
     }
 
@@ -115,8 +120,13 @@ public final class LogDir implements AutoCloseable {
         }
     }
 
-    /** Stops the threads that write to its logs. */
+    DiskReaders readers() {
+        return readers;
+    }
+
+    /** Stops the threads that read and write its logs. */
     public void stopThreads() {
+        readers.stop();
         threads.stop();
     }
 

@@ -233,6 +233,7 @@ public final class LogLoader {
                 checkpoint.hadCleanShutdown()
                         ? Math.min(checkpoint.recoveryPoint(), logEndOffset)
                         : Math.min(Math.max(checkpoint.recoveryPoint(), 0L), logEndOffset));
+        segments.last().prepareForAppends();
         UnifiedLog log = new UnifiedLog(local, topicId, epochs, producers, logStartOffset);
         log.updateHighWatermark(Math.min(checkpoint.highWatermark(), logEndOffset));
         log.repair().onLoaded(names);

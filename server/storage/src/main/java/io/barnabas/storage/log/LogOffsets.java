@@ -100,26 +100,26 @@ final class LogOffsets {
         return firstUnstableOffset.get() != null && local.context().time().milliseconds() - unstableSinceMs > ms;
     }
 
-    /** The end of a read with its position on disk, which is looked up at most once. */
-    LogOffsetMetadata readLimit(FetchIsolation isolation) throws IOException {
+    /** The end of a read, perhaps without its position on disk. */
+    LogOffsetMetadata knownLimit(FetchIsolation isolation) {
         if (isolation == FetchIsolation.LOG_END) {
             return local.logEndOffset();
         }
         LogOffsetMetadata high = highWatermark.get();
         LogOffsetMetadata unstable = isolation == FetchIsolation.TXN_COMMITTED ? firstUnstableOffset.get() : null;
-        if (unstable != null && unstable.messageOffset() < high.messageOffset()) {
-            if (!unstable.messageOffsetOnly()) {
-                return unstable;
-            }
-            LogOffsetMetadata located = reader.locate(unstable.messageOffset());
-            firstUnstableOffset.compareAndSet(unstable, located);
-            return located;
+        return unstable != null && unstable.messageOffset() < high.messageOffset() ? unstable : high;
+    }
+
+    /** The end of a read with its position on disk, which is looked up at most once. */
+    LogOffsetMetadata readLimit(FetchIsolation isolation) throws IOException {
+        LogOffsetMetadata limit = knownLimit(isolation);
+        if (!limit.messageOffsetOnly()) {
+            return limit;
         }
-        if (!high.messageOffsetOnly()) {
-            return high;
+        LogOffsetMetadata located = reader.locate(limit.messageOffset());
+        if (!highWatermark.compareAndSet(limit, located)) {
+            firstUnstableOffset.compareAndSet(limit, located);
         }
-        LogOffsetMetadata located = reader.locate(high.messageOffset());
-        highWatermark.compareAndSet(high, located);
         return located;
     }
 }

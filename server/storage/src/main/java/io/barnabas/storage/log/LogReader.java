@@ -46,8 +46,7 @@ final class LogReader {
         if (startOffset >= limit.messageOffset()) {
             return empty(abortedTxns);
         }
-        boolean hidesEmpty =
-                isolation != FetchIsolation.LOG_END && log.emptyBatches().mayFollow(startOffset);
+        boolean hidesEmpty = hidesEmptyBatches(startOffset, isolation);
         long from = startOffset;
         if (hidesEmpty) {
             from = log.emptyBatches().skip(startOffset, limit.messageOffset());
@@ -70,6 +69,11 @@ final class LogReader {
         return empty(abortedTxns);
     }
 
+    /** Whether {@link EmptyBatches} looks at a read from this offset. */
+    boolean hidesEmptyBatches(long offset, FetchIsolation isolation) {
+        return isolation != FetchIsolation.LOG_END && log.emptyBatches().mayFollow(offset);
+    }
+
     /** The offset with its place on disk: that of the batch that holds it, or of the first one after it. */
     LogOffsetMetadata locate(long offset) throws IOException {
         LogOffsetMetadata end = log.logEndOffset();
@@ -80,9 +84,9 @@ final class LogReader {
         LogSegment segment =
                 log.segments().floor(Math.max(offset, log.segments().first().baseOffset()));
         while (segment != null) {
-            FileBatchCursor batch = segment.translateOffset(offset);
-            if (batch != null) {
-                return new LogOffsetMetadata(offset, segment.baseOffset(), batch.position());
+            int position = segment.positionOf(offset);
+            if (position >= 0) {
+                return new LogOffsetMetadata(offset, segment.baseOffset(), position);
             }
             segment = log.segments().higher(segment.baseOffset());
         }
@@ -216,7 +220,7 @@ final class LogReader {
         return false;
     }
 
-    private static FetchDataInfo empty(boolean abortedTxns) {
+    static FetchDataInfo empty(boolean abortedTxns) {
         return new FetchDataInfo(MemoryRecords.EMPTY, false, abortedTxns ? List.of() : null);
     }
 }

@@ -4,15 +4,21 @@ import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
+import io.barnabas.storage.log.index.CorruptIndexException;
 import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The state that the parts of a {@link UnifiedLog} share: segments, leader epochs, producers and offsets. Changes need
  * the lock.
  */
 final class LogState {
+    private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
+
     final LogLock lock;
     final LocalLog local;
     final LeaderEpochFileCache epochs;
@@ -84,6 +90,54 @@ final class LogState {
      */
     int layout() {
         return layout;
+    }
+
+    /** Makes the results of earlier reads invalid, because their records may be gone. */
+    void onTruncated() {
+        int before = layout;
+        layout = before + 2;
+    }
+
+    /** See {@link PartitionLog#read}. */
+    FetchDataInfo read(long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage) {
+        return readFiles("reading from", () -> {
+            throwIfBelowStart(startOffset);
+            return reader.read(startOffset, maxBytes, minOneMessage, offsets.readLimit(isolation), isolation);
+        });
+    }
+
+    void throwIfBelowStart(long offset) {
+        if (offset < logStartOffset()) {
+            throw new ApiException(
+                    Errors.OFFSET_OUT_OF_RANGE,
+                    "Received request for offset " + offset + " for partition " + topicPartition()
+                            + ", but we only have log segments from offset " + logStartOffset() + " to "
+                            + logEndOffset() + ".");
+        }
+    }
+
+    /**
+     * Reads without the lock. Files that are truncated, renamed or deleted during the read look damaged, so a failed
+     * read is repeated with the lock. Only a failure with the lock is reported as a disk failure.
+     */
+    <T> T readFiles(String what, FileRead<T> read) {
+        try {
+            int before = layout;
+            T result = read.run();
+            if (before % 2 == 0 && before == layout) {
+                return result;
+            }
+        } catch (IOException | CorruptIndexException | CorruptRecordException e) {
+            LOG.debug("Error while {} {}: it is tried again", what, topicPartition(), e);
+        }
+        lock.lock();
+        try {
+            return read.run();
+        } catch (IOException e) {
+            throw failed("Error while " + what + " " + topicPartition(), e);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Marks the log as closed. Nothing is appended any more, and failures of the disk no longer count. */

@@ -222,6 +222,7 @@ final class LogTruncation {
         lowestOffset = Math.min(lowestOffset, offset);
         doubtedEnd.accumulateAndGet(offset, Math::min);
         truncations.incrementAndGet();
+        log.onTruncated();
         long end = log.logEndOffset();
         log.producers.rebuild(local.segments(), end);
         // The position of the old high watermark may be gone even if the offset still exists.

@@ -87,12 +87,23 @@ public interface PartitionLog {
 
     /**
      * Reads batches from an offset on. The byte limit may cut the last one, and without {@code minOneMessage} even the first.
+     * It may wait for the disk, so event loops use {@link #tryRead}.
      *
      * @param maxBytes limit in bytes
      * @param minOneMessage whether the first batch is returned even when larger than the limit
      * @throws io.barnabas.common.protocol.ApiException OFFSET_OUT_OF_RANGE outside log start offset and log end
      */
     FetchDataInfo read(long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage);
+
+    /**
+     * Reads like {@link #read}, but never waits for the disk. If the records may not be in the page cache, the result is {@link
+     * FetchDataInfo#pending pending}. Another thread then prepares them and calls the {@link #setReadListener listener}, after which the
+     * caller tries again. That attempt throws what the preparation has thrown.
+     *
+     * @param prepareBytes a further byte limit for records that need a preparation, and so for the read-ahead; 0 to start no preparation
+     */
+    FetchDataInfo tryRead(
+            long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepareBytes);
 
     long logStartOffset();
 
@@ -140,8 +151,11 @@ public interface PartitionLog {
      */
     void maybeIncrementLogStartOffset(long offset);
 
-    /** Sets the listener that runs after retention has moved the log start offset, on any thread. It must not block. */
-    void setRetentionListener(Runnable listener);
+    /**
+     * Sets the listener for changes of a read's result that the writer does not cause: retention has moved the log start offset, or a
+     * preparation of {@link #tryRead} has ended. It runs on any thread, and must not block.
+     */
+    void setReadListener(Runnable listener);
 
     /** The topic's min.insync.replicas: the smallest ISR that accepts a write with acks=all. */
     int minInSyncReplicas();

@@ -4,7 +4,6 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.UnpackBudget;
@@ -13,7 +12,6 @@ import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.log.index.AbortedTxn;
-import io.barnabas.storage.log.index.CorruptIndexException;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.producer.ProducerStateEntry;
@@ -27,8 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The log of a partition. It has segments, leader epochs, producer state, and these offsets:
@@ -44,8 +40,6 @@ import org.slf4j.LoggerFactory;
  * <p>A failure of the disk is reported as {@link Errors#KAFKA_STORAGE_ERROR} and takes the log directory offline.
  */
 public final class UnifiedLog implements PartitionLog {
-    private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
-
     final LogState state;
     private final LocalLog local;
     private final LogTopicId topicId;
@@ -58,7 +52,8 @@ public final class UnifiedLog implements PartitionLog {
     private final LogLifecycle lifecycle;
     private final LogEncryption encryption;
     private final LogRepair repair;
-    private volatile Runnable retentionListener = () -> {};
+    private final NonBlockingReader nonBlocking;
+    private volatile Runnable readListener = () -> {};
 
     /** Assembles a log from the parts that {@link LogLoader} has loaded. */
     UnifiedLog(
@@ -80,6 +75,7 @@ public final class UnifiedLog implements PartitionLog {
         this.producers = new LogProducers(state);
         this.lifecycle = new LogLifecycle(state, topicId, replacements);
         this.repair = new LogRepair(state, topicId, flush, replacements);
+        this.nonBlocking = new NonBlockingReader(state, () -> readListener.run());
         state.setMissingFileListener(repair::schedule);
     }
 
@@ -246,32 +242,33 @@ public final class UnifiedLog implements PartitionLog {
 
     @Override
     public FetchDataInfo read(long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage) {
-        return readFiles("reading from", () -> {
-            if (startOffset < logStartOffset()) {
-                throw outOfRange(startOffset);
-            }
-            return state.reader.read(
-                    startOffset, maxBytes, minOneMessage, state.offsets.readLimit(isolation), isolation);
-        });
+        return state.read(startOffset, maxBytes, isolation, minOneMessage);
+    }
+
+    @Override
+    public FetchDataInfo tryRead(
+            long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepareBytes) {
+        return nonBlocking.read(startOffset, maxBytes, isolation, minOneMessage, prepareBytes);
     }
 
     /** The header of the last batch; null if the log has no records. */
     public RecordBatch lastBatch() {
-        RecordBatch last = readFiles("reading from", () -> local.segments().lastBatchBelow(logEndOffset()));
+        RecordBatch last =
+                state.readFiles("reading from", () -> local.segments().lastBatchBelow(logEndOffset()));
         return last == null || last.lastOffset() < logStartOffset() ? null : last;
     }
 
     /** Finds the first record at or after a time stamp (ms), or the offset for a special value of {@link OffsetQuery}. */
     @Override
     public TimestampAndOffset offsetForTimestamp(long timestamp) {
-        return readFiles(
+        return state.readFiles(
                 "searching for timestamp " + timestamp + " in",
                 () -> state.reader.search(timestamp, logStartOffset(), state.epochs));
     }
 
     @Override
     public List<Long> boundariesBefore(long timestamp) {
-        return readFiles(
+        return state.readFiles(
                 "looking up segments before " + timestamp + " of",
                 () -> state.reader.boundariesBefore(timestamp, logStartOffset()));
     }
@@ -279,30 +276,6 @@ public final class UnifiedLog implements PartitionLog {
     @Override
     public TimestampAndOffset maxTimestamp() {
         return offsetForTimestamp(OffsetQuery.MAX_TIMESTAMP);
-    }
-
-    /**
-     * Reads without the lock. Files that are truncated, renamed or deleted during the read look damaged, so a failed
-     * read is repeated with the lock. Only a failure with the lock is reported as a disk failure.
-     */
-    private <T> T readFiles(String what, FileRead<T> read) {
-        try {
-            int layout = state.layout();
-            T result = read.run();
-            if (layout % 2 == 0 && layout == state.layout()) {
-                return result;
-            }
-        } catch (IOException | CorruptIndexException | CorruptRecordException e) {
-            LOG.debug("Error while {} {}: it is tried again", what, topicPartition(), e);
-        }
-        state.lock.lock();
-        try {
-            return read.run();
-        } catch (IOException e) {
-            throw state.failed("Error while " + what + " " + topicPartition(), e);
-        } finally {
-            state.lock.unlock();
-        }
     }
 
     // ---------------------------------------------------------------- leader epochs
@@ -360,14 +333,14 @@ public final class UnifiedLog implements PartitionLog {
             throw state.failed("Error while deleting segments of " + topicPartition(), e);
         } finally {
             if (logStartOffset() != start) {
-                retentionListener.run();
+                readListener.run();
             }
         }
     }
 
     @Override
-    public void setRetentionListener(Runnable listener) {
-        retentionListener = listener;
+    public void setReadListener(Runnable listener) {
+        readListener = listener;
     }
 
     @Override
@@ -577,13 +550,5 @@ public final class UnifiedLog implements PartitionLog {
                 + ", partition=" + topicPartition().partition() + ", highWatermark=" + highWatermark()
                 + ", lastStableOffset=" + lastStableOffset() + ", logStartOffset=" + logStartOffset()
                 + ", logEndOffset=" + logEndOffset() + ")";
-    }
-
-    private ApiException outOfRange(long offset) {
-        return new ApiException(
-                Errors.OFFSET_OUT_OF_RANGE,
-                "Received request for offset " + offset + " for partition " + topicPartition()
-                        + ", but we only have log segments from offset " + logStartOffset() + " to "
-                        + logEndOffset() + ".");
     }
 }

@@ -43,11 +43,12 @@ final class LogDirs {
      *
      * @param onFailure receives each directory that fails
      */
-    LogDirs(LogManagerSettings settings, Time time, Consumer<LogDir> onFailure) {
+    LogDirs(LogManagerSettings settings, Time time, LogEnvironment.Pools pools, Consumer<LogDir> onFailure) {
         long reserve = settings.limits().reservedBytes();
         for (Path path : settings.logDirs()) {
             Path absolute = path.toAbsolutePath();
-            LogDir dir = new LogDir(absolute, new DiskSpace(absolute.toString(), Volume.of(absolute), reserve, time));
+            LogDir dir = new LogDir(
+                    absolute, new DiskSpace(absolute.toString(), Volume.of(absolute), reserve, time), pools::create);
             dir.setFailureListener(onFailure);
             dir.share(keys);
             dirs.put(dir, new LogCheckpoints(dir));

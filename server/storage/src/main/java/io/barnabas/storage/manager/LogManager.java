@@ -96,7 +96,7 @@ public final class LogManager implements AutoCloseable {
         this.settings = settings;
         this.producerIdExpirationMs = settings.producerIdExpirationMs();
         this.time = time;
-        this.dirs = new LogDirs(settings, time, this::handleLogDirFailure);
+        this.dirs = new LogDirs(settings, time, environment.pools(), this::handleLogDirFailure);
         this.work = new LogDirWork(dirs, scheduler);
         this.deleter = new LogDeleter(work, environment.ids());
         this.futureLogs = new FutureLogs(dirs.all(), dirs.keys(), this::openNew);

@@ -47,7 +47,10 @@ class DiskFullLogTest {
                 return 1000 * MIB;
             }
         };
-        dir = new LogDir(root, new DiskSpace(root.toString(), volume, 64 * MIB, fixture.time));
+        dir = new LogDir(
+                root,
+                new DiskSpace(root.toString(), volume, 64 * MIB, fixture.time),
+                (name, threads) -> fixture.readers);
         Files.createDirectories(fixture.directory());
         LogContext context =
                 new LogContext(LogFixture.TP, dir, fixture.scheduler, fixture.time, () -> 86_400_000, new Timer());

@@ -38,7 +38,13 @@ public abstract class FakePartitionLog implements PartitionLog {
     }
 
     @Override
-    public void setRetentionListener(Runnable listener) {}
+    public void setReadListener(Runnable listener) {}
+
+    @Override
+    public FetchDataInfo tryRead(
+            long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepareBytes) {
+        return read(startOffset, maxBytes, isolation, minOneMessage);
+    }
 
     @Override
     public boolean appendsMayBlock() {

@@ -28,6 +28,9 @@ public final class LogFixture {
 
     final Path root;
     public final ManualScheduler scheduler = new ManualScheduler();
+    /** The threads that prepare reads. */
+    final ManualScheduler readers = new ManualScheduler();
+
     final LogDir dir;
     public long now = 1_700_000_000_000L;
     /** Passes each time the monotonic clock is read. */
@@ -48,7 +51,8 @@ public final class LogFixture {
 
     public LogFixture(Path root) {
         this.root = root;
-        this.dir = new LogDir(root, new DiskSpace(root.toString(), Volume.of(root), 0, Time.SYSTEM));
+        this.dir = new LogDir(
+                root, new DiskSpace(root.toString(), Volume.of(root), 0, Time.SYSTEM), (name, threads) -> readers);
     }
 
     Path directory() {

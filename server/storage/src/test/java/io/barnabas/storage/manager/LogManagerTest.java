@@ -317,7 +317,7 @@ class LogManagerTest {
             // Given
             UnifiedLog log = manager.getOrCreateLog(TP, Optional.empty(), true);
             List<Long> starts = new ArrayList<>();
-            log.setRetentionListener(() -> starts.add(log.logStartOffset()));
+            log.setReadListener(() -> starts.add(log.logStartOffset()));
             append(log, 3);
             log.updateHighWatermark(3);
             manager.updateTopicConfig(TP.topic(), Map.of("retention.bytes", "0"));

@@ -26,8 +26,8 @@ public class ForwardingLog implements PartitionLog {
     }
 
     @Override
-    public void setRetentionListener(Runnable listener) {
-        log.setRetentionListener(listener);
+    public void setReadListener(Runnable listener) {
+        log.setReadListener(listener);
     }
 
     @Override
@@ -68,6 +68,12 @@ public class ForwardingLog implements PartitionLog {
     @Override
     public FetchDataInfo read(long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage) {
         return log.read(startOffset, maxBytes, isolation, minOneMessage);
+    }
+
+    @Override
+    public FetchDataInfo tryRead(
+            long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepareBytes) {
+        return log.tryRead(startOffset, maxBytes, isolation, minOneMessage, prepareBytes);
     }
 
     @Override

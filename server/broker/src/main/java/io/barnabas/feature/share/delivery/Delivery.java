@@ -14,6 +14,9 @@ import java.util.List;
 public record Delivery(Records batches, List<StateBatch> acquired) {
     public static final Delivery NOTHING = new Delivery(MemoryRecords.EMPTY, List.of());
 
+    /** The result while the next records are being read from the disk. Compare it by identity. */
+    public static final Delivery NOT_READY = new Delivery(MemoryRecords.EMPTY, List.of());
+
     /** The number of acquired offsets. */
     public long count() {
         long count = 0;

@@ -19,6 +19,7 @@ import io.barnabas.server.replica.PartitionWatch;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 
 /** The log of a partition as one share group sees it, during one leadership. Thread-safe. */
 final class ShareLog {
@@ -28,6 +29,9 @@ final class ShareLog {
      */
     private static final int MAX_UNUSED_BYTES = 16 * 1024;
 
+    /** The byte limit for old records. That of a fetch would read far too much from the disk, because its limit of records comes first. */
+    private static final int PREPARED_BYTES = 1 << 20;
+
     private static final int ANY_EPOCH = -1;
 
     private final PartitionWatch watch;
@@ -36,7 +40,7 @@ final class ShareLog {
     private final StoredGroupConfigs configs;
     private final int sinceEpoch;
 
-    private record Position(long fetchOffset, FetchIsolation isolation) implements ReadPosition {
+    private record Position(long fetchOffset, FetchIsolation isolation, int prepareBytes) implements ReadPosition {
         @Override
         public int currentLeaderEpoch() {
             return ANY_EPOCH;
@@ -110,22 +114,22 @@ final class ShareLog {
                 : partition.log().endOffsetForEpoch(leaderEpoch).endOffset();
     }
 
-    /** The offset of {@code share.auto.offset.reset}. */
-    long initialOffset(long nowMs) {
+    /** The offset of {@code share.auto.offset.reset}. A search by time runs on a thread of the log directory. */
+    CompletableFuture<Long> initialOffset(long nowMs) {
         OffsetReset reset = OffsetReset.parse(configs.get(groupId, GroupConfigKey.SHARE_AUTO_OFFSET_RESET));
         if (reset.strategy() == OffsetReset.Strategy.EARLIEST) {
-            return startOffset();
+            return CompletableFuture.completedFuture(startOffset());
         }
         // Before the search, so that a record that arrives during it is not passed.
         long latest = partition.latestOffset(isolation(), ANY_EPOCH, true).offset();
         if (reset.strategy() == OffsetReset.Strategy.LATEST) {
-            return latest;
+            return CompletableFuture.completedFuture(latest);
         }
         long timestamp = Math.max(0, nowMs - reset.age().toMillis());
-        long found = partition
-                .offsetForTimestamp(timestamp, isolation(), ANY_EPOCH, true)
-                .offset();
-        return found < 0 ? latest : found;
+        return CompletableFuture.supplyAsync(
+                        () -> partition.offsetForTimestamp(timestamp, isolation(), ANY_EPOCH, true),
+                        partition.log().diskThreads())
+                .thenApply(found -> found.offset() < 0 ? latest : found.offset());
     }
 
     private FetchIsolation isolation() {
@@ -136,12 +140,12 @@ final class ShareLog {
 
     /** Whether the group may see this offset now. It does not use the disk. */
     boolean reaches(long offset) {
-        return partition.hasRecordsFor(new Position(offset, isolation()));
+        return partition.hasRecordsFor(new Position(offset, isolation(), 0));
     }
 
-    /** Returns the visible batches from an offset on, or null if there are none. */
-    FetchDataInfo read(long offset, int maxBytes, boolean minOneBatch) {
-        Position position = new Position(offset, isolation());
+    /** Returns the visible batches from an offset on, or null if there are none. The watch reports when a pending read is ready. */
+    FetchDataInfo read(long offset, int maxBytes, boolean minOneBatch, boolean mayPrepare) {
+        Position position = new Position(offset, isolation(), mayPrepare ? PREPARED_BYTES : 0);
         try {
             return partition.hasRecordsFor(position)
                     ? partition.read(position, maxBytes, minOneBatch).data()

@@ -132,7 +132,7 @@ public final class SharePartition {
      */
     public int availableBytes(int maxBytes) {
         throwIfClosed();
-        FetchDataInfo read = log.read(Math.max(nextOffset, log.startOffset()), maxBytes, false);
+        FetchDataInfo read = log.read(Math.max(nextOffset, log.startOffset()), maxBytes, false, true);
         return read == null ? 0 : read.endsEarly() ? maxBytes : read.records().sizeInBytes();
     }
 
@@ -140,15 +140,20 @@ public final class SharePartition {
      * Locks records. The caller must report them with {@link #onSent} or {@link #onNotSent}.
      *
      * @param minOneBatch whether the first batch may exceed {@code maxBytes}
+     * @param mayPrepare whether records that are not ready may be read from the disk
      * @throws ApiException if the partition cannot be read
      */
-    public synchronized Delivery acquire(AcquireRequest request, int maxBytes, boolean minOneBatch) {
+    public synchronized Delivery acquire(
+            AcquireRequest request, int maxBytes, boolean minOneBatch, boolean mayPrepare) {
         throwIfClosed();
         usedMs = services.nowMs();
         DeliveryLimits limits = limits();
         try {
             records.skip(Long.MIN_VALUE, log.startOffset());
-            FetchDataInfo read = log.read(records.nextOffset(limits), maxBytes, minOneBatch);
+            FetchDataInfo read = log.read(records.nextOffset(limits), maxBytes, minOneBatch, mayPrepare);
+            if (read != null && read.pending() != null) {
+                return Delivery.NOT_READY;
+            }
             return read == null ? Delivery.NOTHING : acquire(read, request, limits);
         } finally {
             afterChange(limits);

@@ -70,7 +70,10 @@ final class StateLoader {
         if (state.startOffset() != ShareState.NOT_STARTED) {
             return CompletableFuture.completedFuture(state);
         }
-        long offset = log.initialOffset(time.milliseconds());
+        return log.initialOffset(time.milliseconds()).thenCompose(offset -> startAt(offset, state));
+    }
+
+    private CompletableFuture<ShareState> startAt(long offset, ShareState state) {
         ShareState started = new ShareState(state.stateEpoch(), log.leaderEpoch(), offset, 0, List.of());
         return store.write(key, started).thenApply(nothing -> started);
     }

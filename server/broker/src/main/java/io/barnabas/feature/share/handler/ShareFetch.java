@@ -12,6 +12,7 @@ import io.barnabas.feature.share.delivery.WaitingFetches;
 import io.barnabas.feature.share.handler.PartitionResult.Outcome;
 import io.barnabas.feature.share.rules.delivery.AcquireRequest;
 import io.barnabas.server.handler.RequestContext;
+import io.barnabas.server.replica.FetchOperation;
 import io.barnabas.server.replica.RequestTimer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,9 @@ import java.util.function.Predicate;
 final class ShareFetch implements WaitingFetches.Fetch {
     static final byte BATCH_OPTIMIZED = 0;
     static final byte RECORD_LIMIT = 1;
+
+    /** The most partitions that one fetch lets the disk read at a time. */
+    private static final int MAX_NOT_READY = 8;
 
     private final RequestContext context;
     private final ShareFetchRequestData request;
@@ -44,6 +48,12 @@ final class ShareFetch implements WaitingFetches.Fetch {
     private Future<?> timeout;
 
     private boolean ended;
+
+    /** The partitions whose records were not ready in the last attempt. */
+    private int notReady;
+
+    /** Whether its own wait is over, and it only waits for records that are not ready. */
+    private boolean isOverdue;
 
     /**
      * Prepares a fetch, whose maximum wait counts from now.
@@ -87,7 +97,9 @@ final class ShareFetch implements WaitingFetches.Fetch {
                 .anyMatch(each -> isReadable(each) || each.fetchError.error() == Errors.UNKNOWN_SERVER_ERROR);
         attempt(remainingMs() <= 0 || !mayWait);
         if (!ended) {
-            startTimer();
+            if (!isOverdue) {
+                startTimer();
+            }
             results.stream().filter(ShareFetch::isReadable).forEach(result -> result.partition.await(this));
         }
     }
@@ -153,11 +165,12 @@ final class ShareFetch implements WaitingFetches.Fetch {
                     && request.maxBytes() > 0
                     && context.isConnected()
                     && session.mayAcquire(this)) {
-                if (isLast || hasMinBytes()) {
+                if (isLast || isOverdue || hasMinBytes()) {
                     acquire();
                 }
                 // Other errors do not end the wait, because the client would only ask again at once.
-                isComplete = isLast || results.stream().anyMatch(each -> each.hasRecords() || each.isLedElsewhere());
+                isComplete = results.stream().anyMatch(each -> each.hasRecords() || each.isLedElsewhere())
+                        || isWaitOver(isLast);
             }
         } finally {
             if (isComplete) {
@@ -167,6 +180,16 @@ final class ShareFetch implements WaitingFetches.Fetch {
         if (isComplete) {
             respond.run();
         }
+    }
+
+    /** Whether a fetch without records ends. Like a consumer's, it waits longer for records that are being read from the disk. */
+    private boolean isWaitOver(boolean isTimeUp) {
+        if (isTimeUp && !isOverdue && notReady > 0) {
+            isOverdue = true;
+            timeout = timer.schedule(context.executor(), () -> attemptAgain(true), FetchOperation.DISK_WAIT_MS);
+            return false;
+        }
+        return isTimeUp || (isOverdue && notReady == 0);
     }
 
     private boolean hasMinBytes() {
@@ -185,12 +208,15 @@ final class ShareFetch implements WaitingFetches.Fetch {
     private void acquire() {
         long recordsLeft = request.maxRecords();
         int bytes = 0;
+        notReady = 0;
         for (PartitionResult result : results) {
             if (isReadable(result) && recordsLeft > 0 && (bytes == 0 || bytes < maxBytes)) {
                 boolean isExact = request.shareAcquireMode() == RECORD_LIMIT;
                 AcquireRequest acquire = new AcquireRequest(session, (int) recordsLeft, isExact, request.batchSize());
                 try {
-                    result.delivery = result.partition.acquire(acquire, maxBytes - bytes, bytes == 0);
+                    result.delivery =
+                            result.partition.acquire(acquire, maxBytes - bytes, bytes == 0, notReady < MAX_NOT_READY);
+                    notReady += result.delivery == Delivery.NOT_READY ? 1 : 0;
                 } catch (ApiException e) {
                     fail(result, e);
                 }

@@ -31,8 +31,13 @@ abstract class IndexFile {
     /** Entries held back in memory before they are written: one write per 512 KiB of log at the default interval. */
     static final int TAIL_ENTRIES = 128;
 
+    /** Written entries that stay in memory while the index grows, so that readers near the log's end need no file. */
+    private static final int KEPT_ENTRIES = 128;
+
     /** Entries read at once by a search: a page of the offset index. */
     private static final int BLOCK_ENTRIES = 512;
+
+    private static final ByteBuffer NO_ENTRIES = ByteBuffer.allocate(0);
 
     private final long baseOffset;
     private final int maxIndexSize;
@@ -42,7 +47,9 @@ abstract class IndexFile {
     /** The number of entries; -1 until the file has been checked. Written after the entries that it counts, so that readers see them. */
     private volatile int entries = -1;
 
+    /** The newest entries. It has at least the last one, so that an append does not read the file. */
     private volatile Run tail;
+
     private volatile Run recent;
     /** Counts removals of entries. A concurrent reader must discard its result if this has changed. */
     private volatile int truncations;
@@ -71,7 +78,7 @@ abstract class IndexFile {
     public final synchronized void create() throws IOException {
         PlatformFiles.resize(file, 0, maxIndexSize);
         oversized = true;
-        reset(0);
+        reset(0, NO_ENTRIES);
     }
 
     public final Path file() {
@@ -94,8 +101,8 @@ abstract class IndexFile {
     }
 
     /** All entries of the file, for sequential reading. */
-    final ByteBuffer entriesInFile() throws IOException {
-        int count = Math.min(entries(), tail.firstEntry());
+    final synchronized ByteBuffer entriesInFile() throws IOException {
+        int count = Math.min(entries(), written);
         try (FileChannel channel = openForReading()) {
             return read(channel, 0, count);
         }
@@ -124,17 +131,25 @@ abstract class IndexFile {
         int count = entries();
         Run run = tail;
         int used = count - run.firstEntry();
-        if (used >= TAIL_ENTRIES && writeTailIfThereIsRoom()) {
-            run = new Run(count, 0, ByteBuffer.allocate(TAIL_ENTRIES * entrySize));
+        int maxUsed = KEPT_ENTRIES + TAIL_ENTRIES;
+        boolean isWritten = (count - written >= TAIL_ENTRIES || used >= maxUsed) && writeTailIfThereIsRoom();
+        if (isWritten && used >= maxUsed) {
+            run = new Run(count - KEPT_ENTRIES, 0, newest(KEPT_ENTRIES, maxUsed));
             tail = run;
-            used = 0;
+            used = KEPT_ENTRIES;
         } else if (used * entrySize == run.bytes().capacity()) {
             int wanted = Math.max(8, used * 2);
-            int capacity = (used < TAIL_ENTRIES ? Math.min(TAIL_ENTRIES, wanted) : wanted) * entrySize;
+            int capacity = (used < maxUsed ? Math.min(maxUsed, wanted) : wanted) * entrySize;
             run = new Run(run.firstEntry(), 0, ByteBuffer.allocate(capacity).put(0, run.bytes(), 0, used * entrySize));
             tail = run;
         }
         return run.bytes().duplicate().position(used * entrySize);
+    }
+
+    /** Copies the newest entries of the tail into a buffer with room for {@code capacity} entries. */
+    private ByteBuffer newest(int count, int capacity) {
+        int from = (entries - count - tail.firstEntry()) * entrySize;
+        return ByteBuffer.allocate(capacity * entrySize).put(0, tail.bytes(), from, count * entrySize);
     }
 
     final void appended() {
@@ -167,6 +182,9 @@ abstract class IndexFile {
         }
         PlatformFiles.resize(file, (long) entries * entrySize);
         oversized = false;
+        if (entries - tail.firstEntry() > 1) {
+            reset(entries, newest(1, 1));
+        }
     }
 
     /** Cuts the file to its entries like {@link #trimToValidSize}, unless there is no space to write them. */
@@ -184,8 +202,8 @@ abstract class IndexFile {
         }
         truncations++;
         recent = null;
-        if (count < tail.firstEntry()) {
-            reset(count);
+        if (count < tail.firstEntry() || (count == tail.firstEntry() && count > 0)) {
+            reset(count, lastInFile(count));
             // Otherwise old entries after the end would look valid when the file is opened again.
             if (Files.exists(file)) {
                 PlatformFiles.resize(file, (long) count * entrySize);
@@ -214,6 +232,36 @@ abstract class IndexFile {
 
     public final void deleteIfExists() throws IOException {
         PlatformFiles.deleteIfExists(file);
+    }
+
+    /** The result of {@link #floor} if it is an entry in memory, or else null. */
+    final Slot floorInMemory(long target) {
+        int count = entries;
+        Run young = tail;
+        if (count <= 0 || count <= young.firstEntry()) {
+            return null;
+        }
+        return search(young, Math.min(count - young.firstEntry(), young.bytes().capacity() / entrySize), target);
+    }
+
+    /** Whether no search needs the file. */
+    final boolean isAllInMemory() {
+        return entries >= 0 && tail.firstEntry() == 0;
+    }
+
+    /** Consecutive entries from number {@code first} on: at least one if there is any, and at most a block. */
+    final ByteBuffer entriesFrom(int first) throws IOException {
+        int count = entries();
+        Run young = tail;
+        if (first < young.firstEntry()) {
+            try (FileChannel channel = openForReading()) {
+                return read(channel, first, Math.min(BLOCK_ENTRIES, young.firstEntry() - first));
+            }
+        }
+        int end =
+                Math.min((count - young.firstEntry()) * entrySize, young.bytes().capacity());
+        int start = (first - young.firstEntry()) * entrySize;
+        return start < end ? young.bytes().slice(start, end - start) : NO_ENTRIES;
     }
 
     /** The number of the last entry whose key is at most {@code target}, with its bytes; null if there is none. */
@@ -319,15 +367,26 @@ abstract class IndexFile {
             return entries;
         }
         int count = 0;
+        ByteBuffer last = NO_ENTRIES;
         if (Files.exists(file)) {
             try (FileChannel channel = openForReading()) {
                 count = validEntries(channel);
+                last = count == 0 ? NO_ENTRIES : read(channel, count - 1, 1);
                 // After a crash the file is still preallocated. Truncate it on close, even if nothing was added.
                 oversized = channel.size() > (long) count * entrySize;
             }
         }
-        reset(count);
+        reset(count, last);
         return count;
+    }
+
+    private ByteBuffer lastInFile(int count) throws IOException {
+        if (count == 0 || !Files.exists(file)) {
+            return NO_ENTRIES;
+        }
+        try (FileChannel channel = openForReading()) {
+            return read(channel, count - 1, 1);
+        }
     }
 
     /** Counts the entries of the file. An index that was never cut to size, as after a crash, ends in zeros, which are not entries. */
@@ -349,10 +408,11 @@ abstract class IndexFile {
         return low;
     }
 
-    private void reset(int count) {
+    /** Continues behind this many written entries, of which the last ones are in the buffer. */
+    private void reset(int count, ByteBuffer last) {
         recent = null;
         written = count;
-        tail = new Run(count, 0, ByteBuffer.allocate(0));
+        tail = new Run(count - last.capacity() / entrySize, 0, last);
         entries = count;
     }
 

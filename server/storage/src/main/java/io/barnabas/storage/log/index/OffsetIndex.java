@@ -3,6 +3,8 @@ package io.barnabas.storage.log.index;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The {@code .index} of a segment. It maps offsets to positions in the {@code .log}.
@@ -32,6 +34,41 @@ public final class OffsetIndex extends IndexFile {
     public OffsetPosition lookup(long offset) throws IOException {
         Slot slot = floor(offset - baseOffset());
         return slot == null ? new OffsetPosition(baseOffset(), 0) : parse(slot);
+    }
+
+    /** The position that {@link #lookup} finds, or -1 if that needs the file. */
+    public int positionInMemory(long offset) {
+        Slot slot = floorInMemory(offset - baseOffset());
+        if (slot == null) {
+            return isAllInMemory() ? 0 : -1;
+        }
+        return slot.bytes().getInt(slot.position() + 4);
+    }
+
+    /**
+     * Returns entries above an offset whose positions lie between two others.
+     *
+     * @param spacing the least distance between the positions of the results
+     */
+    public List<OffsetPosition> entriesAfter(long offset, int fromPosition, int toPosition, int spacing)
+            throws IOException {
+        List<OffsetPosition> found = new ArrayList<>();
+        Slot slot = floor(offset - baseOffset());
+        int next = slot == null ? 0 : slot.number() + 1;
+        long minPosition = (long) fromPosition + spacing;
+        for (ByteBuffer run = entriesFrom(next); run.hasRemaining(); run = entriesFrom(next)) {
+            for (int at = 0; at < run.limit(); at += ENTRY_SIZE, next++) {
+                int position = run.getInt(at + 4);
+                if (position >= toPosition) {
+                    return found;
+                }
+                if (position >= minPosition) {
+                    found.add(new OffsetPosition(baseOffset() + run.getInt(at), position));
+                    minPosition = (long) position + spacing;
+                }
+            }
+        }
+        return found;
     }
 
     /** Returns the first entry at or after {@code position + size}, or null. A read of this size cannot pass its offset. */

@@ -21,6 +21,7 @@ import java.util.List;
  */
 public final class TransactionIndex {
     private static final int BLOCK_ENTRIES = 256;
+    private static final int RECENT_ENTRIES = 32;
 
     private volatile Path file;
 
@@ -32,6 +33,19 @@ public final class TransactionIndex {
 
     private boolean synced = true;
     private volatile Checksum checksum = Checksum.EMPTY;
+
+    /** The newest entries, for readers at the log's end. Null unless the segment is being appended to. */
+    private volatile Recent recent;
+
+    /** All transactions whose marker is at {@code fromOffset} or above. */
+    private record Recent(long fromOffset, List<AbortedTxn> txns) {
+        Recent plus(AbortedTxn txn) {
+            boolean isFull = txns.size() == RECENT_ENTRIES;
+            List<AbortedTxn> next = new ArrayList<>(txns.subList(isFull ? 1 : 0, txns.size()));
+            next.add(txn);
+            return new Recent(isFull ? txns.get(0).lastOffset() + 1 : fromOffset, next);
+        }
+    }
 
     /** A hash of the first entries of an index. It changes with any single field. */
     public record Checksum(int entries, long hash) {
@@ -94,6 +108,27 @@ public final class TransactionIndex {
             synced = false;
         }
         checksum = checksum.plus(txn);
+        Recent known = recent;
+        if (known != null && txn.lastOffset() >= known.fromOffset()) {
+            recent = known.plus(txn);
+        }
+    }
+
+    /** Keeps the newest entries in memory from now on. The offset is the end of the log. */
+    public void rememberFrom(long offset) {
+        if (recent == null) {
+            recent = new Recent(offset, List.of());
+        }
+    }
+
+    public void forgetRecent() {
+        recent = null;
+    }
+
+    /** Whether {@link #collectAbortedTxns} does not need the file for this offset. */
+    public boolean isInMemoryFrom(long fetchOffset) {
+        Recent known = recent;
+        return known != null && fetchOffset >= known.fromOffset();
     }
 
     private void writeAll(List<AbortedTxn> waiting) throws IOException {
@@ -129,17 +164,30 @@ public final class TransactionIndex {
      * @return true if no later segment can hold another one
      */
     public boolean collectAbortedTxns(long fetchOffset, long upperBound, List<AbortedTxn> found) throws IOException {
+        Recent known = recent;
+        if (known != null && fetchOffset >= known.fromOffset()) {
+            for (AbortedTxn txn : known.txns()) {
+                if (collect(txn, fetchOffset, upperBound, found)) {
+                    return true;
+                }
+            }
+            return false;
+        }
         try (Cursor cursor = new Cursor()) {
             for (AbortedTxn txn = cursor.next(); txn != null; txn = cursor.next()) {
-                if (txn.lastOffset() >= fetchOffset && txn.firstOffset() < upperBound) {
-                    found.add(txn);
-                }
-                if (txn.lastStableOffset() >= upperBound) {
+                if (collect(txn, fetchOffset, upperBound, found)) {
                     return true;
                 }
             }
         }
         return false;
+    }
+
+    private static boolean collect(AbortedTxn txn, long fetchOffset, long upperBound, List<AbortedTxn> found) {
+        if (txn.lastOffset() >= fetchOffset && txn.firstOffset() < upperBound) {
+            found.add(txn);
+        }
+        return txn.lastStableOffset() >= upperBound;
     }
 
     /** All entries, oldest first. */
@@ -220,6 +268,7 @@ public final class TransactionIndex {
     private void keepFirst(Checksum kept) throws IOException {
         int keep = kept.entries();
         checksum = kept;
+        recent = null;
         int written = entries();
         unwritten = keep <= written ? List.of() : unwritten.subList(0, keep - written);
         resize(Math.min(keep, written));
@@ -305,6 +354,7 @@ public final class TransactionIndex {
     public synchronized void clear() {
         entries = 0;
         checksum = Checksum.EMPTY;
+        recent = null;
         unwritten = List.of();
         synced = true;
     }

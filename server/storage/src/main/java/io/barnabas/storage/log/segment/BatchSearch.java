@@ -83,6 +83,23 @@ final class BatchSearch {
             }
             return null;
         }
+        return checked(cursor, offset, endOffset);
+    }
+
+    /**
+     * Finds a batch that must exist like {@link #findForRead(long, long)}, but without the index.
+     *
+     * @param from the position of a batch below the offset
+     */
+    RecentBatches.Place findForRead(long offset, long endOffset, int from) throws IOException {
+        FileBatchCursor cursor = find(offset, from);
+        if (cursor == null) {
+            throw damaged(from);
+        }
+        return checked(cursor, offset, endOffset);
+    }
+
+    private RecentBatches.Place checked(FileBatchCursor cursor, long offset, long endOffset) throws IOException {
         RecentBatches.Place place = new RecentBatches.Place(
                 offset, cursor.position(), cursor.header().sizeInBytes());
         long next = cursor.header().nextOffset();

@@ -4,6 +4,7 @@ import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.encryption.SegmentKey;
 import io.barnabas.storage.encryption.TopicKey;
+import io.barnabas.storage.file.PageCache;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.space.NoSpace;
 import java.io.IOException;
@@ -186,6 +187,19 @@ final class LogFile {
             }
         }
         return into.position() - start;
+    }
+
+    /** Waits until these bytes are in the page cache, as far as they were appended. */
+    void load(int position, long bytes) throws IOException {
+        if (channel == null) {
+            throw new ClosedChannelException();
+        }
+        int headerBytes = key == null ? 0 : SegmentKey.HEADER_BYTES;
+        PageCache.load(path, file, (long) headerBytes + position, Math.min(bytes, Math.max(0, size - position)));
+    }
+
+    boolean isSourceOf(FileRecords slice) {
+        return slice.channel() == channel;
     }
 
     FileRecords slice(int position, int length) throws IOException {

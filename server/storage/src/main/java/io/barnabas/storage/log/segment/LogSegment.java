@@ -190,6 +190,52 @@ public final class LogSegment {
         return first >= 0 && messageTimestamp >= 0 ? messageTimestamp - first : now - created;
     }
 
+    /** Reads from the disk what the next append needs, because appends run on event loops. */
+    public void prepareForAppends() throws IOException {
+        if (size() > 0) {
+            offsetIndex.entries();
+            timeIndex.entries();
+            maxTimestampSoFar();
+            firstBatchTimestamp();
+        }
+    }
+
+    /** Makes the next append, which begins at this offset and monotonic time, a part of the {@link #isWarm warm} tail. */
+    public void beforeAppend(long offset, long nowNs) {
+        recentBatches().beforeAppend(log.size(), nowNs);
+        txnIndex.rememberFrom(offset);
+    }
+
+    private RecentBatches recentBatches() {
+        RecentBatches recent = recentBatches;
+        if (recent == null) {
+            recent = new RecentBatches();
+            recentBatches = recent;
+        }
+        return recent;
+    }
+
+    /** Whether {@link #read} and {@link #positionOf} need only memory and recently appended bytes for this offset. */
+    public boolean isWarm(long offset, long nowNs) {
+        RecentBatches recent = recentBatches;
+        if (recent == null || offset < baseOffset) {
+            return false;
+        }
+        RecentBatches.Place known = recent.find(offset);
+        int position = known != null ? known.position() : offsetIndex.positionInMemory(offset - 1);
+        return recent.isWarm(position, nowNs);
+    }
+
+    /** Whether the aborted transactions for a read from this offset are found without an index file. */
+    public boolean hasAbortsInMemory(long offset) {
+        return txnIndex.isInMemoryFrom(offset) && offsetIndex.positionInMemory(offset) >= 0;
+    }
+
+    /** Whether the records are a slice of this segment. */
+    public boolean isSourceOf(FileRecords records) {
+        return log.isSourceOf(records);
+    }
+
     /** Appends batches whose offsets are final, in one write; returns their size in bytes. */
     public int append(List<MemoryRecords> records) throws IOException {
         int start = log.size();
@@ -198,8 +244,7 @@ public final class LogSegment {
         maxTimestampSoFar();
         appended = true;
         log.append(records);
-        RecentBatches recent = recentBatches == null ? new RecentBatches() : recentBatches;
-        recentBatches = recent;
+        RecentBatches recent = recentBatches();
         for (MemoryRecords each : records) {
             for (RecordBatch batch : each.batches()) {
                 index(position, batch.sizeInBytes(), batch.lastOffset(), timestampOf(batch));
@@ -291,6 +336,17 @@ public final class LogSegment {
         return search.find(offset);
     }
 
+    /** The position of the batch that {@link #translateOffset} finds; -1 if there is none. */
+    public int positionOf(long offset) throws IOException {
+        RecentBatches recent = recentBatches;
+        RecentBatches.Place known = recent == null ? null : recent.find(offset);
+        if (known != null) {
+            return known.position();
+        }
+        FileBatchCursor batch = translateOffset(offset);
+        return batch == null ? -1 : batch.position();
+    }
+
     /**
      * Reads the batches from the one that holds {@code startOffset} on.
      *
@@ -358,6 +414,7 @@ public final class LogSegment {
         }
         bytesSinceLastIndexEntry = 0;
         maxTimestampSoFar = new SegmentScan(this).maxTimestamp();
+        prepareForAppends();
         return dropped;
     }
 
@@ -368,6 +425,7 @@ public final class LogSegment {
         timeIndex.trimToValidSize();
         log.trim();
         recentBatches = null;
+        txnIndex.forgetRecent();
         appended = false;
     }
 

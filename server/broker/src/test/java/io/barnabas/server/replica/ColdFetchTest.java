@@ -1,0 +1,139 @@
+package io.barnabas.server.replica;
+
+import static io.barnabas.server.replica.FetchOperation.DISK_WAIT_MS;
+import static io.barnabas.server.replica.FetchOperation.HAND_OVER_MS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.log.FetchIsolation;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Fetches of records that are not ready. Partitions 0 and 1 have such records, and partition 2 is empty. */
+class ColdFetchTest {
+    private final ReplicaFixture broker = new ReplicaFixture();
+
+    @BeforeEach
+    void produce() {
+        broker.lead(List.of(0), 0, 1, 2);
+        broker.produce(1, 0, 1);
+        broker.log(0).makeCold();
+        broker.log(1).makeCold();
+    }
+
+    private void prepare(int partition) {
+        broker.log(partition).finishPreparation();
+        broker.loop.run();
+    }
+
+    @Test
+    void shouldRespondWithAllPartitionsThatAreReadyAfterAHandOver() {
+        ReplicaFixture.Fetch fetch = broker.fetch(500, 1, 0, 1);
+
+        prepare(0);
+        assertEquals(0, fetch.completed);
+        prepare(1);
+
+        assertEquals(List.of(true, true), fetch.withRecords());
+        assertEquals(0, broker.loop.armed());
+    }
+
+    @Test
+    void shouldNotLetOtherPartitionsWaitForTheDisk() {
+        broker.produce(1, 2);
+        ReplicaFixture.Fetch first = broker.fetch(500, 1, 0, 2);
+        broker.loop.advance(HAND_OVER_MS);
+
+        ReplicaFixture.Fetch second = broker.fetch(500, 1, 0, 2);
+
+        assertEquals(List.of(false, true), first.withRecords());
+        assertEquals(List.of(Errors.NONE, Errors.NONE), first.errors());
+        assertEquals(List.of(false, true), second.withRecords());
+    }
+
+    @Test
+    void shouldNotEndTheWaitForAnAppendBehindRecordsThatAreNotReady() {
+        ReplicaFixture.Fetch fetch = broker.fetch(500, 1, 0);
+        broker.loop.advance(HAND_OVER_MS);
+
+        broker.produce(1, 0);
+        broker.loop.run();
+        assertEquals(0, fetch.completed);
+        prepare(0);
+
+        assertEquals(List.of(true), fetch.withRecords());
+    }
+
+    @Test
+    void shouldWaitForTheDiskInsteadOfAnEmptyResponse() {
+        ReplicaFixture.Fetch fetch = broker.fetch(0, 0, 0, 1);
+        broker.loop.advance(HAND_OVER_MS);
+        broker.loop.advance(DISK_WAIT_MS - 1);
+        assertEquals(0, fetch.completed);
+
+        prepare(1);
+
+        assertEquals(List.of(false, true), fetch.withRecords());
+    }
+
+    @Test
+    void shouldEndTheWaitForTheDiskWhenAnotherPartitionGetsRecords() {
+        ReplicaFixture.Fetch fetch = broker.fetch(0, 0, 0, 2);
+        broker.loop.advance(HAND_OVER_MS);
+
+        broker.produce(1, 2);
+        broker.loop.run();
+
+        assertEquals(List.of(false, true), fetch.withRecords());
+    }
+
+    @Test
+    void shouldGiveUpOnADiskThatHangs() {
+        ReplicaFixture.Fetch fetch = broker.fetch(500, 1, 0);
+
+        broker.loop.advance(HAND_OVER_MS);
+        broker.loop.advance(500);
+        assertEquals(0, fetch.completed);
+        broker.loop.advance(DISK_WAIT_MS);
+
+        assertEquals(List.of(false), fetch.withRecords());
+        assertEquals(List.of(Errors.NONE), fetch.errors());
+        assertEquals(0, broker.loop.armed());
+    }
+
+    @Test
+    void shouldRespondToAFollowerWithinItsOwnWait() {
+        broker.manager.becomeLeaderOrFollower(ReplicaFixture.leaderAndIsr(1, 0, 1, List.of(0, 1), 0), (short) 7);
+        ReplicaFixture.Fetch fetch = broker.fetch(ReplicaFixture.follower(1), 0, 0);
+
+        broker.loop.advance(HAND_OVER_MS);
+        broker.loop.advance(500);
+
+        assertEquals(List.of(false), fetch.withRecords());
+        assertEquals(List.of(Errors.NONE), fetch.errors());
+    }
+
+    @Test
+    void shouldRespondWithTheErrorOfAPreparation() {
+        ReplicaFixture.Fetch fetch = broker.fetch(500, 1, 0);
+        broker.loop.advance(HAND_OVER_MS);
+
+        broker.log(0).failReads(new ApiException(Errors.KAFKA_STORAGE_ERROR));
+        prepare(0);
+
+        assertEquals(List.of(Errors.KAFKA_STORAGE_ERROR), fetch.errors());
+    }
+
+    @Test
+    void shouldPrepareNoMoreThanTheResponseCanTake() {
+        broker.fetch(new FetchParams(-1, -1, 500, 1, 10, FetchIsolation.HIGH_WATERMARK, true, null), 0, 0, 1);
+        broker.loop.advance(HAND_OVER_MS);
+
+        assertTrue(broker.log(0).isPreparing());
+        assertFalse(broker.log(1).isPreparing());
+    }
+}
