@@ -262,6 +262,17 @@ class MutationsTest {
     }
 
     @Test
+    void shouldNoticeReadsFromTheDiskOnEventLoops() {
+        expect("NoDiskReadOnEventLoops", log(log -> new BrokenLog(log) {
+            @Override
+            public FetchDataInfo tryRead(
+                    long start, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepare) {
+                return log.read(start, maxBytes, isolation, minOneMessage);
+            }
+        }));
+    }
+
+    @Test
     void shouldNoticeReadersThatMissSomething() {
         expect("ReadersMissNothing", log(log -> new BrokenLog(log) {
             @Override

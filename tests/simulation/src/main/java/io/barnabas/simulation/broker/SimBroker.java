@@ -34,6 +34,7 @@ import io.barnabas.simulation.disk.SimDisk;
 import io.barnabas.simulation.disk.SimDiskThreads;
 import io.barnabas.simulation.disk.SimLogs;
 import io.barnabas.simulation.disk.WatchedLog;
+import io.barnabas.simulation.invariant.InvariantViolation;
 import io.barnabas.simulation.store.SimSession;
 import io.barnabas.simulation.store.SimZooKeeper;
 import io.barnabas.simulation.world.EventQueue;
@@ -64,6 +65,16 @@ public final class SimBroker {
     private static final int PORT = 9092;
     private static final int ACL_CHANGE_TIMEOUT_MS = 5_000;
     private static final long PROBE_TIMEOUT_NS = 1_500_000_000L;
+
+    /** The beginnings of the names of the threads that may wait for the disk. All other events of a broker count as event loops. */
+    private static final List<String> THREADS_THAT_MAY_READ = List.of(
+            "log-",
+            "main",
+            "replica-state-changes",
+            "group-metadata-manager",
+            "transaction-log-manager",
+            "record-unpacker",
+            "slow-work-");
 
     private final int id;
     private final SimNetwork network;
@@ -112,6 +123,15 @@ public final class SimBroker {
         this.config = KafkaConfig.of(all);
         this.time = new SimTime(queue, random.nextInt(4_000) - 2_000, random.nextInt(1_000_000));
         this.disk = new SimDisk(time);
+        disk.volumes().forEach(volume -> volume.setDeviceReadListener(this::onDeviceRead));
+    }
+
+    private void onDeviceRead(String read) {
+        String thread = queue.runningIn(process);
+        if (thread != null && THREADS_THAT_MAY_READ.stream().noneMatch(thread::startsWith)) {
+            queue.fail(new InvariantViolation(
+                    "NoDiskReadOnEventLoops", process + " has read " + read + " from the disk in \"" + thread + "\""));
+        }
     }
 
     private static String host(int brokerId) {

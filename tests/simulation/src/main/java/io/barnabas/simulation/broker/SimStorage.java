@@ -38,6 +38,7 @@ import java.util.function.Supplier;
 /** The production log manager and log cleaner of one process, on simulated threads. */
 final class SimStorage {
     private static final int MAX_POOL_DELAY_MS = 300;
+    private static final int SLOW_READS_ONE_IN = 10;
 
     private final EventQueue queue;
     private final SimProcess process;
@@ -122,7 +123,7 @@ final class SimStorage {
         cleaner.forget(log.topicPartition(), log.logDir());
     }
 
-    /** Its tasks start late. After the end of the process they run at once, because the shutdown waits for them. */
+    /** Its tasks start late, except for most reads. After the end of the process they run at once, because the shutdown waits for them. */
     private ExecutorService pool(String name) {
         SimExecutor thread = new SimExecutor(queue, process, name);
         return new AbstractExecutorService() {
@@ -133,7 +134,10 @@ final class SimStorage {
                     return;
                 }
                 if (process.isAlive()) {
-                    thread.schedule(task, queue.random().nextInt(MAX_POOL_DELAY_MS), TimeUnit.MILLISECONDS);
+                    boolean isQuick =
+                            name.startsWith("log-reader") && queue.random().nextInt(SLOW_READS_ONE_IN) > 0;
+                    thread.schedule(
+                            task, queue.random().nextInt(isQuick ? 3 : MAX_POOL_DELAY_MS), TimeUnit.MILLISECONDS);
                 } else {
                     task.run();
                 }

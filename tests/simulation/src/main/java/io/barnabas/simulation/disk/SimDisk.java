@@ -76,10 +76,11 @@ public final class SimDisk implements RegistrationMemory {
         return volumes.values().stream().anyMatch(SimVolume::isFailing);
     }
 
-    /** A process is about to start. All failed volumes work again, with their data intact. */
+    /** A process is about to start. All failed volumes work again, with their data intact. Nothing is in the page cache. */
     public void beforeStart() {
         logs.values().forEach(LogFiles::beforeRecovery);
         volumes.values().forEach(SimVolume::repair);
+        volumes.values().forEach(SimVolume::emptyPageCache);
     }
 
     /** This many of the next appends to the clients' topics throw an {@link Error}, as if a codec could not be loaded. */

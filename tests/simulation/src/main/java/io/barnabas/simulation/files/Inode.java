@@ -27,6 +27,8 @@ public final class Inode {
     private final List<Change> unflushed = new ArrayList<>();
     private final Content durable = new Content();
     private int rewrites;
+    /** The monotonic time at which each sector was last read or written; 0 for never. */
+    private long[] usedNs = {};
 
     /**
      * A write, or a truncation to {@code position} if there are no bytes.
@@ -98,6 +100,20 @@ public final class Inode {
     /** Counts the changes other than appends. */
     public int rewrites() {
         return rewrites;
+    }
+
+    /** Records a read or a write. Returns whether all its sectors were used before, and not earlier than {@code sinceNs}. */
+    boolean use(int position, int length, long sinceNs, long nowNs) {
+        int end = (position + length + SECTOR_BYTES - 1) / SECTOR_BYTES;
+        if (end > usedNs.length) {
+            usedNs = Arrays.copyOf(usedNs, Math.max(end, 2 * usedNs.length));
+        }
+        boolean wasUsed = true;
+        for (int sector = position / SECTOR_BYTES; length > 0 && sector < end; sector++) {
+            wasUsed &= usedNs[sector] != 0 && usedNs[sector] >= sinceNs;
+            usedNs[sector] = nowNs;
+        }
+        return wasUsed;
     }
 
     void write(int position, byte[] bytes, long journalEnd) {

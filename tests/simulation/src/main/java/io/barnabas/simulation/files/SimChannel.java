@@ -34,6 +34,7 @@ final class SimChannel extends FileChannel {
             return -1;
         }
         int length = (int) Math.min(target.remaining(), file.size() - from);
+        volume.onRead(file, (int) from, length);
         target.put(file.content().slice((int) from, length));
         return length;
     }

@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The files of one device, and its faults. Paths are absolute, with slashes.
@@ -21,9 +22,12 @@ import java.util.Set;
  * <p>Like ext4 and XFS, it keeps creations, renames, deletions and truncations in a journal. A power failure loses any
  * number of the newest entries, and every fsync commits all entries. The content of a file is safe only after an fsync
  * of that file.
+ *
+ * <p>The page cache keeps a sector for twelve seconds after its last use. Any other read needs the device.
  */
 public final class SimVolume extends FileStore {
     private static final long TOTAL_BYTES = 1L << 30;
+    private static final long CACHED_NS = 12_000_000_000L;
 
     private final Time time;
     /** Undoes each entry of the journal that is not committed. */
@@ -38,6 +42,8 @@ public final class SimVolume extends FileStore {
     private boolean dead;
     private Runnable failureListener;
     private Listener listener = new Listener() {};
+    private long emptiedNs = Long.MIN_VALUE;
+    private Consumer<String> deviceReadListener = read -> {};
 
     /** Sees what reaches the files. */
     public interface Listener {
@@ -71,6 +77,16 @@ public final class SimVolume extends FileStore {
 
     public void setListener(Listener newListener) {
         listener = newListener;
+    }
+
+    /** The listener gets a description of each read that is not served by the page cache. */
+    public void setDeviceReadListener(Consumer<String> newListener) {
+        deviceReadListener = newListener;
+    }
+
+    /** The next read of any sector needs the device. Unflushed writes are not lost. */
+    public void emptyPageCache() {
+        emptiedNs = time.nanoseconds();
     }
 
     /** Grows with every change of a name or of content. */
@@ -219,6 +235,13 @@ public final class SimVolume extends FileStore {
         });
     }
 
+    void onRead(Inode file, int position, int length) {
+        long nowNs = time.nanoseconds();
+        if (!file.use(position, length, Math.max(emptiedNs, nowNs - CACHED_NS), nowNs)) {
+            deviceReadListener.accept(length + " bytes at " + position + " of " + file);
+        }
+    }
+
     /** Returns the number of bytes written, which is less than requested if the volume becomes full or fails. */
     int write(Inode file, long position, ByteBuffer source) throws IOException {
         beginOperation();
@@ -233,6 +256,7 @@ public final class SimVolume extends FileStore {
         source.get(bytes);
         usableBytes -= bytes.length;
         file.write(Math.toIntExact(position), bytes, journalEnd());
+        file.use((int) position, bytes.length, 0, time.nanoseconds());
         onChanged(file);
         listener.onWritten(file, position, bytes);
         return bytes.length;

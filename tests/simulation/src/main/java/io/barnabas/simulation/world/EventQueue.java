@@ -23,6 +23,7 @@ public final class EventQueue {
     private long happened;
     private long hash = OFFSET_BASIS;
     private RuntimeException failure;
+    private Event running;
 
     /** A scheduled action. It runs unless it is cancelled or its process ends first. */
     public static final class Event implements Comparable<Event> {
@@ -156,13 +157,20 @@ public final class EventQueue {
         mix(event.atNs);
         mix(event.what.hashCode());
         mix(event.process == null ? 0 : event.process.node() + 1);
+        running = event;
         event.work.run();
+        running = null;
         if (failure != null) {
             RuntimeException thrown = failure;
             failure = null;
             throw thrown;
         }
         return event.process;
+    }
+
+    /** The name of the running event, which is mostly that of a thread. Null unless it is an event of this process. */
+    public String runningIn(SimProcess process) {
+        return running != null && process != null && running.process == process ? running.what : null;
     }
 
     /** The result of {@link #step} for an event that did not run. */
