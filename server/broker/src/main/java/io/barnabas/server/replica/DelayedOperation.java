@@ -25,7 +25,7 @@ abstract class DelayedOperation implements WaitList.Waiter {
     private WaitList.Ticket[] tickets = {};
     private RequestTimer timer;
     private long remainingMs;
-    private Future<?> expiry;
+    private volatile Future<?> expiry;
 
     /**
      * @param loop the event loop of the connection that asked
@@ -102,7 +102,11 @@ abstract class DelayedOperation implements WaitList.Waiter {
 
     private void leaveLists() {
         counter.onEnd();
-        expiry.cancel(false);
+        Future<?> armed = expiry;
+        // A short timer can fire on the loop before the thread that has armed it stores it.
+        if (armed != null) {
+            armed.cancel(false);
+        }
         for (WaitList.Ticket ticket : tickets) {
             if (ticket != null) {
                 ticket.leave();

@@ -47,6 +47,8 @@ public abstract class FetchOperation {
     /** One bit for each {@link Wait}. */
     private int pastWaits;
 
+    private volatile DelayedFetch waiting;
+
     /**
      * @param permissions equal to those of the session's last request only if {@link #readable} decides in the same way
      * @param loop the event loop of the connection that asked
@@ -113,7 +115,9 @@ public abstract class FetchOperation {
             respond(reader, reads);
         } else {
             pastWaits |= 1 << wait.ordinal();
-            new DelayedFetch(wait, reader, reads, counter, awaitedFollowers, timer).await();
+            DelayedFetch next = new DelayedFetch(wait, reader, reads, counter, awaitedFollowers, timer);
+            waiting = next;
+            next.await();
         }
     }
 
@@ -246,7 +250,8 @@ public abstract class FetchOperation {
             } else {
                 await(List.of(ofFollower), timer, waitMs);
             }
-            subscription.await(FetchOperation.this, this::onPartitionChange);
+            // If the fetch has begun on another thread than its loop, the next wait may have replaced this one already.
+            subscription.await(FetchOperation.this, partition -> waiting.onPartitionChange(partition));
         }
 
         /** Ends the wait if the change of a partition has removed its reason. Several partitions may call at once. */

@@ -190,6 +190,10 @@ final class ReplicatedLog {
     private PartitionData fetched(FetchRequestData.FetchPartition asked, int maxBytes) {
         try {
             LogReadInfo read = replica.partition.read(new Position(asked), maxBytes, true);
+            while (read.data() != null && read.data().pending() != null) {
+                Thread.onSpinWait();
+                read = replica.partition.read(new Position(asked), maxBytes, true);
+            }
             PartitionData data = FetcherFixture.data(
                             0, read.highWatermark(), read.data() == null ? MemoryRecords.EMPTY : inMemory(read))
                     .setLogStartOffset(read.logStartOffset());
