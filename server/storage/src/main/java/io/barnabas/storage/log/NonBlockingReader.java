@@ -252,7 +252,13 @@ final class NonBlockingReader {
     }
 
     private void run(PreparedRead read) {
-        read.prepare(log);
+        DiskWatch watch = log.logDir().watch();
+        watch.begin();
+        try {
+            read.prepare(log);
+        } finally {
+            watch.end();
+        }
         // The directory must not keep a deleted log in memory.
         List<PreparedRead> ofLog = reads;
         log.logDir().readers().keep(nowNs(), read.heapBytes(), () -> ofLog.remove(read));
