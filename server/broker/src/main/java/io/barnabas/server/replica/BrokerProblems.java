@@ -103,13 +103,14 @@ public final class BrokerProblems {
     private DescribedProblem hangingDirectories() {
         DescribedProblem problem = problem(
                 "Hanging log directories",
-                "Their leaders move where another in-sync replica exists. The others refuse writes. Check the device"
-                        + " and the kernel's log. They resume without a restart when the disk responds. See \"Hanging"
-                        + " disks\" in docs/storage.md.");
-        logs.logDirs().stream()
+                "Partitions with another in-sync replica get a new leader. All others refuse reads and writes until"
+                        + " the disk responds. A restart does not help. Check the device and the kernel's log. See"
+                        + " \"Hanging disks\" in docs/storage.md.");
+        List<LogDir> hanging = logs.logDirs().stream()
                 .filter(dir -> dir.watch().state() == DiskState.HANGING)
-                .forEach(dir -> add(problem, "", dir.path() + " does not respond."));
-        return problem;
+                .toList();
+        hanging.forEach(dir -> add(problem, "", dir.path() + " does not respond."));
+        return withOutageIfLeading(problem, hanging);
     }
 
     private DescribedProblem fullDirectories() {
@@ -123,11 +124,17 @@ public final class BrokerProblems {
                 .filter(dir -> !dir.isOffline() && dir.space().isFull())
                 .toList();
         full.forEach(dir -> add(problem, "", dir.path() + " is full."));
-        if (!full.isEmpty()) {
+        return withOutageIfLeading(problem, full);
+    }
+
+    /** Marks the problem as an outage if a leader has its log in one of these directories. A fenced one may have a successor. */
+    private DescribedProblem withOutageIfLeading(DescribedProblem problem, List<LogDir> dirs) {
+        if (!dirs.isEmpty()) {
             replicas.forEachPartition(partition -> {
                 if (partition.state() instanceof Leader
+                        && !partition.isFenced()
                         && partition.log() instanceof UnifiedLog log
-                        && full.contains(log.logDir())) {
+                        && dirs.contains(log.logDir())) {
                     problem.setOutage(true);
                 }
             });

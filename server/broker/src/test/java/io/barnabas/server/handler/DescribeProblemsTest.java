@@ -9,10 +9,13 @@ import io.barnabas.common.message.DescribeProblemsRequestData;
 import io.barnabas.common.message.DescribeProblemsResponseData;
 import io.barnabas.common.message.DescribeProblemsResponseData.DescribedProblem;
 import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.storage.log.DiskState;
+import io.barnabas.storage.log.DiskWatch;
 import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -25,10 +28,37 @@ class DescribeProblemsTest {
     private List<DescribedProblem> problemsWithTopic(String topic) throws IOException {
         try (TestBroker broker = new TestBroker(logDir, Map.of())) {
             broker.cluster.create(topic, 1);
-            FakeContext context = new FakeContext(ApiKeys.DESCRIBE_PROBLEMS, 0)
-                    .handledBy(broker.handlers.forId(ApiKeys.DESCRIBE_PROBLEMS.id), new DescribeProblemsRequestData())
-                    .awaited();
-            return ((DescribeProblemsResponseData) context.response).problems();
+            return problemsOf(broker);
+        }
+    }
+
+    private static List<DescribedProblem> problemsOf(TestBroker broker) {
+        FakeContext context = new FakeContext(ApiKeys.DESCRIBE_PROBLEMS, 0)
+                .handledBy(broker.handlers.forId(ApiKeys.DESCRIBE_PROBLEMS.id), new DescribeProblemsRequestData())
+                .awaited();
+        return ((DescribeProblemsResponseData) context.response).problems();
+    }
+
+    @Test
+    void shouldReportAnOutageWhileALeaderStaysOnAHangingDisk() throws IOException {
+        try (TestBroker broker = new TestBroker(logDir, Map.of())) {
+            // Given
+            broker.cluster.create("t", 1);
+            DiskWatch watch = broker.logManager.logDirs().iterator().next().watch();
+            List<Runnable> probes = new ArrayList<>();
+            while (probes.isEmpty() || watch.state() != DiskState.HANGING) {
+                watch.tick(4_000, probes::add, () -> {});
+            }
+
+            // When
+            DescribedProblem problem = problemsOf(broker).get(0);
+            probes.forEach(Runnable::run);
+            watch.tick(4_000, Runnable::run, () -> {});
+
+            // Then
+            assertEquals("Hanging log directories", problem.title());
+            assertTrue(problem.outage());
+            assertEquals(List.of(), problemsOf(broker));
         }
     }
 

@@ -198,7 +198,8 @@ public final class LogDir implements AutoCloseable {
             lockChannel.close();
             throw new InUseException("Failed to acquire lock on file .lock in " + path
                     + ". Another broker has this directory open. "
-                    + "Stop that broker first, or set log.dirs to another directory.");
+                    + "Stop that broker first, or set log.dirs to another directory. "
+                    + "A stopped broker keeps the lock while this disk hangs.");
         }
     }
 
