@@ -8,8 +8,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The threads of one log directory that prepare reads, and the limits that its logs share. Writes have {@link DiskThreads}, and so never
- * wait in this queue. Thread-safe.
+ * The threads of one log directory that prepare reads for its consumers or for its followers, and the limits that its logs share. Writes
+ * have {@link DiskThreads}, and so never wait in this queue. Thread-safe.
  *
  * <p>Each log may always have one read in the queue, and further ones while the directory is not {@link #isBusy busy}.
  */

@@ -51,6 +51,7 @@ public final class LogDir implements AutoCloseable {
     private final DiskSpace space;
     private final DiskThreads threads;
     private final DiskReaders readers;
+    private final DiskReaders replicaReaders;
     /** The decompression buffers that all logs of the directory share. At most 1 MiB is kept. */
     private final BufferSupplier decompressionBuffers = new BufferSupplier(16);
 
@@ -77,6 +78,7 @@ public final class LogDir implements AutoCloseable {
         this.space = space;
         this.threads = new DiskThreads(path);
         this.readers = new DiskReaders(pools.apply("log-reader-" + path, DiskReaders.THREADS));
+        this.replicaReaders = new DiskReaders(pools.apply("log-reader-replicas-" + path, DiskReaders.THREADS));
         this.keys = new KeyFiles(List.of(this));
     }
 
@@ -120,13 +122,15 @@ public final class LogDir implements AutoCloseable {
         }
     }
 
-    DiskReaders readers() {
-        return readers;
+    /** Followers have threads and limits of their own. Behind consumers of old records they would delay producers, and leave the ISR. */
+    DiskReaders readers(FetchIsolation isolation) {
+        return isolation == FetchIsolation.LOG_END ? replicaReaders : readers;
     }
 
     /** Stops the threads that read and write its logs. */
     public void stopThreads() {
         readers.stop();
+        replicaReaders.stop();
         threads.stop();
     }
 

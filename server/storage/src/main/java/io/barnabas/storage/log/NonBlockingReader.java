@@ -23,7 +23,7 @@ final class NonBlockingReader {
     /** The most bytes of one preparation, apart from a larger first batch. */
     static final int MAX_PREPARED_BYTES = 8 << 20;
 
-    /** The most unfinished preparations of a log. */
+    /** The most unfinished preparations of a log in one {@link DiskReaders}. */
     static final int MAX_UNFINISHED = 32;
 
     /** The most preparations that a log keeps. Each sequential reader needs up to three. */
@@ -228,14 +228,14 @@ final class NonBlockingReader {
         }
         int maxBytes = Math.min(bytes, MAX_PREPARED_BYTES);
         int expectedBytes = expectedBytes(offset, maxBytes);
+        DiskReaders readers = log.logDir().readers(isolation);
         int unfinished = 0;
         for (PreparedRead read : reads) {
             if (!read.isDone() && read.startOffset == offset && read.isolation == isolation) {
                 return FetchDataInfo.notReady(expectedBytes, false);
             }
-            unfinished += read.isDone() ? 0 : 1;
+            unfinished += !read.isDone() && log.logDir().readers(read.isolation) == readers ? 1 : 0;
         }
-        DiskReaders readers = log.logDir().readers();
         if (unfinished >= MAX_UNFINISHED || (readers.isBusy() && (unfinished > 0 || isReadAhead))) {
             return FetchDataInfo.notReady(expectedBytes, false);
         }
@@ -261,7 +261,7 @@ final class NonBlockingReader {
         }
         // The directory must not keep a deleted log in memory.
         List<PreparedRead> ofLog = reads;
-        log.logDir().readers().keep(nowNs(), read.heapBytes(), () -> ofLog.remove(read));
+        log.logDir().readers(read.isolation).keep(nowNs(), read.heapBytes(), () -> ofLog.remove(read));
         listener.run();
     }
 

@@ -210,10 +210,23 @@ class NonBlockingReaderTest {
     void shouldAllowOnePreparationPerLogInABusyDirectory() {
         append(3, 10);
         age();
-        fixture.dir.readers().execute((int) DiskReaders.BUSY_BYTES, () -> {});
+        fixture.dir.readers(HIGH_WATERMARK).execute((int) DiskReaders.BUSY_BYTES, () -> {});
 
         assertTrue(tryRead(0, 1).pending().isNew());
         assertFalse(tryRead(2, 1).pending().isNew());
+    }
+
+    @Test
+    void shouldPrepareForAFollowerWhileConsumersAreAtTheirLimits() {
+        append(100, 10);
+        age();
+        for (int offset = 0; offset < NonBlockingReader.MAX_UNFINISHED; offset++) {
+            tryRead(offset, 100);
+        }
+        fixture.dir.readers(HIGH_WATERMARK).execute((int) DiskReaders.BUSY_BYTES, () -> {});
+
+        assertTrue(log.tryRead(98, 100, LOG_END, true, ALL).pending().isNew());
+        assertTrue(log.tryRead(99, 100, LOG_END, true, ALL).pending().isNew());
     }
 
     @Test
@@ -222,7 +235,7 @@ class NonBlockingReaderTest {
         age();
         readWhenReady(0, 1_000, HIGH_WATERMARK);
 
-        fixture.dir.readers().keep(fixture.time.nanoseconds(), (int) DiskReaders.MAX_HEAP_BYTES, () -> {});
+        fixture.dir.readers(HIGH_WATERMARK).keep(fixture.time.nanoseconds(), (int) DiskReaders.MAX_HEAP_BYTES, () -> {});
 
         assertNotNull(tryRead(0, 1_000).pending());
     }
