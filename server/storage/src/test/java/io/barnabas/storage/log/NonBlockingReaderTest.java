@@ -21,6 +21,7 @@ import io.barnabas.storage.file.PageCache;
 import io.barnabas.storage.log.index.AbortedTxn;
 import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -280,6 +281,22 @@ class NonBlockingReaderTest {
         Files.write(segment.logFile(), whole);
         fixture.now += TimeUnit.NANOSECONDS.toMillis(PreparedRead.FAILURE_LIFETIME_NS);
         assertLikeBlockingRead(1, 1_000, readWhenReady(1, 1_000, HIGH_WATERMARK));
+    }
+
+    @Test
+    void shouldServeASegmentWithADamagedIndexEntry() throws IOException {
+        append(400, 1_000);
+        log.close();
+        Path index = log.logSegments().get(0).offsetIndex().file();
+        ByteBuffer entries = ByteBuffer.wrap(Files.readAllBytes(index));
+        // A range keeps only some entries, so one of these is its last but one.
+        for (int position = entries.limit() - 12; position > entries.limit() - 48; position -= 8) {
+            entries.putInt(position, entries.getInt(position) + 1);
+        }
+        Files.write(index, entries.array());
+        log = fixture.loadClean(Map.of(), 400);
+
+        assertEquals(400, endOf(readWhenReady(0, ALL, LOG_END)));
     }
 
     @Test

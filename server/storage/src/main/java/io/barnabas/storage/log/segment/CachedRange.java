@@ -45,10 +45,13 @@ public final class CachedRange {
         endOffset = secondOffset;
         endPosition = start + first.sizeInBytes();
         // The last entry may be that of a batch which the range cuts.
-        findEnd(
-                entries.size() < 2
-                        ? endPosition
-                        : entries.get(entries.size() - 2).position());
+        if (entries.size() >= 2) {
+            findEnd(entries.get(entries.size() - 2).position());
+        }
+        // Also if that entry or its batch is damaged.
+        if (endOffset == secondOffset) {
+            findEnd(endPosition);
+        }
     }
 
     private void findEnd(int from) throws IOException {
