@@ -300,6 +300,18 @@ class NonBlockingReaderTest {
     }
 
     @Test
+    void shouldServeRecordsWhoseIndexIsDeletedAfterTheLookup() throws IOException {
+        append(30, 1_000);
+        LogFixture.inNewSegment(log, Map.of(), () -> append(1, 10));
+        readWhenReady(10, 1, HIGH_WATERMARK);
+        age();
+
+        Files.delete(log.logSegments().get(0).offsetIndex().file());
+
+        assertLikeBlockingRead(10, 10_000, readWhenReady(10, 10_000, HIGH_WATERMARK));
+    }
+
+    @Test
     void shouldTakeTheDirectoryOfflineWhenALookupFails() throws IOException {
         append(30, 10);
         age();

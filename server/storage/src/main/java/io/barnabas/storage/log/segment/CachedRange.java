@@ -2,6 +2,7 @@ package io.barnabas.storage.log.segment;
 
 import io.barnabas.common.record.FileBatchCursor;
 import io.barnabas.common.record.FileRecords;
+import io.barnabas.storage.log.index.CorruptIndexException;
 import io.barnabas.storage.log.index.OffsetPosition;
 import java.io.IOException;
 import java.util.List;
@@ -40,8 +41,7 @@ public final class CachedRange {
         }
         first = new RecentBatches.Place(cursor.header().headerOffset(), start, cursor.nextPosition());
         secondOffset = cursor.header().nextOffset();
-        entries = segment.offsetIndex()
-                .entriesAfter(secondOffset - 1, start, start + records.sizeInBytes(), ENTRY_SPACING_BYTES);
+        entries = readEntries(start);
         endOffset = secondOffset;
         endPosition = start + first.sizeInBytes();
         // The last entry may be that of a batch which the range cuts.
@@ -51,6 +51,16 @@ public final class CachedRange {
         // Also if that entry or its batch is damaged.
         if (endOffset == secondOffset) {
             findEnd(endPosition);
+        }
+    }
+
+    /** Returns none if the index cannot be read. They only shorten searches, and the next lookup that needs the file reports it. */
+    private List<OffsetPosition> readEntries(int start) {
+        try {
+            return segment.offsetIndex()
+                    .entriesAfter(secondOffset - 1, start, start + records.sizeInBytes(), ENTRY_SPACING_BYTES);
+        } catch (IOException | CorruptIndexException e) {
+            return List.of();
         }
     }
 
