@@ -62,7 +62,8 @@ final class PreparedRead {
             hidesEmpty = log.reader.hidesEmptyBatches(startOffset, isolation);
             data = log.read(startOffset, maxBytes, isolation, true);
             if (data.records() instanceof FileRecords records && records.sizeInBytes() > 0) {
-                range = new CachedRange(segmentOf(records, log.local), records);
+                LogSegment segment = segmentOf(records, log.local);
+                range = new CachedRange(segment, records, log.local.endOf(segment));
             }
         } catch (IOException e) {
             // As with a failure of sendfile, the directory stays online: the segment may just have been deleted.

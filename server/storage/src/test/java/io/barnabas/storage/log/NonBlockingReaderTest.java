@@ -236,7 +236,9 @@ class NonBlockingReaderTest {
         age();
         readWhenReady(0, 1_000, HIGH_WATERMARK);
 
-        fixture.dir.readers(HIGH_WATERMARK).keep(fixture.time.nanoseconds(), (int) DiskReaders.MAX_HEAP_BYTES, () -> {});
+        fixture.dir
+                .readers(HIGH_WATERMARK)
+                .keep(fixture.time.nanoseconds(), (int) DiskReaders.MAX_HEAP_BYTES, () -> {});
 
         assertNotNull(tryRead(0, 1_000).pending());
     }
@@ -309,6 +311,23 @@ class NonBlockingReaderTest {
         Files.delete(log.logSegments().get(0).offsetIndex().file());
 
         assertLikeBlockingRead(10, 10_000, readWhenReady(10, 10_000, HIGH_WATERMARK));
+    }
+
+    @Test
+    void shouldNotServeABatchWithADamagedOffsetInPlaceOfTheNextSegment() throws IOException {
+        append(3, 100);
+        LogFixture.inNewSegment(log, Map.of(), () -> append(1, 10));
+        append(20, 10);
+        age();
+        LogSegment segment = log.logSegments().get(0);
+        ByteBuffer damaged = ByteBuffer.wrap(Files.readAllBytes(segment.logFile()));
+        Files.write(
+                segment.logFile(), damaged.putLong(segment.positionOf(2), 18).array());
+
+        readWhenReady(0, 10_000, HIGH_WATERMARK);
+
+        assertLikeBlockingRead(5, 10_000, readWhenReady(5, 10_000, HIGH_WATERMARK));
+        assertThrows(CorruptRecordException.class, () -> readWhenReady(2, 10_000, HIGH_WATERMARK));
     }
 
     @Test

@@ -29,8 +29,9 @@ public final class CachedRange {
      * Loads records into the page cache. It waits for the disk.
      *
      * @param records the result of a read of this segment, with at least one whole batch
+     * @param segmentEnd the first offset above the segment
      */
-    public CachedRange(LogSegment segment, FileRecords records) throws IOException {
+    public CachedRange(LogSegment segment, FileRecords records, long segmentEnd) throws IOException {
         this.segment = segment;
         this.records = records;
         int start = (int) records.position();
@@ -46,11 +47,11 @@ public final class CachedRange {
         endPosition = start + first.sizeInBytes();
         // The last entry may be that of a batch which the range cuts.
         if (entries.size() >= 2) {
-            findEnd(entries.get(entries.size() - 2).position());
+            findEnd(entries.get(entries.size() - 2).position(), segmentEnd);
         }
         // Also if that entry or its batch is damaged.
         if (endOffset == secondOffset) {
-            findEnd(endPosition);
+            findEnd(endPosition, segmentEnd);
         }
     }
 
@@ -64,9 +65,11 @@ public final class CachedRange {
         }
     }
 
-    private void findEnd(int from) throws IOException {
+    private void findEnd(int from, long segmentEnd) throws IOException {
         FileBatchCursor cursor = records.batches(from - first.position());
-        while (BatchSearch.tryNext(cursor) && segment.search().follows(cursor.header(), endOffset)) {
+        while (BatchSearch.tryNext(cursor)
+                && segment.search().follows(cursor.header(), endOffset)
+                && cursor.header().nextOffset() <= segmentEnd) {
             endOffset = cursor.header().nextOffset();
             endPosition = first.position() + cursor.nextPosition();
         }
