@@ -117,7 +117,7 @@ final class PreparedRead {
         if (failure != null) {
             return nowNs - doneNs < FAILURE_LIFETIME_NS;
         }
-        if (range == null || data.cut() == FetchDataInfo.Cut.ONLY_EMPTY_BATCH) {
+        if (range == null || (data.cut() == FetchDataInfo.Cut.ONLY_EMPTY_BATCH && hasReachedLimit())) {
             return limitOffset == limitNow;
         }
         return Math.min(limitOffset, range.endOffset()) <= limitNow
@@ -129,7 +129,7 @@ final class PreparedRead {
         return range;
     }
 
-    /** Whether a read that {@link #isDivisible} has all records that were visible when it began. */
+    /** Whether a read with records has all that were visible when it began. */
     boolean hasReachedLimit() {
         return range.endOffset() >= limitOffset;
     }

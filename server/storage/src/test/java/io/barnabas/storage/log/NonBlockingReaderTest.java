@@ -14,6 +14,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.CorruptRecordException;
+import io.barnabas.common.record.EmptiedBatch;
 import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
@@ -264,6 +265,24 @@ class NonBlockingReaderTest {
         log.updateHighWatermark(2);
 
         assertEquals(2, endOf(readWhenReady(0, 10_000, HIGH_WATERMARK)));
+    }
+
+    @Test
+    void shouldPassALongRunOfErasedBatchesWhileTheLogGrows() throws IOException {
+        RecordBatch erased = EmptiedBatch.erased(fixture.batch(1, 1).firstBatch());
+        ByteBuffer run = ByteBuffer.allocate(100_001 * erased.sizeInBytes());
+        for (int offset = 0; run.hasRemaining(); offset++) {
+            erased.setBaseOffset(offset);
+            run.put(erased.buffer());
+        }
+        log.appendAsFollower(new MemoryRecords(run.flip()));
+        append(1, 10);
+        tryRead(0, 1_000);
+        fixture.readers.runAll();
+
+        append(1, 10);
+
+        assertEquals(100_000, endOf(tryRead(0, 1_000)));
     }
 
     @Test
