@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
  * response, it waits for changes and reads again. It begins and ends on its connection's event loop.
  *
  * <p>A partition whose records are not ready counts as one without records, and the end of their preparation is a change. A fetch has
- * each {@link Wait} at most once.
+ * each {@link Wait} at most once, but another hand-over after its wait for bytes, during which preparations can expire.
  */
 public abstract class FetchOperation {
     /** The limit of {@link Wait#HAND_OVER}. */
@@ -115,6 +115,9 @@ public abstract class FetchOperation {
             respond(reader, reads);
         } else {
             pastWaits |= 1 << wait.ordinal();
+            if (wait == Wait.MIN_BYTES) {
+                pastWaits &= ~(1 << Wait.HAND_OVER.ordinal());
+            }
             DelayedFetch next = new DelayedFetch(wait, reader, reads, counter, awaitedFollowers, timer);
             waiting = next;
             next.await();

@@ -56,6 +56,21 @@ class ColdFetchTest {
     }
 
     @Test
+    void shouldRenewAPreparationThatExpiresDuringALongWaitForBytes() {
+        broker.produce(1, 2);
+        ReplicaFixture.Fetch fetch = broker.fetch(20_000, 1_000_000, 0, 2);
+        prepare(0);
+        broker.log(0).makeCold();
+
+        for (int second = 0; second < 20; second++) {
+            broker.loop.advance(1_000);
+        }
+        prepare(0);
+
+        assertEquals(List.of(true, true), fetch.withRecords());
+    }
+
+    @Test
     void shouldNotEndTheWaitForAnAppendBehindRecordsThatAreNotReady() {
         ReplicaFixture.Fetch fetch = broker.fetch(500, 1, 0);
         broker.loop.advance(HAND_OVER_MS);
