@@ -1,5 +1,6 @@
 package io.barnabas.server.fetcher;
 
+import io.barnabas.common.ManualTime;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -52,6 +53,9 @@ final class ReplicatedLog {
 
     private final Path directory;
     private final ManualLoop scheduler = new ManualLoop();
+    /** It stands still. On a busy machine a write would count as slow, and the fetcher would move to other threads. */
+    private final Time time = new ManualTime();
+
     private LogManager manager;
     FetcherFixture broker;
     FetcherFixture.Owned replica;
@@ -65,8 +69,7 @@ final class ReplicatedLog {
 
     private void start() {
         try {
-            manager = new LogManager(
-                    LogManagers.settings(List.of(directory)), LogConfig.of(CONFIG), scheduler, Time.SYSTEM);
+            manager = new LogManager(LogManagers.settings(List.of(directory)), LogConfig.of(CONFIG), scheduler, time);
             LogManagers.start(manager, topic -> Map.of());
             PartitionLog log = new LogManagerLogs(manager, new TopicOverrides(null, 1)).getOrCreate(TP, ID, true);
             replica = new FetcherFixture.Owned(TP, log);

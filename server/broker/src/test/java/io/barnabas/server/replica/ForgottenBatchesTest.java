@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.barnabas.common.Time;
+import io.barnabas.common.ManualTime;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
@@ -61,9 +61,10 @@ class ForgottenBatchesTest {
         broker.lead(List.of(0), 0);
     }
 
+    /** The clock stands still, because a write that counts as slow would move all events to the manual disk. */
     private void start() throws IOException {
         manager = new LogManager(
-                LogManagers.settings(List.of(directory)), LogConfig.of(Map.of()), scheduler, Time.SYSTEM);
+                LogManagers.settings(List.of(directory)), LogConfig.of(Map.of()), scheduler, new ManualTime());
         LogManagers.start(manager, topic -> Map.of("segment.bytes", "2000"));
         log = manager.getOrCreateLog(ORDERS, Optional.of(ReplicaFixture.TOPIC_ID), true);
     }
