@@ -13,6 +13,7 @@ import io.barnabas.server.config.keys.NetworkConfigs;
 import io.barnabas.server.config.keys.ReplicationConfigs;
 import io.barnabas.server.config.keys.ServerConfigs;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,13 +45,14 @@ final class BrokerChangeRules {
      */
     static void throwIfInvalid(
             BrokerConfigs brokers, Map<String, String> overrides, Collection<String> touched, boolean perBroker) {
+        // Apache's brokers store our keys like those of a plugin. Such an ignored key must not block other changes.
+        Map<String, String> usable = new HashMap<>(overrides);
+        usable.keySet().removeIf(name -> BrokerConfigs.isReadOnly(name) && !touched.contains(name));
         try {
-            throwIfNotDynamic(overrides, perBroker);
+            throwIfNotDynamic(usable, perBroker);
             throwIfClass(touched);
             KafkaConfig before = brokers.effective();
-            KafkaConfig after = (perBroker
-                            ? brokers.withBrokerOverrides(overrides)
-                            : brokers.withDefaultOverrides(overrides))
+            KafkaConfig after = (perBroker ? brokers.withBrokerOverrides(usable) : brokers.withDefaultOverrides(usable))
                     .effective();
             after.throwIfRefused();
             ListenerChangeRules.throwIfInvalid(before, after);

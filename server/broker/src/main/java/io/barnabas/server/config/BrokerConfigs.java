@@ -89,7 +89,7 @@ public final class BrokerConfigs {
             Consumer<String> onIgnored) {
         Map<String, String> usable = new TreeMap<>(stored);
         usable.keySet().removeIf(name -> {
-            boolean fixed = isKnown(name) && !isDynamic(name);
+            boolean fixed = isReadOnly(name);
             if (fixed) {
                 onIgnored.accept("Stored configuration " + name + " is ignored: it cannot change while a broker runs.");
             }
@@ -291,6 +291,11 @@ public final class BrokerConfigs {
                 || BarnabasConfigs.DEF.key(name).isPresent()
                 || SchemaConfigs.BROKER.key(name).isPresent()
                 || MasterKeyConfigs.has(name);
+    }
+
+    /** Whether exactly this key is a known one that only the file may set. A stored override of it is ignored. */
+    static boolean isReadOnly(String name) {
+        return isKnown(name) && !isDynamic(name);
     }
 
     /** Whether exactly this key can change while the broker runs. A key with a listener's prefix is a different key. */

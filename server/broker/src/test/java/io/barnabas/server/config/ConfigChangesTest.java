@@ -161,6 +161,22 @@ class ConfigChangesTest {
         assertEquals(7 * 3_600_000L, brokers.effective().logRetentionTimeMs());
     }
 
+    /** Apache's brokers store our keys like those of a plugin. They are not described, so kafka-configs.sh cannot delete them. */
+    @Test
+    void shouldChangeABrokerThatHasAnIgnoredOverrideStored() {
+        BrokerConfigs brokers = BrokerConfigs.of(CONFIG);
+        Map<String, String> stored = map("barnabas.log.dir.timeout.ms=x");
+
+        Map<String, String> changed =
+                ConfigChanges.alterBroker(brokers, 0, "0", stored, ops("+leader.replication.throttled.rate=5"));
+
+        assertEquals(map("barnabas.log.dir.timeout.ms=x;leader.replication.throttled.rate=5"), changed);
+        assertEquals(Map.of(), ConfigChanges.alterBroker(brokers, 0, "0", stored, ops("-barnabas.log.dir.timeout.ms")));
+        assertThrows(
+                ApiException.class,
+                () -> ConfigChanges.alterBroker(brokers, 0, "0", stored, ops("+barnabas.log.dir.timeout.ms=60000")));
+    }
+
     @Test
     void shouldRunWithoutTheStoredOverridesItCannotUse() {
         List<String> ignored = new ArrayList<>();
