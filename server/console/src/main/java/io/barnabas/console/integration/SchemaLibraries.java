@@ -48,7 +48,8 @@ public final class SchemaLibraries {
     static Object create(String className, KafkaConfig config) {
         Map<String, String> settings = new HashMap<>(TIME_LIMITS);
         config.originals().forEach((name, value) -> {
-            if (name.startsWith(SchemaConfigs.PREFIX)) {
+            // Only these keys are safe from AlterConfigs, which accepts unknown ones.
+            if (SchemaConfigs.BROKER.key(name).isPresent()) {
                 String clientsName = name.substring(SchemaConfigs.PREFIX.length());
                 settings.put(clientsName.startsWith("ssl.") ? "schema.registry." + clientsName : clientsName, value);
             }

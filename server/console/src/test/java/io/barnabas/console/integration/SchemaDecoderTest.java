@@ -77,6 +77,8 @@ class SchemaDecoderTest {
         settings.put(
                 "confluent.schema.registry.url",
                 "https://localhost:" + registry.getAddress().getPort());
+        // An unknown key, which AlterConfigs accepts, must not reach the client.
+        settings.put("confluent.schema.registry.ssl.enabled.protocols", "TLSv1.3");
         try {
             // When
             Decoded decoded = SchemaDecoder.of(KafkaConfig.of(settings), time).decode(NO_HEADER, WITH_SCHEMA);
