@@ -223,10 +223,14 @@ final class Placement {
             }
         }
 
-        /** Whether it may move. A reassignment ends only when all its replicas are in sync, so none of them may be down. */
+        /**
+         * Whether it may move. A reassignment ends only when all its replicas are in sync, so none of them may be down, or on a failed
+         * disk of a drained broker.
+         */
         boolean isFree() {
-            for (Host host : hosts) {
-                if (!host.broker.alive()) {
+            for (int i = 0; i < hosts.length; i++) {
+                Snapshot.Broker broker = hosts[i].broker;
+                if (!broker.alive() || (broker.drained() && disks[i] == null)) {
                     return false;
                 }
             }

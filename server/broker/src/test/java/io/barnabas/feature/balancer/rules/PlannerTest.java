@@ -334,6 +334,18 @@ class PlannerTest {
         assertEquals(List.of(), cluster.plan().moves());
     }
 
+    /** Such a move never starts, so it would be planned again and again, and the task would never end. */
+    @Test
+    void shouldPlanNoMoveThatKeepsAReplicaOnAFailedDiskOfADrainedBroker() {
+        cluster.brokers("a", "b", "a").drain(2);
+        for (int i = 0; i < 10; i++) {
+            cluster.add(List.of(1, 2), List.of("/a", ""), 10 * MB, 0, true);
+        }
+
+        assertEquals(List.of(), cluster.plan().moves());
+        assertEquals(10, cluster.brokers("b").plan().moves().size());
+    }
+
     @Test
     void shouldOnlyDrainIfAskedTo() {
         cluster.brokers("a", "a", "a").drain(3).add(10, 10 * MB, 0, 1).add(2, MB, 0, 3);
