@@ -26,6 +26,8 @@ final class BrokerRequests {
     private final BrokerChannel channel;
     private final TermContext term;
     private final OutstandingRequests outstanding;
+    /** The replicas that each broker has last reported as offline. The controller's state lacks those whose events are still queued. */
+    private final Map<Integer, Set<TopicPartition>> reportedOffline = new TreeMap<>();
 
     BrokerRequests(BrokerChannel channel, TermContext term, OutstandingRequests outstanding) {
         this.outstanding = outstanding;
@@ -92,8 +94,10 @@ final class BrokerRequests {
             Optional<String> name = name(topic.topicId());
             topic.partitionErrors().forEach(error -> sort(error, name, online, offline));
         });
-        Set<TopicPartition> known = term.kafka().context().replicasOnOfflineDirs(brokerId);
+        Set<TopicPartition> known = reportedOffline.computeIfAbsent(brokerId, id -> new TreeSet<>());
         if (!offline.isEmpty() || !Collections.disjoint(known, online)) {
+            online.forEach(known::remove);
+            known.addAll(offline);
             term.submit(new ControllerEvent.ResponseOf(
                     brokerId,
                     epoch,
