@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +37,7 @@ public final class KeyFiles {
     private final Collection<LogDir> dirs;
     private final Set<LogDir> marked = ConcurrentHashMap.newKeySet();
     private final Map<TopicPartition, String> refused = new ConcurrentHashMap<>();
+    private final AtomicInteger storing = new AtomicInteger();
     private volatile Keyring ring = Keyring.WITHOUT_MASTER_KEY;
 
     public KeyFiles(Collection<LogDir> dirs) {
@@ -163,15 +165,22 @@ public final class KeyFiles {
         }
     }
 
-    synchronized void store(LogDir dir, Path directory, TopicKey key) throws IOException {
-        mark(dir);
-        key.file().write(directory);
+    /** Writes a key file. It does not hold the monitor meanwhile, because the disk may hang. */
+    void store(LogDir dir, Path directory, TopicKey key) throws IOException {
+        storing.incrementAndGet();
+        try {
+            mark(dir);
+            key.file().write(directory);
+        } finally {
+            storing.decrementAndGet();
+        }
     }
 
     private synchronized void mark(LogDir needed) throws IOException {
         for (LogDir dir : dirs) {
             try {
-                if (!marked.contains(dir) && (dir == needed || !dir.isOffline())) {
+                boolean responds = !dir.isOffline() && !dir.watch().state().isStalled();
+                if (!marked.contains(dir) && (dir == needed || responds)) {
                     new BrokerMetadataCheckpoint(dir.path()).mark(true);
                     marked.add(dir);
                     LOG.info("Log directory {} is marked for encrypted logs. Apache Kafka cannot use it any more", dir);
@@ -187,6 +196,9 @@ public final class KeyFiles {
 
     /** Removes the marks if no directory has a key any more. Call only while all logs are open: others may have lost their key file. */
     public synchronized void unmarkIfUnused() throws IOException {
+        if (storing.get() > 0) {
+            return;
+        }
         List<LogDir> online = dirs.stream().filter(dir -> !dir.isOffline()).toList();
         for (LogDir dir : online) {
             for (String name : LogFileNames.list(dir.path())) {
