@@ -30,10 +30,12 @@ final class LogCheckpoints {
     private final Entry highWatermarks;
 
     private static final class Entry {
+        private final LogDir dir;
         private final OffsetCheckpointFile file;
         private Map<TopicPartition, Long> written = Map.of();
 
         Entry(LogDir dir, String name) {
+            this.dir = dir;
             file = new OffsetCheckpointFile(dir.path(), name);
         }
 
@@ -62,7 +64,10 @@ final class LogCheckpoints {
                 }
             }
             all.putAll(offsets.get());
-            write(all);
+            // A directory loses its logs when it fails. The next start still needs their offsets.
+            if (!dir.isOffline()) {
+                write(all);
+            }
         }
 
         private void write(Map<TopicPartition, Long> offsets) throws IOException {

@@ -157,6 +157,22 @@ class HangingDirectoryTest {
     }
 
     @Test
+    void shouldKeepTheCheckpointsOfADirectoryThatFailsWhileTheyWait() throws Exception {
+        // Given
+        Path file = Files.writeString(root.resolve("a/log-start-offset-checkpoint"), "0\n1\nt 0 7\n");
+        manager.cleanupLogs();
+        await(() -> isBlocked("log-scheduler-" + root.resolve("a")));
+        manager.checkpointLogStartOffsets();
+
+        // When
+        hanging.logDir().takeOffline("A write has failed", new IOException("Input/output error"));
+        resume();
+
+        // Then
+        assertEquals("0\n1\nt 0 7\n", Files.readString(file));
+    }
+
+    @Test
     void shouldReplaceACleanerThreadThatWaits() throws Exception {
         // Given
         List<ScheduledExecutorService> threads = new CopyOnWriteArrayList<>();
