@@ -99,8 +99,8 @@ public final class LogDirWatcher {
     private void tick(LogDir dir) {
         DiskWatch watch = dir.watch();
         DiskState before = watch.state();
-        if (dir.isOffline()) {
-            // A failed disk is probed only while an operation waits for it.
+        if (dir.isOffline() && !stopping) {
+            // A failed disk is probed only while an operation or the stop waits for it.
             watch.onProgress();
         }
         watch.tick(timeoutMs, probers.get(dir), dir::probe);

@@ -49,6 +49,7 @@ class HangingDirectoryTest {
 
     private final CompletableFuture<Void> resumed = new CompletableFuture<>();
     private final List<ExecutorService> pools = new CopyOnWriteArrayList<>();
+    private ExecutorService secondProber;
     private LogManager manager;
     private UnifiedLog hanging;
     private UnifiedLog healthy;
@@ -84,6 +85,8 @@ class HangingDirectoryTest {
         pools.add(pool);
         if (name.equals("log-probe-" + root.resolve("a"))) {
             pool.execute(resumed::join);
+        } else if (name.equals("log-probe-" + root.resolve("b"))) {
+            secondProber = pool;
         }
         return pool;
     }
@@ -194,6 +197,22 @@ class HangingDirectoryTest {
             threads.get(1).submit(() -> {}).get();
         }
         pools.addAll(threads);
+    }
+
+    @Test
+    void shouldGiveUpAFailedDirectoryThatHangsDuringTheStop() {
+        // Given: only work that holds no log's lock waits for directory b, such as a checkpoint
+        secondProber.execute(resumed::join);
+        healthy.logDir().takeOffline("A write has failed", new IOException("Input/output error"));
+
+        // When
+        manager.watcher().onStopping();
+        for (int tick = 0; tick < 100; tick++) {
+            manager.watcher().tick();
+        }
+
+        // Then
+        assertTrue(manager.watcher().isGivenUp(healthy.logDir()));
     }
 
     @Test
