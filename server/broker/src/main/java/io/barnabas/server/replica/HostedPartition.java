@@ -38,7 +38,7 @@ final class HostedPartition implements OwnedPartition {
     private volatile Uuid topicId = Uuid.ZERO_UUID;
     /** The replicas that a reassignment adds. Null while there is no reassignment. */
     private volatile List<Integer> addedReplicas;
-    /** Why its log could not be opened for its last role, or null. */
+    /** Why its log could not be opened for its last role or has failed since, or null. */
     private volatile ApiException logFailure;
 
     /**

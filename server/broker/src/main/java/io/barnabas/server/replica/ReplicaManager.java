@@ -522,6 +522,7 @@ public final class ReplicaManager {
         partitions.forEach((tp, hosted) -> {
             Partition partition = hosted.partition();
             if (partition.log() != null && logs.isIn(partition.log(), directory)) {
+                hosted.setLogFailure(new ApiException(Errors.KAFKA_STORAGE_ERROR, directory + " has failed"));
                 fetchers.unfollow(tp);
                 hosted.owner().executeAlways(() -> {
                     partition.makeOffline(true);

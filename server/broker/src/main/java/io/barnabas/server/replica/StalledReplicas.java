@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * outdated meanwhile is fenced.
  *
  * <p>On a hanging disk, a replica refuses to lead beside another in-sync replica. That is the response of a failed disk, so any controller
- * elects the other one. Followers and last in-sync replicas never refuse. So a partition keeps a leader even if the disks of all its replicas
+ * elects the other one. Followers and last in-sync replicas refuse only if their logs have failed. So a partition keeps a leader even if the disks of all its replicas
  * hang, and needs no election when they resume.
  *
  * <p>Used on the thread that applies the controller's requests, and by the postponements of {@link DiskSteps}.
@@ -36,7 +36,7 @@ final class StalledReplicas {
     private final ReplicaFetchers fetchers;
     /** The postponed stops, and whether they delete the log. A waiting role is always newer. */
     private final Map<TopicPartition, Boolean> stops = new HashMap<>();
-    /** The replicas that have refused to lead, until the controller stops them for that. */
+    /** The replicas that have refused their roles, until the controller stops them for that. */
     private final Set<TopicPartition> refused = new HashSet<>();
     /** The replicas of which the controller has got an error. */
     private final Set<TopicPartition> reported = new HashSet<>();
@@ -59,19 +59,26 @@ final class StalledReplicas {
     /** Keeps a role for later, or refuses it. Returns the error for the controller. */
     Errors postponeRole(TopicPartition tp, WaitingRoles.Role role) {
         HostedPartition hosted = partitions.get(tp);
+        if (hosted != null && hosted.logFailure() != null) {
+            // It has no log to wait for, so the controller must not count on it.
+            return refuse(tp);
+        }
         PartitionState now =
                 hosted == null ? Offline.UNKNOWN : hosted.partition().state();
         LeaderAndIsrPartitionState next = role.state();
-        boolean handsOver =
-                next.leader() == brokerId && logs.diskState(tp) == DiskState.HANGING && hasSuccessor(now, next);
-        if (handsOver || next.leaderEpoch() != now.leaderEpoch()) {
+        if (next.leader() == brokerId && logs.diskState(tp) == DiskState.HANGING && hasSuccessor(now, next)) {
+            LOG.warn("[Broker id={}] Partition {} needs another leader, because its log directory hangs", brokerId, tp);
+            return refuse(tp);
+        }
+        if (next.leaderEpoch() != now.leaderEpoch()) {
             suspend(tp);
         }
-        if (!handsOver) {
-            waiting.put(tp, role);
-            return Errors.NONE;
-        }
-        LOG.warn("[Broker id={}] Partition {} needs another leader, because its log directory hangs", brokerId, tp);
+        waiting.put(tp, role);
+        return Errors.NONE;
+    }
+
+    private Errors refuse(TopicPartition tp) {
+        suspend(tp);
         waiting.take(tp);
         refused.add(tp);
         return report(tp);

@@ -259,6 +259,20 @@ class HangingDiskTest {
     }
 
     @Test
+    void shouldRefuseAllRolesOfADirectoryThatFailsWhileItIsStalled() {
+        // Given
+        broker.log(0).slowDisk(disk);
+        setState(DiskState.STALLED);
+
+        // When
+        broker.manager.onLogDirFailure("/all");
+
+        // Then
+        assertEquals(List.of(STORAGE_ERROR), sendRoles(0, 0, BOTH, 0));
+        assertEquals(List.of(STORAGE_ERROR), sendRoles(1, 1, BOTH, 0));
+    }
+
+    @Test
     void shouldHandTheEventsOfASharedThreadToTheDiskThreads() throws InterruptedException {
         // Given
         PartitionOwner owner = new PartitionOwner(Runnable::run, () -> 0, () -> broker.log(0));

@@ -344,6 +344,10 @@ public final class LogManager implements AutoCloseable {
     }
 
     private Stream<LogDir> dirsOf(TopicPartition tp) {
+        if (offline.contains(tp)) {
+            // One operation can fail a directory while others still wait for it.
+            return dirs.all().stream().filter(LogDir::isOffline);
+        }
         Stream<LogDir> coming = Stream.of(creator.dirOf(tp), loading.dirOf(tp));
         Stream<UnifiedLog> open = Stream.of(futureLogs.get(tp), logs.get(tp)).filter(Objects::nonNull);
         return Stream.concat(coming.filter(Objects::nonNull), open.map(UnifiedLog::logDir));

@@ -176,6 +176,19 @@ class HangingDirectoryTest {
     }
 
     @Test
+    void shouldKeepTheStateOfAPartitionWhoseDirectoryFailsWhileAWriteWaits() {
+        // Given
+        tickUntil(DiskState.STALLED);
+
+        // When
+        hanging.logDir().takeOffline("Another write has failed", new IOException("Input/output error"));
+
+        // Then
+        assertEquals(DiskState.STALLED, manager.watcher().state(HANGING));
+        assertEquals(DiskState.RESPONSIVE, manager.watcher().state(HEALTHY));
+    }
+
+    @Test
     void shouldReplaceACleanerThreadThatWaits() throws Exception {
         // Given
         List<ScheduledExecutorService> threads = new CopyOnWriteArrayList<>();
