@@ -148,7 +148,8 @@ final class ReplicaReader {
         }
         if (hosted.isStalled() && hosted.partition().hasRecordsFor(position)) {
             // Even a read from the page cache may need an index that a blocked writer holds.
-            return PartitionRead.failed(Errors.KAFKA_STORAGE_ERROR);
+            // KAFKA_STORAGE_ERROR would mean to a damaged replica that the records are lost here too (OtherReplicas).
+            return PartitionRead.failed(Errors.NOT_LEADER_OR_FOLLOWER);
         }
         Partition partition = hosted.partition();
         try {

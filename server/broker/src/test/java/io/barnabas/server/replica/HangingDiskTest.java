@@ -106,9 +106,9 @@ class HangingDiskTest {
         // When
         setState(DiskState.STALLED);
 
-        // Then
+        // Then: not with the error that a damaged replica takes for missing records
         assertEquals(
-                List.of(STORAGE_ERROR),
+                List.of(Errors.NOT_LEADER_OR_FOLLOWER),
                 broker.fetch(ReplicaFixture.follower(1), 0, 0).errors());
         assertEquals(List.of(Errors.NONE), broker.fetch(0, 1, 0).errors());
     }

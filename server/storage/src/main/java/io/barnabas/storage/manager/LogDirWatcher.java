@@ -125,7 +125,7 @@ public final class LogDirWatcher {
             case STALLED ->
                 LOG.warn(
                         "Log directory {} is stalled: its disk has not responded for some seconds. Clients get"
-                                + " KAFKA_STORAGE_ERROR, which they retry",
+                                + " errors that they retry",
                         dir);
             case HANGING ->
                 LOG.error(
