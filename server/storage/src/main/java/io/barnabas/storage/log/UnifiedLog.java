@@ -261,6 +261,11 @@ public final class UnifiedLog implements PartitionLog {
     /** Finds the first record at or after a time stamp (ms), or the offset for a special value of {@link OffsetQuery}. */
     @Override
     public TimestampAndOffset offsetForTimestamp(long timestamp) {
+        boolean isSearch = timestamp >= 0 || timestamp == OffsetQuery.MAX_TIMESTAMP;
+        if (isSearch && logDir().watch().state().isStalled()) {
+            // Searches share their threads with other directories. KAFKA_STORAGE_ERROR would mean missing segments.
+            throw new ApiException(Errors.NOT_LEADER_OR_FOLLOWER, "Log directory " + logDir() + " does not respond");
+        }
         return state.readFiles(
                 "searching for timestamp " + timestamp + " in",
                 () -> state.reader.search(timestamp, logStartOffset(), state.epochs));

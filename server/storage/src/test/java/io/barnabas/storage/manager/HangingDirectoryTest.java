@@ -3,6 +3,7 @@ package io.barnabas.storage.manager;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.DaemonThreads;
@@ -10,9 +11,12 @@ import io.barnabas.common.GuardedScheduler;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.ManualScheduler;
+import io.barnabas.storage.log.OffsetQuery;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.checkpoint.CleanShutdownFile;
 import io.barnabas.storage.log.cleaner.CleanerSettings;
@@ -186,6 +190,18 @@ class HangingDirectoryTest {
         // Then
         assertEquals(DiskState.STALLED, manager.watcher().state(HANGING));
         assertEquals(DiskState.RESPONSIVE, manager.watcher().state(HEALTHY));
+    }
+
+    @Test
+    void shouldRefuseSearchesByTimeOnlyInTheStalledDirectory() {
+        // When
+        tickUntil(DiskState.STALLED);
+
+        // Then
+        ApiException refusal = assertThrows(ApiException.class, () -> hanging.offsetForTimestamp(0));
+        assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, refusal.error());
+        assertEquals(0, hanging.offsetForTimestamp(OffsetQuery.EARLIEST).offset());
+        assertEquals(-1, healthy.offsetForTimestamp(0).offset());
     }
 
     @Test
