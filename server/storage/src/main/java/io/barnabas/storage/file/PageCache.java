@@ -50,12 +50,15 @@ public final class PageCache {
     }
 
     /**
-     * Two ways around a copy on Linux. A sendfile to {@code /dev/null} loads pages. For pages that are there already, mincore takes a
-     * quarter of that CPU time.
+     * Two ways around a copy on Linux. A sendfile to {@code /dev/null} loads pages. For pages that are there already, that would add
+     * a quarter to the CPU time of their fetch, so mincore checks a sample first.
      */
     private static final class Linux {
         /** The first Java that warns about the use of {@code sun.misc.Unsafe}. */
         private static final int JAVA_WITHOUT_UNSAFE = 24;
+
+        /** The distance between the pages of the sample. The kernel evicts in the order of use, so smaller gaps are rare. */
+        private static final int SAMPLE_SPACING_BYTES = 256 * 1024;
 
         /** Null on other systems. It stays open. */
         static final FileChannel NULL_DEVICE = openNullDevice(FileSystems.getDefault());
@@ -104,7 +107,13 @@ public final class PageCache {
             try (FileChannel readOnly = FileChannel.open(path, StandardOpenOption.READ)) {
                 MappedByteBuffer mapping = readOnly.map(FileChannel.MapMode.READ_ONLY, position, bytes);
                 try {
-                    return mapping.isLoaded();
+                    // From the end, because the search for the position has loaded the first page.
+                    for (int at = mapping.limit() - 1; at >= 0; at -= SAMPLE_SPACING_BYTES) {
+                        if (!mapping.slice(at, 1).isLoaded()) {
+                            return false;
+                        }
+                    }
+                    return true;
                 } finally {
                     UNMAPPER.invokeCleaner().invoke(UNMAPPER.unsafe(), mapping);
                 }
