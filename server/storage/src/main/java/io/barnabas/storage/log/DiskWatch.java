@@ -19,12 +19,16 @@ public final class DiskWatch {
 
     private static final long STALL_MS = 3_000;
     private static final long IDLE_PROBE_MS = 10_000;
+    private static final long READ_GRACE_MS = 10_000;
 
     /** The operations of one thread. Only that thread writes to it while the disk is healthy, so threads do not contend. */
     private static final class Slot {
         private final Thread thread = Thread.currentThread();
         /** Counts the begins and ends of outermost operations, so it is odd during one. */
         private final AtomicLong sequence = new AtomicLong();
+
+        /** The time for which the current operation does not count. Writing the sequence publishes it. */
+        private long graceMs;
 
         private int depth;
         private long sequenceAtTick;
@@ -52,8 +56,18 @@ public final class DiskWatch {
      * may be nested. Neither method takes a lock, reads a clock, or allocates after a thread's first call.
      */
     public void begin() {
+        begin(0);
+    }
+
+    /** As {@link #begin}, for a large read. That takes seconds on a busy disk, which is no reason to probe it or to move its appends. */
+    void beginRead() {
+        begin(READ_GRACE_MS);
+    }
+
+    private void begin(long graceMs) {
         Slot slot = ownSlot.get();
         if (slot.depth++ == 0) {
+            slot.graceMs = graceMs;
             slot.sequence.lazySet(slot.sequence.get() + 1);
         }
     }
@@ -125,7 +139,7 @@ public final class DiskWatch {
             long sequence = slot.sequence.get();
             slot.runningMs = sequence % 2 == 1 && sequence == slot.sequenceAtTick ? slot.runningMs + TICK_MS : 0;
             slot.sequenceAtTick = sequence;
-            longestMs = Math.max(longestMs, slot.runningMs);
+            longestMs = Math.max(longestMs, slot.runningMs - slot.graceMs);
         }
         return longestMs;
     }

@@ -253,7 +253,7 @@ final class NonBlockingReader {
 
     private void run(PreparedRead read) {
         DiskWatch watch = log.logDir().watch();
-        watch.begin();
+        watch.beginRead();
         try {
             read.prepare(log);
         } finally {

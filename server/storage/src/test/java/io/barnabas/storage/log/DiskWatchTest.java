@@ -62,6 +62,19 @@ class DiskWatchTest {
     }
 
     @Test
+    void shouldLeaveAppendsAloneDuringASlowReadButHangIfItNeverEnds() {
+        // When
+        watch.beginRead();
+        pass(10_000, watch::onProgress);
+
+        // Then
+        assertFalse(watch.mayBlock());
+        assertEquals(0, probes.size());
+        pass(31_000, watch::onProgress);
+        assertEquals(DiskState.HANGING, watch.state());
+    }
+
+    @Test
     void shouldEndAHangOnlyWhenTheProbeReturns() {
         // Given
         watch.begin();
