@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PageCacheTest {
     private static final int BYTES = 300_000;
+    private static final String NO_COLD_PAGES = "skipped: this file system does not show which pages are cached";
 
     @Test
     void shouldNeitherExtendAShorterFileNorLeaveItMapped(@TempDir Path directory) throws IOException {
@@ -43,7 +45,7 @@ class PageCacheTest {
     void shouldLoadAGapBetweenCachedPages(int missing, @TempDir(factory = TempDirFactory.Standard.class) Path directory)
             throws IOException {
         // Given a file with a hole, whose pages are not cached before they are read
-        assumeFalse(Files.getFileStore(directory).type().equals("tmpfs"));
+        assumeTrue(Files.getFileStore(directory).type().matches("ext4|xfs|btrfs"), NO_COLD_PAGES);
         int partBytes = 256 * 1024;
         Path path = Files.createFile(directory.resolve("segment"));
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -51,7 +53,7 @@ class PageCacheTest {
                 file.write(ByteBuffer.allocate(part == missing ? 0 : partBytes), part * partBytes);
             }
             MappedByteBuffer range = file.map(FileChannel.MapMode.READ_ONLY, 0, 4L * partBytes);
-            assumeFalse(range.isLoaded());
+            assumeFalse(range.isLoaded(), NO_COLD_PAGES);
 
             // When
             PageCache.load(path, file, 0, range.limit());
