@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
 /**
@@ -299,11 +300,17 @@ final class ShareGroupScript extends Script {
                         .setPartitions(List.of(new AlterShareGroupOffsetsRequestPartition()
                                 .setPartitionIndex(partition)
                                 .setStartOffset(offset)))));
-        check(
-                "'" + groupId + "' starts " + topic + "-" + partition + " at " + offset,
-                request,
-                0,
-                new AlterShareGroupOffsetsResponseData());
+        // Apache's coordinator learns of a new topic later than its leader does.
+        boolean exists = topic.equals(queue.topic) && partition == 0;
+        AtomicReference<AlterShareGroupOffsetsResponseData> response = new AtomicReference<>();
+        Await.until("the coordinator knows " + topic, LIMIT, () -> {
+            response.set(send(request, 0, new AlterShareGroupOffsetsResponseData()));
+            return !exists
+                    || response.get().responses().stream()
+                            .flatMap(each -> each.partitions().stream())
+                            .noneMatch(each -> each.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+        });
+        noteErrors("'" + groupId + "' starts " + topic + "-" + partition + " at " + offset, response.get());
     }
 
     private void deleteOffsets(String groupId, String topic) {
