@@ -90,8 +90,9 @@ public final class ClusterAdmin implements AutoCloseable {
         try {
             get(admin.createTopics(Set.of(topic)).all());
         } catch (IllegalStateException e) {
-            // The client retries after a time-out, and a slow broker may have created the topic by then.
-            if (!(e.getCause() instanceof TopicExistsException)) {
+            // A slow controller goes on after a time-out, and may have created the topic before the client's retry.
+            if (!(e.getCause() instanceof TopicExistsException
+                    || e.getCause() instanceof org.apache.kafka.common.errors.TimeoutException)) {
                 throw e;
             }
         }
