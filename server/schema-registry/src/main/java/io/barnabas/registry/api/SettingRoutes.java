@@ -2,6 +2,8 @@ package io.barnabas.registry.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.registry.model.Mode;
+import io.barnabas.registry.service.RegistryError;
+import io.barnabas.registry.service.RegistryException;
 import io.barnabas.registry.service.Settings;
 
 /** Routes below {@code /config} and {@code /mode}. */
@@ -39,6 +41,10 @@ final class SettingRoutes {
 
     private ApiResponse changeMode(Call call) {
         ObjectNode request = call.content();
+        if (!request.isEmpty() && !request.has("mode")) {
+            // A request without a mode clears it. A misspelled key must not make a read-only registry writable.
+            throw new RegistryException(RegistryError.INVALID_MODE, "The request has fields, but not the field 'mode'");
+        }
         settings.changeMode(call.scope(), request.path("mode").asText(null), call.flag("force"));
         return ApiResponse.json(request.retain("mode"));
     }

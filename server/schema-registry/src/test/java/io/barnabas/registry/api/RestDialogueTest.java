@@ -442,6 +442,8 @@ class RestDialogueTest extends Dialogues {
                   200 {"mode":"IMPORT"}
                 PUT /mode/m {"mode":""}
                   422 ...{"error_code":42204}
+                PUT /mode/m {"Mode":"READONLY"}
+                  422 ...{"error_code":42204}
                 PUT /mode/m {"mode":null}
                   200 {"mode":null}
                 GET /mode/m
