@@ -100,10 +100,14 @@ final class LeaderGate {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         Future<HttpResponse<Void>> response = client().sendAsync(
                         copy.build(),
-                        BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(bytes ->
-                                content.write(bytes, 0, Math.min(bytes.length, MAX_RESPONSE_BYTES - content.size())))));
+                        BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(bytes -> content.write(
+                                bytes, 0, Math.min(bytes.length, MAX_RESPONSE_BYTES + 1 - content.size())))));
         try {
-            return new ApiResponse(await(response, leader).statusCode(), out -> {
+            int status = await(response, leader).statusCode();
+            if (content.size() > MAX_RESPONSE_BYTES) {
+                throw new IOException("its response (status " + status + ") is above " + MAX_RESPONSE_BYTES + " bytes");
+            }
+            return new ApiResponse(status, out -> {
                 content.writeTo(out);
                 return false;
             });

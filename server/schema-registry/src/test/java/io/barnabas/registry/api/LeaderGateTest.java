@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.barnabas.http.Request;
 import io.barnabas.registry.election.Identity;
 import io.barnabas.registry.election.Leader;
@@ -11,6 +12,7 @@ import io.barnabas.registry.service.RegistryException;
 import io.barnabas.registry.storage.MemoryTopic;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,33 @@ class LeaderGateTest {
             // Then
             assertEquals(50003, failure.error().code());
             assertTrue(failure.getMessage().contains("another leader was elected"), failure.getMessage());
+        }
+    }
+
+    @Test
+    void shouldFailRatherThanCutOffAResponseThatIsTooLarge() throws IOException {
+        // Given
+        InetAddress local = InetAddress.getByName("127.0.0.1");
+        HttpServer leader = HttpServer.create(new InetSocketAddress(local, 0), 1);
+        leader.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(new byte[17 * 1024 * 1024]);
+            exchange.close();
+        });
+        leader.start();
+        LeaderGate gate = new LeaderGate(
+                timeoutMs -> Optional.of(leaderAt(leader.getAddress().getPort())), MemoryTopic.newStore(), null);
+        Call call = new Call(new Request("DELETE", "/config", Map.of(), name -> null, local, null), null, List.of());
+
+        try {
+            // When
+            RegistryException failure =
+                    assertThrows(RegistryException.class, () -> gate.only(null).handle(call));
+
+            // Then
+            assertTrue(failure.getMessage().contains("is above 16777216 bytes"), failure.getMessage());
+        } finally {
+            leader.stop(0);
         }
     }
 
