@@ -56,7 +56,7 @@ final class HostedPartition implements OwnedPartition {
             ProducerMemory producerMemory,
             RefusedFirstBatches refusals) {
         this.checks = List.of(
-                append -> append.checkProducerId(producerMemory, refusals),
+                append -> append.checkProducerMemory(producerMemory, refusals),
                 refusals,
                 new PendingUnpacking(this),
                 new PendingSchemas(this),

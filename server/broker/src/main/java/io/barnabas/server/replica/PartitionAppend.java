@@ -252,7 +252,7 @@ public final class PartitionAppend {
     }
 
     /** The check that refuses a producer that is new to the partition if there is no heap for it. The log keeps nothing of it. */
-    AppendCheck.Result checkProducerId(ProducerMemory memory, RefusedFirstBatches refusals) {
+    AppendCheck.Result checkProducerMemory(ProducerMemory memory, RefusedFirstBatches refusals) {
         RecordBatch batch = memory.isTight() && !isMarker() ? records.firstBatch() : null;
         if (batch == null
                 || !batch.hasProducerId()

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** All settings of a broker. */
 public final class BrokerConfigDef {
-    private static final List<List<ConfigKey<?>>> ROOMS = List.of(
+    private static final List<List<ConfigKey<?>>> KEYS_BY_AREA = List.of(
             ServerConfigs.KEYS,
             NetworkConfigs.KEYS,
             LogConfigs.KEYS,
@@ -36,8 +36,8 @@ public final class BrokerConfigDef {
 
     private static List<ConfigKey<?>> all() {
         List<ConfigKey<?>> keys = new ArrayList<>();
-        for (List<ConfigKey<?>> room : ROOMS) {
-            keys.addAll(room);
+        for (List<ConfigKey<?>> area : KEYS_BY_AREA) {
+            keys.addAll(area);
         }
         return keys;
     }
