@@ -193,6 +193,7 @@ public final class KafkaServer {
         await(logFeatures.reversed(), Feature::beforeLogsLoad);
         // Recovery continues while the broker registers. Each partition is available as soon as its own log is ready.
         logManager.startLoading(overrides);
+        monitoring.onLogsLoading(logManager.loading()::remainingLogs);
         rewrites.start();
         logFeatures.all().forEach(Feature::onLogsLoading);
         if (config.get(LogCleanerConfigs.LOG_CLEANER_ENABLE)) {

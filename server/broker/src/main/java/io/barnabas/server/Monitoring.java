@@ -20,6 +20,7 @@ import io.barnabas.storage.space.FileDescriptors;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.slf4j.LoggerFactory;
 
 /** Exposes the broker's metrics, if the configuration enables a reader or something uses JMX. */
@@ -158,6 +159,11 @@ final class Monitoring {
             serveAgents();
         };
         scheduler.scheduleAtFixedRate(tick, Meter.TICK_S, Meter.TICK_S, TimeUnit.SECONDS);
+    }
+
+    /** Reports that the broker has begun to load its logs. */
+    void onLogsLoading(IntSupplier remainingLogs) {
+        server.onLogsLoading(remainingLogs);
     }
 
     /** Reports that the broker is handing its partitions to others. */

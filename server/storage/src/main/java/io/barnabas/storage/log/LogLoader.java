@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,6 +62,7 @@ public final class LogLoader {
     private TopicKey key;
     private RollMarks marks;
     private LogRecovery recovery;
+    private IntConsumer progress = remainingSegments -> {};
 
     /**
      * The offsets of a log in the checkpoint files of its log directory.
@@ -171,6 +173,11 @@ public final class LogLoader {
         return segments.sizeInBytes();
     }
 
+    /** Sets the listener that {@link #finish} notifies of the number of segments that it still has to recover. */
+    public void setProgressListener(IntConsumer listener) {
+        progress = listener;
+    }
+
     /**
      * Recovers the log if necessary, and creates the log object.
      *
@@ -187,7 +194,7 @@ public final class LogLoader {
         for (LogSegment segment : toIndex) {
             recovery.rebuildIndexes(segment);
         }
-        long logEndOffset = recovery.recover();
+        long logEndOffset = recovery.recover(progress);
         long logStartOffset =
                 Math.max(checkpoint.logStartOffset(), segments.first().baseOffset());
         if (logEndOffset < logStartOffset) {

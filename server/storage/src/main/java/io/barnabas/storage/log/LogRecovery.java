@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,9 +83,13 @@ final class LogRecovery {
         return hasErasedBatches;
     }
 
-    /** Recovers the log as far as necessary, and returns its end offset. */
-    long recover() throws IOException {
-        return checkpoint.hadCleanShutdown() ? endOfCleanLog() : recover(checkpoint.recoveryPoint());
+    /**
+     * Recovers the log as far as necessary, and returns its end offset.
+     *
+     * @param progress receives the number of remaining segments before each of them
+     */
+    long recover(IntConsumer progress) throws IOException {
+        return checkpoint.hadCleanShutdown() ? endOfCleanLog(progress) : recover(checkpoint.recoveryPoint(), progress);
     }
 
     /**
@@ -125,7 +130,7 @@ final class LogRecovery {
     }
 
     /** Returns the end offset after a clean shutdown. It checks the batches only if the end of the last segment looks damaged. */
-    private long endOfCleanLog() throws IOException {
+    private long endOfCleanLog(IntConsumer progress) throws IOException {
         LogSegment active = segments.last();
         try {
             active.txnIndex().sanityCheck(active.baseOffset());
@@ -140,17 +145,18 @@ final class LogRecovery {
                 "{} The end of segment {} is damaged although the last shutdown was clean. Recovering it.",
                 ident,
                 active.logFile());
-        return recover(active.baseOffset());
+        return recover(active.baseOffset(), progress);
     }
 
     private List<LogSegment> unflushed(long recoveryPoint) {
         return segments.between(recoveryPoint, Long.MAX_VALUE);
     }
 
-    private long recover(long recoveryPoint) throws IOException {
+    private long recover(long recoveryPoint, IntConsumer progress) throws IOException {
         List<LogSegment> unflushed = unflushed(recoveryPoint);
         int done = 0;
         for (LogSegment segment : unflushed) {
+            progress.accept(unflushed.size() - done);
             TrustedPart.End from = done == 0 ? trusted : null;
             if (segment.size() > 0 && (from == null || from.position() < segment.size())) {
                 LOG.info(

@@ -10,6 +10,7 @@ import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,10 +85,12 @@ final class LoadJob {
      * a second call reads them.
      *
      * @param longBytes the most bytes that the first call reads
+     * @param progress receives the number of segments that remain to be recovered
      * @param onLoaded receives the log; after a cancellation the log is either not loaded or has been delivered here
      * @return null if there is a second step
      */
-    synchronized UnifiedLog step(long longBytes, Consumer<UnifiedLog> onLoaded) throws IOException {
+    synchronized UnifiedLog step(long longBytes, IntConsumer progress, Consumer<UnifiedLog> onLoaded)
+            throws IOException {
         try {
             throwIfCancelled();
             if (loader == null) {
@@ -99,7 +102,7 @@ final class LoadJob {
                     return null;
                 }
             }
-            UnifiedLog log = loader.finish();
+            UnifiedLog log = recover(progress);
             prepare(log);
             throwIfCancelled();
             loaded = true;
@@ -111,6 +114,15 @@ final class LoadJob {
         } catch (IOException | RuntimeException | Error e) {
             abandon();
             throw e;
+        }
+    }
+
+    private UnifiedLog recover(IntConsumer progress) throws IOException {
+        loader.setProgressListener(progress);
+        try {
+            return loader.finish();
+        } finally {
+            progress.accept(0);
         }
     }
 

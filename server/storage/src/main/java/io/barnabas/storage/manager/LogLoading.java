@@ -3,6 +3,9 @@ package io.barnabas.storage.manager;
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.metrics.Gauge;
+import io.barnabas.common.metrics.MetricName;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.KeyFiles;
@@ -27,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -103,6 +107,8 @@ public final class LogLoading {
     private final Map<ExecutorService, LogDir> threads = new LinkedHashMap<>();
     private final CountDownLatch done = new CountDownLatch(1);
     private final AtomicInteger running = new AtomicInteger();
+    private final List<MetricName> gauges = new ArrayList<>();
+    private volatile Metrics metrics = new Metrics();
     private volatile List<LogDirLoader> directories = List.of();
     private volatile LoadHook hook = LoadHook.NONE;
     private volatile boolean hasFoundLogs;
@@ -131,6 +137,11 @@ public final class LogLoading {
         return hook;
     }
 
+    /** Publishes the progress. As in Apache Kafka, its gauges exist only while logs are loaded. Call before {@link #start}. */
+    void register(Metrics registry) {
+        metrics = registry;
+    }
+
     /** Queues the logs that were found in these directories. Call once, before {@link #start}. */
     void queue(List<LogDirLoader> found, LoadJob.LoaderFactory loaders) {
         directories = found;
@@ -157,11 +168,16 @@ public final class LogLoading {
         startMs = time.milliseconds();
         List<Runnable> starts = new ArrayList<>();
         for (LogDirLoader directory : directories) {
+            addGauge(gaugeName("remainingLogsToRecover", directory), () -> remainingLogs(directory.dir()));
             int wanted = Math.min(threadsPerDirectory, directory.partitions().size());
             for (int i = 0; i < wanted; i++) {
                 ExecutorService thread = pools.create("log-recovery-" + directory.dir() + "-" + i, 1);
                 threads.put(thread, directory.dir());
-                starts.add(() -> thread.execute(() -> work(directory)));
+                AtomicInteger segments = new AtomicInteger();
+                addGauge(
+                        gaugeName("remainingSegmentsToRecover", directory).with("threadNum", Integer.toString(i)),
+                        segments::get);
+                starts.add(() -> thread.execute(() -> work(directory, segments::set)));
             }
         }
         running.set(threads.size());
@@ -169,6 +185,26 @@ public final class LogLoading {
             onDone();
         }
         starts.forEach(Runnable::run);
+    }
+
+    private static MetricName gaugeName(String name, LogDirLoader directory) {
+        return MetricName.of("kafka.log", "LogManager", name)
+                .with("dir", directory.dir().path().toString());
+    }
+
+    private void addGauge(MetricName name, Gauge gauge) {
+        gauges.add(name);
+        metrics.gauge(name, gauge);
+    }
+
+    /** The number of logs that wait for their loading or are being loaded. Postponed and damaged logs do not count. */
+    public int remainingLogs() {
+        return done.getCount() == 0 ? 0 : jobs.size();
+    }
+
+    /** The number of {@link #remainingLogs() remaining logs} in one directory. */
+    public int remainingLogs(LogDir dir) {
+        return done.getCount() == 0 ? 0 : unloaded(dir).size();
     }
 
     /** Whether the partition's log is there but not loaded yet. */
@@ -264,12 +300,12 @@ public final class LogLoading {
                 .forEach(LoadJob::cancel);
     }
 
-    private void work(LogDirLoader directory) {
+    private void work(LogDirLoader directory, IntConsumer progress) {
         Waiting here = waiting.get(directory);
         try {
             LoadJob job;
             while (!stopped && (job = here.next()) != null) {
-                load(job, here);
+                load(job, here, progress);
             }
         } catch (IOException e) {
             here.clear();
@@ -283,11 +319,11 @@ public final class LogLoading {
         }
     }
 
-    private void load(LoadJob job, Waiting here) throws IOException {
+    private void load(LoadJob job, Waiting here, IntConsumer progress) throws IOException {
         TopicPartition tp = job.topicPartition();
         long start = time.milliseconds();
         try {
-            UnifiedLog log = job.step(LONG_BYTES, loaded -> {
+            UnifiedLog log = job.step(LONG_BYTES, progress, loaded -> {
                 listener.onLoaded(loaded);
                 settle(job);
             });
@@ -394,7 +430,7 @@ public final class LogLoading {
                 continue;
             }
             try {
-                later.job().step(Long.MAX_VALUE, log -> {
+                later.job().step(Long.MAX_VALUE, remainingSegments -> {}, log -> {
                     listener.onLoaded(log);
                     settle(later.job());
                 });
@@ -458,6 +494,7 @@ public final class LogLoading {
                 .map(LogDirLoader::dir)
                 .toList();
         LOG.info(unclean.isEmpty() ? took : took + " (unclean log dirs = " + unclean + ")");
+        gauges.forEach(metrics::remove);
         done.countDown();
     }
 }

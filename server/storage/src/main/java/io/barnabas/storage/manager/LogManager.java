@@ -133,6 +133,7 @@ public final class LogManager implements AutoCloseable {
     public void register(Metrics metrics) {
         metrics.register(MetricName.of("kafka.log", "LogFlushStats", "LogFlushRateAndTimeMs"), flushes);
         dirs.register(metrics);
+        loading.register(metrics);
     }
 
     /** Sets the log cleaner. It compacts logs and applies the retention of compacted logs. */

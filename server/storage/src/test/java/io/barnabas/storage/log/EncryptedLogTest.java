@@ -112,6 +112,7 @@ class EncryptedLogTest {
                 Errors.KAFKA_STORAGE_ERROR,
                 assertThrows(ApiException.class, logs::log).error());
         assertEquals(Map.of(TP, "test:1 is away."), logs.manager.loading().postponed());
+        assertEquals(0, logs.manager.loading().remainingLogs());
         assertEquals(before, RewrittenLogs.files(directory));
         logs.master.available = true;
         ManualScheduler thread = new ManualScheduler();

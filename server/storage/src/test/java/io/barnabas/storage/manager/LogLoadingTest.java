@@ -2,10 +2,15 @@ package io.barnabas.storage.manager;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.metrics.Gauge;
+import io.barnabas.common.metrics.MetricName;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.log.LogConfig;
@@ -19,7 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +49,7 @@ class LogLoadingTest {
 
     private LogFixture fixture;
     private LogManager manager;
+    private final Metrics metrics = new Metrics();
     private final CountDownLatch release = new CountDownLatch(1);
     private final BlockingQueue<TopicPartition> settled = new LinkedBlockingQueue<>();
 
@@ -133,6 +141,69 @@ class LogLoadingTest {
     }
 
     @Test
+    void shouldHaveApachesGaugesOnlyWhileLogsRemain() throws Exception {
+        // Given
+        manager.register(metrics);
+
+        // When
+        load();
+
+        // Then
+        assertEquals(1, manager.loading().remainingLogs());
+        assertEquals(1, ((Gauge) metrics.get(gauge("remainingLogsToRecover"))).value());
+        assertEquals(0, ((Gauge) metrics.get(segmentsGauge())).value());
+        release.countDown();
+        manager.loading().await();
+        assertEquals(0, manager.loading().remainingLogs());
+        assertNull(metrics.get(gauge("remainingLogsToRecover")));
+        assertNull(metrics.get(segmentsGauge()));
+    }
+
+    @Test
+    void shouldCountDownTheSegmentsOfTheLogInRecovery() throws Exception {
+        // Given
+        LogManagers.start(manager, topic -> Map.of("segment.bytes", "1000"));
+        UnifiedLog log = manager.getOrCreateLog(NEW, Optional.empty(), true);
+        while (log.numberOfSegments() < 3) {
+            fixture.append(log, 1, 100);
+        }
+        kill(manager);
+        // The recovery of each segment reads the clock.
+        Set<Object> seen = new ConcurrentSkipListSet<>();
+        Time sampling = new Time() {
+            @Override
+            public long milliseconds() {
+                if (metrics.get(segmentsGauge()) instanceof Gauge segments) {
+                    seen.add(segments.value());
+                }
+                return fixture.time.milliseconds();
+            }
+
+            @Override
+            public long nanoseconds() {
+                return fixture.time.nanoseconds();
+            }
+        };
+        manager = new LogManager(
+                LogManagers.settings(List.of(root)), LogConfig.of(Map.of()), fixture.scheduler, sampling);
+        manager.register(metrics);
+
+        // When
+        LogManagers.start(manager, topic -> Map.of());
+
+        // Then
+        assertEquals(Set.of(0, 1, 2, 3), seen);
+    }
+
+    private MetricName gauge(String name) {
+        return MetricName.of("kafka.log", "LogManager", name).with("dir", root.toString());
+    }
+
+    private MetricName segmentsGauge() {
+        return gauge("remainingSegmentsToRecover").with("threadNum", "0");
+    }
+
+    @Test
     void shouldKeepInTheCheckpointsWhatIsKnownOfLogsThatAreBeingLoaded() throws Exception {
         // Given
         load();
@@ -216,6 +287,7 @@ class LogLoadingTest {
                 List.of(READY, SLOW),
                 told.stream().sorted((a, b) -> a.topic().compareTo(b.topic())).toList());
         assertFalse(manager.isLoading(SLOW));
+        assertEquals(0, manager.loading().remainingLogs());
         assertThrows(ApiException.class, () -> manager.getOrCreateLog(SLOW, Optional.empty(), true));
         assertFalse(manager.getLog(READY).orElseThrow().logDir().isOffline());
         manager.close();
