@@ -15,7 +15,7 @@
       <tbody>
       @for(var broker : page.brokers())
         <tr>
-          <td>
+          <td rowspan="${broker.problems().isEmpty() ? 1 : 2}">
             <strong>${broker.id()}</strong> @if(!broker.role().isEmpty())<small>${broker.role()}</small>@endif
             @if(page.drained().contains(broker.id()))<mark>drained</mark>@endif
             @if(!broker.isRunning())
@@ -57,6 +57,18 @@
             @endif
           </td>
         </tr>
+        @if(!broker.problems().isEmpty())
+          <tr>
+            <td colspan="6">
+              @for(var problem : broker.problems())
+                <div>
+                  <mark class="${problem.isSevere() ? "bad" : null}">${problem.title()}</mark>
+                  <small>${problem.details()} <a href="/">What to do</a></small>
+                </div>
+              @endfor
+            </td>
+          </tr>
+        @endif
       @endfor
       </tbody>
     </table>

@@ -41,6 +41,9 @@ public final class BrokerProblems {
     /** The title for failed disks. */
     public static final String FAILED_DIRECTORIES = "Failed log directories";
 
+    /** The title for disks that do not respond. */
+    public static final String HANGING_DIRECTORIES = "Hanging log directories";
+
     /** The title for a broker that could not open its encrypted logs again. */
     public static final String KEY_CHECK = "Failed check of the master key";
 
@@ -74,7 +77,7 @@ public final class BrokerProblems {
         return new DescribeProblemsResponseData()
                 .setProblems(Stream.of(
                                 List.of(noZooKeeper(), failedDirectories(), hangingDirectories(), fullDirectories()),
-                                List.of(gaps(), withheldLogs(), failedKeyCheck()),
+                                List.of(remainingLogs(), gaps(), withheldLogs(), failedKeyCheck()),
                                 offlineReplicas(),
                                 List.of(blockedDeletions(), lateTransactions(), unknownTopics(), strayLogs()))
                         .flatMap(List::stream)
@@ -102,7 +105,7 @@ public final class BrokerProblems {
 
     private DescribedProblem hangingDirectories() {
         DescribedProblem problem = problem(
-                "Hanging log directories",
+                HANGING_DIRECTORIES,
                 "Partitions with another in-sync replica get a new leader. All others refuse reads and writes until"
                         + " the disk responds. A restart does not help. Check the device and the kernel's log. See"
                         + " \"Hanging disks\" in docs/storage.md.");
@@ -140,6 +143,23 @@ public final class BrokerProblems {
             });
         }
         return problem;
+    }
+
+    private DescribedProblem remainingLogs() {
+        DescribedProblem problem = problem(
+                "Logs in recovery",
+                "The broker serves each partition as soon as its log is loaded. Wait for that, and do not stop another"
+                        + " broker yet. A restart does not make it faster. See \"Log recovery and readiness\" in"
+                        + " docs/maintenance.md.");
+        int all = 0;
+        for (LogDir dir : logs.logDirs()) {
+            int remaining = logs.loading().remainingLogs(dir);
+            if (remaining > 0) {
+                add(problem, "", dir.path() + " has " + remaining + (remaining == 1 ? " log" : " logs") + " left.");
+                all += remaining;
+            }
+        }
+        return problem.setCount(all);
     }
 
     private DescribedProblem gaps() {

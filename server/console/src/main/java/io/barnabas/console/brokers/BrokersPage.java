@@ -2,11 +2,13 @@ package io.barnabas.console.brokers;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.message.DescribeProblemsResponseData;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.BalancerClient;
 import io.barnabas.console.cluster.Disks;
 import io.barnabas.console.cluster.Disks.Disk;
 import io.barnabas.console.cluster.PartitionSurvey;
+import io.barnabas.console.cluster.ProblemsClient;
 import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
@@ -34,6 +36,7 @@ public final class BrokersPage implements Page {
     private final BrokerView broker;
     private final BalancerClient balancer;
     private final Disks disks;
+    private final ProblemsClient problems;
     private final Consoles consoles;
     private final Reassignments reassignments;
     private final ZooKeeperRoles zooKeeper;
@@ -55,6 +58,7 @@ public final class BrokersPage implements Page {
             boolean isRunning,
             PartitionSurvey.Load load,
             List<Disk> disks,
+            List<BrokerProblem> problems,
             String console) {}
 
     /**
@@ -89,6 +93,7 @@ public final class BrokersPage implements Page {
         this.broker = broker;
         this.balancer = balancer;
         this.disks = disks;
+        this.problems = new ProblemsClient(brokers);
         this.consoles = new Consoles(brokers, broker.brokerId());
         this.reassignments = new Reassignments(brokers, sizes);
         this.zooKeeper = new ZooKeeperRoles(broker.config().zooKeeper(), ZOOKEEPER_TIMEOUT_MS);
@@ -124,6 +129,8 @@ public final class BrokersPage implements Page {
 
     private List<BrokerRow> rows(MetadataImage metadata, String scheme) {
         Map<Integer, List<Disk>> allDisks = disks.read(metadata.brokers().keySet());
+        // A broker that has not responded would delay the page again.
+        Map<Integer, DescribeProblemsResponseData> reported = problems.read(allDisks.keySet());
         // The addresses of the other consoles at a proxy are not known.
         boolean behindProxy = !HttpListenerConfig.pathPrefix(broker.config()).isEmpty();
         Map<Integer, String> addresses = behindProxy ? Map.of() : consoles.find(metadata);
@@ -139,6 +146,7 @@ public final class BrokersPage implements Page {
                     live != null,
                     load,
                     allDisks.get(id),
+                    BrokerProblem.of(reported.get(id)),
                     console == null ? null : scheme + console + Section.BROKERS.path()));
         });
         return rows;

@@ -1,0 +1,31 @@
+package io.barnabas.console.cluster;
+
+import io.barnabas.common.message.DescribeProblemsRequestData;
+import io.barnabas.common.message.DescribeProblemsResponseData;
+import io.barnabas.server.link.BrokerClient;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Requests the problems that only the brokers know, such as hanging disks and logs in recovery. Thread-safe. */
+public final class ProblemsClient {
+    private final BrokerClient brokers;
+
+    public ProblemsClient(BrokerClient brokers) {
+        this.brokers = brokers;
+    }
+
+    /** The responses by broker. Apache's brokers are left out, and so are those that do not respond. Blocks for some seconds then. */
+    public SortedMap<Integer, DescribeProblemsResponseData> read(Collection<Integer> brokerIds) {
+        Map<Integer, CompletableFuture<Optional<DescribeProblemsResponseData>>> asked = new TreeMap<>();
+        brokerIds.forEach(id -> asked.put(id, PrivateApis.sendRequest(brokers, id, new DescribeProblemsRequestData())));
+        SortedMap<Integer, DescribeProblemsResponseData> responses = new TreeMap<>();
+        asked.forEach((id, future) -> future.exceptionally(failure -> Optional.empty())
+                .join()
+                .ifPresent(answer -> responses.put(id, answer)));
+        return responses;
+    }
+}

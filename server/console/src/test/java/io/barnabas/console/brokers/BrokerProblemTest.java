@@ -1,0 +1,33 @@
+package io.barnabas.console.brokers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.barnabas.common.message.DescribeProblemsResponseData;
+import io.barnabas.common.message.DescribeProblemsResponseData.DescribedProblem;
+import io.barnabas.common.message.DescribeProblemsResponseData.ProblemExample;
+import io.barnabas.server.replica.BrokerProblems;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class BrokerProblemTest {
+    @Test
+    void shouldShowAHangingDiskAsSevereAndNameNoTopic() {
+        DescribeProblemsResponseData response = new DescribeProblemsResponseData()
+                .setProblems(List.of(
+                        problem(BrokerProblems.FAILED_DIRECTORIES, "", "/data/1 has failed."),
+                        problem(BrokerProblems.HANGING_DIRECTORIES, "", "/data/2 does not respond."),
+                        problem("Stray logs", "secret", "secret-0 has 7 bytes.")));
+
+        assertEquals(
+                List.of(
+                        new BrokerProblem("Hanging log directories", "/data/2 does not respond.", true),
+                        new BrokerProblem("Stray logs", "", false)),
+                BrokerProblem.of(response));
+    }
+
+    private static DescribedProblem problem(String title, String topic, String text) {
+        return new DescribedProblem()
+                .setTitle(title)
+                .setExamples(List.of(new ProblemExample().setTopic(topic).setText(text)));
+    }
+}
