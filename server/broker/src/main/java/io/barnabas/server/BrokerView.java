@@ -22,6 +22,7 @@ import java.util.function.Supplier;
  * @param clusterId the cluster that it belongs to
  * @param logDirs its log directories
  * @param isReady whether it is registered in ZooKeeper, has got metadata from a controller, and serves clients
+ * @param whyNotCaughtUp see {@link io.barnabas.server.replica.CatchUpProbe#whyNotCaughtUp}
  * @param zooKeeperProblem see {@link io.barnabas.coordination.ClusterCoordination#connectionProblem}
  * @param slowRequests the last ones, beginning with the newest
  * @param storedElection see {@link io.barnabas.coordination.ClusterCoordination#storedElection}
@@ -35,6 +36,7 @@ public record BrokerView(
         BrokerSecurity security,
         Collection<LogDir> logDirs,
         BooleanSupplier isReady,
+        Supplier<Optional<String>> whyNotCaughtUp,
         Supplier<Optional<String>> zooKeeperProblem,
         Supplier<List<SlowRequest>> slowRequests,
         Function<LeaderlessPartition, CompletableFuture<Optional<LeaderlessPartition.Stored>>> storedElection,

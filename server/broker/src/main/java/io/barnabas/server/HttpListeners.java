@@ -26,7 +26,7 @@ final class HttpListeners {
             return listener;
         } catch (IOException e) {
             LOG.warn(
-                    "/metrics, /health and /ready are not served: {}. Stop the process that has the port (ss -tlnp shows"
+                    "/metrics and the health checks are not served: {}. Stop the process that has the port (ss -tlnp shows"
                             + " it), or change {}. The broker continues without them",
                     e.getMessage(),
                     BarnabasConfigs.HTTP_LISTENER);

@@ -22,6 +22,7 @@ import io.barnabas.server.network.SocketServer;
 import io.barnabas.server.network.SocketServerBindException;
 import io.barnabas.server.network.outgoing.NettyBrokerLinks;
 import io.barnabas.server.plugin.PluginHost;
+import io.barnabas.server.replica.CatchUpProbe;
 import io.barnabas.server.replica.LogManagerLogs;
 import io.barnabas.server.replica.TieredTopics;
 import io.barnabas.server.replica.TopicOverrides;
@@ -292,7 +293,7 @@ public final class KafkaServer {
         await(broker.features().all(), Feature::loaded);
         socketServer.enableRequestProcessing(ready);
         ready.values().forEach(plugins::awaitStart);
-        monitoring.start(view(brokerId, clusterId, security), clusterId, socketServer, threads.scheduler());
+        monitoring.start(view(brokerId, clusterId, security, overrides), clusterId, socketServer, threads.scheduler());
     }
 
     private void replaceBlockedLoops() {
@@ -308,7 +309,14 @@ public final class KafkaServer {
         });
     }
 
-    private BrokerView view(int brokerId, String clusterId, BrokerSecurity security) {
+    private BrokerView view(int brokerId, String clusterId, BrokerSecurity security, TopicOverrides overrides) {
+        CatchUpProbe probe = new CatchUpProbe(
+                brokerId,
+                broker.replicaManager(),
+                broker.metadataCache(),
+                logManager.loading()::remainingLogs,
+                overrides::hasTopics,
+                time);
         return new BrokerView(
                 brokerId,
                 clusterId,
@@ -319,6 +327,7 @@ public final class KafkaServer {
                 logManager.logDirs(),
                 () -> coordination.brokerEpoch() != BrokerRegistration.NO_EPOCH
                         && !broker.metadataCache().image().brokers().isEmpty(),
+                probe::whyNotCaughtUp,
                 coordination::connectionProblem,
                 monitoring::slowRequests,
                 coordination::storedElection,

@@ -15,7 +15,7 @@ final class BrokerSite implements Site {
     private static final Map<String, String> ALLOW_READ = Map.of("Allow", "GET, HEAD");
     private static final Map<String, String> ALLOW_POST = Map.of("Allow", "POST");
     /** Load balancers ask under any name, and the answers contain no secrets. */
-    private static final Set<String> FOR_ANY_NAME = Set.of("/health", "/ready");
+    private static final Set<String> FOR_ANY_NAME = Set.of("/health", "/ready", "/caught-up");
 
     private final HostNames names;
     private final Map<String, Site> pages;

@@ -90,11 +90,11 @@ public final class ConsoleListener implements HttpListener {
                 + ":" + port;
         String problem = listener.problem();
         if (problem != null) {
-            LOG.warn("{}. Health checks are at {}/health and /ready", problem, address);
+            LOG.warn("{}. Health checks are at {}/health, /ready and /caught-up", problem, address);
             return;
         }
         LOG.info("The console is at {}{}", address, prefix.path());
-        LOG.info("Metrics for Prometheus are at {}/metrics, health checks at /health and /ready", address);
+        LOG.info("Metrics for Prometheus are at {}/metrics, health checks at /health, /ready and /caught-up", address);
         if (logins != null && !logins.arePossible()) {
             LOG.warn(
                     "Nobody can read /metrics, because listener {} has neither PLAIN nor SCRAM. Name another Kafka"
@@ -118,6 +118,13 @@ public final class ConsoleListener implements HttpListener {
         Response notReady = Response.text(503, "The broker is not registered in ZooKeeper, or has no metadata yet.");
         sites.put("/health", (request, reply) -> reply.accept(ok));
         sites.put("/ready", (request, reply) -> reply.accept(broker.isReady().getAsBoolean() ? ok : notReady));
+        Supplier<Response> caughtUp = () -> broker.whyNotCaughtUp()
+                .get()
+                .map(reason -> Response.text(503, reason))
+                .orElse(ok);
+        sites.put(
+                "/caught-up",
+                (request, reply) -> reply.accept(broker.isReady().getAsBoolean() ? caughtUp.get() : notReady));
         sites.put(
                 "/metrics",
                 (request, reply) -> access.checkDescribe(

@@ -78,6 +78,11 @@ public final class TopicOverrides implements Function<String, Map<String, String
         overrides.forEach(action);
     }
 
+    /** Whether the store has any topic, as last seen. Those without overrides count. */
+    public boolean hasTopics() {
+        return !overrides.isEmpty();
+    }
+
     /** The topic's overrides as last seen; empty when it has none. */
     @Override
     public Map<String, String> apply(String topic) {

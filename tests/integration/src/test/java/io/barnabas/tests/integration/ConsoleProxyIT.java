@@ -81,6 +81,7 @@ class ConsoleProxyIT {
             assertEquals(403, get("evil.example.com", "/kafka/metrics").status());
             assertEquals(200, get("evil.example.com", "/kafka/health").status());
             assertEquals(200, get("evil.example.com", "/kafka/ready").status());
+            assertEquals(200, get("evil.example.com", "/kafka/caught-up").status());
             assertEquals(
                     200,
                     get(InetAddress.getLocalHost().getHostName(), "/kafka/topics")

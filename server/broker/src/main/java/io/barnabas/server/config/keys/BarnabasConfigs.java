@@ -96,7 +96,7 @@ public final class BarnabasConfigs {
             "barnabas.http.listener",
             "",
             MEDIUM,
-            "Where /metrics, /health and /ready are served: host:port, or LISTENER://host:port to use the users"
+            "Where /metrics and the health checks are served: host:port, or LISTENER://host:port to use the users"
                     + " and certificates of that listener. Nowhere if it is empty.");
     public static final ConfigKey<List<String>> HTTP_HOST_NAMES = list(
             "barnabas.http.host.names",
