@@ -4,6 +4,7 @@ import io.barnabas.simulation.broker.Hooks;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.disk.WatchedLog;
 import io.barnabas.simulation.world.EventQueue;
+import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.segment.LogSegment;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,6 +65,10 @@ final class Cleaners {
                 firstSegments.put(log, log.real().logSegments().get(0));
             }
         }
+        Map<UnifiedLog, LogSegment> withoutRole = new LinkedHashMap<>();
+        broker.logs()
+                .withoutRole()
+                .forEach(log -> withoutRole.put(log, log.logSegments().get(0)));
         for (int logs = maxLogs; logs > 0 && broker.isAlive(); logs--) {
             broker.cleanOnce();
         }
@@ -72,6 +77,11 @@ final class Cleaners {
             if (log.real().logSegments().get(0) != first) {
                 hooks.afterCleaning(log);
                 cluster.checker().onCompacted(broker, log);
+            }
+        });
+        withoutRole.forEach((log, first) -> {
+            if (log.logSegments().get(0) != first) {
+                cluster.checker().onCompactedWithoutRole(log);
             }
         });
     }

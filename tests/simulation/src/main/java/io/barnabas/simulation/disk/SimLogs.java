@@ -12,6 +12,7 @@ import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.manager.LogManager;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +29,7 @@ public final class SimLogs extends LogManagerLogs {
 
     public static final int RETENTION_BYTES = 3_072;
 
+    private final LogManager manager;
     private final SimDisk disk;
     private final SimDiskThreads threads;
     private final Function<WatchedLog, PartitionLog> wrapper;
@@ -38,6 +40,7 @@ public final class SimLogs extends LogManagerLogs {
     public SimLogs(
             LogManager manager, SimDisk disk, SimDiskThreads threads, Function<WatchedLog, PartitionLog> wrapper) {
         super(manager, overrides());
+        this.manager = manager;
         this.threads = threads;
         this.disk = disk;
         this.wrapper = wrapper;
@@ -62,6 +65,13 @@ public final class SimLogs extends LogManagerLogs {
     /** The logs that the broker has asked for, in a fixed order. */
     public Collection<WatchedLog> open() {
         return open.values();
+    }
+
+    /** The logs that are loaded, but that the broker has not asked for yet. */
+    public List<UnifiedLog> withoutRole() {
+        return manager.allLogs().stream()
+                .filter(log -> !open.containsKey(log.topicPartition()))
+                .toList();
     }
 
     /** The log of a partition, null when the broker has not asked for it. */

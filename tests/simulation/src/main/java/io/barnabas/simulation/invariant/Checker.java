@@ -8,6 +8,7 @@ import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.disk.StoredBatch;
 import io.barnabas.simulation.disk.WatchedLog;
 import io.barnabas.simulation.world.EventQueue;
+import io.barnabas.storage.log.UnifiedLog;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -117,6 +118,14 @@ public final class Checker {
         if (checksStandbys) {
             standbys.onStep(broker);
         }
+    }
+
+    /** A broker has compacted a log between its loading and its first role. The log is checked when it leads, or is compacted again. */
+    public void onCompactedWithoutRole(UnifiedLog log) {
+        log.topicId().ifPresent(topicId -> {
+            PartitionHistory history = histories.of(topicId, log.topicPartition());
+            history.compactedTo = Math.max(history.compactedTo, log.highWatermark());
+        });
     }
 
     /** A broker has compacted a log. */
