@@ -161,8 +161,9 @@ public final class Broker {
         this.services = services(clusterId, context);
         this.handlers = new RequestHandlers(
                 allHandlers(),
-                ports.authorizer(),
+                ports.auditor().watch(ports.authorizer()),
                 ports.observer(),
+                ports.auditor(),
                 limits,
                 ports.plugins().host(),
                 features.get(CoreFeatures.Levels.class).levels()::levels);
@@ -276,7 +277,7 @@ public final class Broker {
                 metadataCache,
                 waits,
                 topicAdmin,
-                new AutoTopicCreation(topicAdmin, config),
+                new AutoTopicCreation(topicAdmin, config, ports.auditor()),
                 coordination.configStore(),
                 features.collect(Feature::configChecks),
                 context::brokerClient,

@@ -4,6 +4,7 @@ import io.barnabas.common.Failures;
 import io.barnabas.feature.Feature;
 import io.barnabas.feature.FeatureContext;
 import io.barnabas.feature.StorageContext;
+import io.barnabas.feature.audit.AuditFeature;
 import io.barnabas.feature.balancer.BalancerFeature;
 import io.barnabas.feature.encryption.EncryptionFeature;
 import io.barnabas.feature.erasure.ErasureFeature;
@@ -68,6 +69,7 @@ public final class BrokerFeatures {
                 services -> List.of(new FindCoordinatorHandler(
                         services, groups.coordinator()::partitionFor, transactions.coordinator()::partitionFor)),
                 new TokenFeature(context),
+                new AuditFeature(ports.auditor()),
                 new CoreFeatures.ReplicaChecks(context, ports.logs(), ports.logManager()),
                 new BalancerFeature(context)));
         all.addAll(ports.logFeatures().all);

@@ -4,6 +4,7 @@ import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.ClusterCoordination;
+import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.handler.RequestObserver;
 import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.replica.PartitionLogs;
@@ -29,6 +30,7 @@ import java.util.function.Supplier;
  * @param schemaIds the ids that a schema registry knows
  * @param authorizer decides what clients may do
  * @param observer sees every request
+ * @param auditor sees changes, denials and failed logins
  * @param metrics the registry for the metrics of its components
  * @param plugins third-party code that takes part in requests
  */
@@ -45,5 +47,6 @@ public record BrokerPorts(
         SchemaIds schemaIds,
         Authorizer authorizer,
         RequestObserver observer,
+        Auditor auditor,
         Metrics metrics,
         BrokerPlugins plugins) {}

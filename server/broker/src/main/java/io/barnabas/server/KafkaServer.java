@@ -10,13 +10,16 @@ import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.feature.Feature;
 import io.barnabas.feature.StorageContext;
+import io.barnabas.feature.audit.BrokerAuditor;
 import io.barnabas.feature.encryption.MasterKeys;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.LogCleanerConfigs;
 import io.barnabas.server.config.keys.SecurityConfigs;
+import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.network.SocketServer;
 import io.barnabas.server.network.SocketServerBindException;
@@ -96,6 +99,7 @@ public final class KafkaServer {
     /** The ACL authorizer; null without authorizer.class.name. */
     private BrokerAuthorizer authorizer;
 
+    private Auditor auditor = Auditor.NONE;
     private PluginHost plugins;
     private NettyBrokerLinks links;
     private SocketServer socketServer;
@@ -153,6 +157,10 @@ public final class KafkaServer {
             id = "[KafkaServer id=" + brokerId + "] ";
             brokerConfigs = BrokerCoordination.withStoredOverrides(config, brokerId, coordination.configStore());
             config = brokerConfigs.effective();
+            if (!config.get(BarnabasConfigs.AUDIT_LOG_DIR).isEmpty()) {
+                auditor = BrokerAuditor.open(
+                        config, brokerId, BackgroundThreads.named("audit-log"), time, monitoring.metrics());
+            }
             plugins = new PluginHost(brokerId, clusterId, config, monitoring.metrics(), time);
             monitoring.startReporters(plugins, brokerConfigs.fileConfig(), threads.scheduler());
             TopicOverrides overrides = loadLogs(identity, brokerId, clusterId);
@@ -264,6 +272,7 @@ public final class KafkaServer {
                         SchemaRegistry.of(config),
                         loaded.authorizer() == null ? authorizer() : loaded.authorizer(),
                         monitoring.observer(config, time),
+                        auditor,
                         monitoring.metrics(),
                         loaded));
         links.followAddresses(broker::endPointOf);
@@ -451,7 +460,8 @@ public final class KafkaServer {
                         new Step("logs", this::closeLogs),
                         new Step("authorizer", this::closeAuthorizer),
                         new Step("ZooKeeper session", () -> ifMade(coordination, ClusterCoordination::close)),
-                        new Step("sockets", () -> ifMade(socketServer, SocketServer::close)))
+                        new Step("sockets", () -> ifMade(socketServer, SocketServer::close)),
+                        new Step("audit log", auditor::close))
                 .forEach(Step::run);
         LOG.info("{}shut down completed", id);
         ended.countDown();

@@ -20,6 +20,7 @@ import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.DynamicBrokerConfig;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.handler.RequestObserver;
 import io.barnabas.server.levels.FeatureLevels;
@@ -72,6 +73,7 @@ class BrokerListenersTest {
                     List.of(),
                     Authorizer.ALLOW_ALL,
                     RequestObserver.NONE,
+                    Auditor.NONE,
                     new ClientQuotas(QuotaWindows.DEFAULT, QuotaWindows.DEFAULT, Time.SYSTEM),
                     null,
                     () -> FeatureLevels.NONE),

@@ -103,7 +103,8 @@ public enum ApiKeys {
     PREVIEW_ERASURE(ApiMessageType.PREVIEW_ERASURE),
     ERASE_RECORDS(ApiMessageType.ERASE_RECORDS),
     DESCRIBE_ERASURES(ApiMessageType.DESCRIBE_ERASURES),
-    DESCRIBE_PROBLEMS(ApiMessageType.DESCRIBE_PROBLEMS);
+    DESCRIBE_PROBLEMS(ApiMessageType.DESCRIBE_PROBLEMS),
+    DESCRIBE_AUDIT_LOG(ApiMessageType.DESCRIBE_AUDIT_LOG);
 
     /** The name by which our own clients introduce themselves in ApiVersions (KIP-511). */
     public static final String OWN_CLIENT_SOFTWARE = "barnabas-java";

@@ -120,6 +120,11 @@ public final class GroupConfigKey<T> {
         this.max = null;
     }
 
+    /** Whether groups have a setting with this name. */
+    public static boolean exists(String name) {
+        return named(name).isPresent();
+    }
+
     static Optional<GroupConfigKey<?>> named(String name) {
         return ALL.stream().filter(key -> key.name().equals(name)).findFirst();
     }

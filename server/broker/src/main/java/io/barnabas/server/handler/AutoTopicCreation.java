@@ -23,12 +23,14 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class AutoTopicCreation {
     private final TopicAdmin topicAdmin;
     private final KafkaConfig config;
+    private final Auditor auditor;
     private final Map<String, CompletableFuture<Errors>> underWay = new ConcurrentHashMap<>();
 
     /** @param config whether topics are created by themselves, and how */
-    public AutoTopicCreation(TopicAdmin topicAdmin, KafkaConfig config) {
+    public AutoTopicCreation(TopicAdmin topicAdmin, KafkaConfig config, Auditor auditor) {
         this.topicAdmin = topicAdmin;
         this.config = config;
+        this.auditor = auditor;
     }
 
     public boolean isEnabled() {
@@ -38,11 +40,12 @@ public final class AutoTopicCreation {
     /**
      * Creates the topics.
      *
-     * @param quota counts the partitions. It delays the client, but refuses nothing: responses have no error for it
+     * @param context the request that names them, or null for the topic of a coordinator. Its quota counts the partitions. That
+     *     delays the client, but refuses nothing: responses have no error for it
      * @return the error for each topic: LEADER_NOT_AVAILABLE when it exists or is being created, otherwise the reason.
      *     Never fails.
      */
-    public CompletableFuture<Map<String, Errors>> create(Collection<String> names, RequestQuota quota) {
+    public CompletableFuture<Map<String, Errors>> create(Collection<String> names, RequestContext context) {
         Map<String, CompletableFuture<Errors>> outcomes = new LinkedHashMap<>();
         List<NewTopic> wanted = new ArrayList<>();
         for (String name : names) {
@@ -58,8 +61,9 @@ public final class AutoTopicCreation {
             }
         }
         if (!wanted.isEmpty()) {
+            RequestQuota quota = context == null ? RequestQuota.UNLIMITED : context.quota();
             quota.admitMutation(wanted.size() * config.topicDefaults().numPartitions(), false);
-            start(wanted);
+            start(wanted, context);
         }
         return Futures.allSettled(outcomes.values()).thenApply(nothing -> {
             Map<String, Errors> errors = new HashMap<>();
@@ -68,19 +72,22 @@ public final class AutoTopicCreation {
         });
     }
 
-    private void start(List<NewTopic> wanted) {
+    private void start(List<NewTopic> wanted, RequestContext context) {
         Map<String, CompletableFuture<CreatedTopic>> creations;
         try {
             creations = topicAdmin.createTopics(wanted, false);
         } catch (RuntimeException | Error e) {
-            wanted.forEach(topic -> end(topic.name(), e));
+            wanted.forEach(topic -> end(topic.name(), e, context));
             throw e;
         }
-        creations.forEach((name, creation) -> creation.whenComplete((created, failure) -> end(name, failure)));
+        creations.forEach((name, creation) -> creation.whenComplete((created, failure) -> end(name, failure, context)));
     }
 
-    private void end(String name, Throwable failure) {
+    private void end(String name, Throwable failure, RequestContext context) {
         Errors error = failure == null ? Errors.NONE : Errors.forException(failure);
+        if (error != Errors.TOPIC_ALREADY_EXISTS) {
+            auditor.onAutoCreation(context, name, error);
+        }
         boolean comes =
                 error == Errors.NONE || error == Errors.TOPIC_ALREADY_EXISTS || error == Errors.REQUEST_TIMED_OUT;
         CompletableFuture<Errors> outcome = underWay.remove(name);

@@ -24,6 +24,7 @@ public final class RequestHandlers {
     private final List<RequestHandler<?>> handlers;
     private final Authorizer authorizer;
     private final RequestObserver observer;
+    private final Auditor auditor;
     private final ClientQuotas quotas;
     private final PluginHost plugins;
 
@@ -34,6 +35,7 @@ public final class RequestHandlers {
                 handlers,
                 authorizer,
                 observer,
+                Auditor.NONE,
                 new ClientQuotas(QuotaWindows.DEFAULT, QuotaWindows.DEFAULT, Time.SYSTEM),
                 null,
                 () -> FeatureLevels.NONE);
@@ -45,6 +47,7 @@ public final class RequestHandlers {
      * @param handlers all but that of ApiVersions
      * @param authorizer decides what clients may do
      * @param observer sees every request
+     * @param auditor sees changes and failed logins
      * @param quotas limit the clients of all requests and connections
      * @param plugins has the threads for an authorizer or a quota callback that may block; can be null without them
      * @param features for ApiVersions
@@ -55,11 +58,13 @@ public final class RequestHandlers {
             List<? extends RequestHandler<?>> handlers,
             Authorizer authorizer,
             RequestObserver observer,
+            Auditor auditor,
             ClientQuotas quotas,
             PluginHost plugins,
             Supplier<FeatureLevels> features) {
         this.authorizer = authorizer;
         this.observer = observer;
+        this.auditor = auditor;
         this.quotas = quotas;
         this.plugins = plugins;
         List<RequestHandler<?>> sorted = new ArrayList<>(handlers);
@@ -93,6 +98,11 @@ public final class RequestHandlers {
     /** The observer of every request to these APIs. */
     public RequestObserver observer() {
         return observer;
+    }
+
+    /** The auditor of the changes and failed logins. */
+    public Auditor auditor() {
+        return auditor;
     }
 
     /** The quotas of the clients of these APIs. */

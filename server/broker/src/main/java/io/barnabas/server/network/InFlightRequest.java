@@ -9,6 +9,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.protocol.RequestHeader;
 import io.barnabas.common.protocol.ResponseHeader;
 import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.handler.ClientInformation;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
@@ -74,6 +75,8 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
 
     /** The runner of the request's steps on plugin threads; null unless the request waits for plugins. */
     private PluginRequest plugins;
+
+    private Auditor auditor = Auditor.NONE;
 
     InFlightRequest(
             Connection connection,
@@ -151,6 +154,12 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         if (accounts != null) {
             usage = new RequestUsage(quotas, accounts, this, request, time);
         }
+    }
+
+    /** Shows the request to the auditor, now and when it ends. Call it before the request is handled. */
+    void audit(Auditor newAuditor) {
+        auditor = newAuditor;
+        auditor.onRequest(this, request);
     }
 
     /** Makes the request's steps run on the threads of plugins from now on. */
@@ -505,6 +514,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         }
         response = message;
         closeReason = reason;
+        auditor.onResponse(this, message);
         onResponded();
         if (plugins == null && connection.eventLoop().inEventLoop()) {
             connection.onEnded(this);

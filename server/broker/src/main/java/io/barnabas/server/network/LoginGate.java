@@ -2,6 +2,7 @@ package io.barnabas.server.network;
 
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import io.barnabas.server.security.plugin.Identity;
@@ -12,6 +13,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.net.InetAddress;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;
@@ -42,6 +44,7 @@ final class LoginGate {
 
     private final ListenerSecurity security;
     private final PeerLogger peerLogger;
+    private final Auditor auditor;
     private final Connection connection;
     private final Channel channel;
     /** The SASL login; null on a listener without SASL. */
@@ -51,11 +54,13 @@ final class LoginGate {
     private Identity identity = Identity.ANONYMOUS;
 
     private Next next = Next.REQUEST;
+    private boolean isEncrypted;
     private int countedLogins;
 
     LoginGate(ConnectionServices services, ListenerSecurity security, Connection connection, Channel channel) {
         this.security = security;
         this.peerLogger = services.peerLogger();
+        this.auditor = services.handlers().auditor();
         this.connection = connection;
         this.channel = channel;
         this.login = security.newLogin(services.loginThreads().blocking(), services.time());
@@ -127,6 +132,7 @@ final class LoginGate {
             return;
         }
         SSLSession session = channel.pipeline().get(SslHandler.class).engine().getSession();
+        isEncrypted = true;
         connection.metrics().onEncrypted(session);
         if (security.plugins().hasBuilder()) {
             introduce(session);
@@ -182,6 +188,13 @@ final class LoginGate {
 
     private void logFailure(String reason) {
         peerLogger.failedLogin(String.valueOf(connection.clientAddress()), connection.id(), reason);
+        InetAddress address = connection.clientAddress();
+        boolean usesTls = security.protocol().usesTls();
+        if (login != null && (isEncrypted || !usesTls)) {
+            auditor.onFailedLogin(address, connection.listenerName(), login.method(), login.claimedUser());
+        } else {
+            auditor.onFailedLogin(address, connection.listenerName(), usesTls ? "TLS" : "PLAINTEXT", null);
+        }
     }
 
     /**

@@ -134,6 +134,7 @@ final class RequestDispatcher {
     }
 
     private void begin(Connection connection, InFlightRequest request, ByteBuf frame) {
+        request.audit(handlers.auditor());
         if (plugins != null && plugins.dispatch(request, unreadBody(request, frame))) {
             return;
         }

@@ -8,6 +8,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.message.ApiMessages;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
+import io.barnabas.common.message.DescribeAuditLogRequestData;
 import io.barnabas.common.message.DescribeErasuresRequestData;
 import io.barnabas.common.message.EraseRecordsRequestData;
 import io.barnabas.common.message.FetchResponseData;
@@ -189,6 +190,20 @@ class PermissionMatrixTest {
         FakeContext context = sendAs(client, api, request);
 
         assertEquals(expected, context.failure == null ? Errors.NONE : ((ApiException) context.failure).error());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "topic_All, false, false",
+        "cluster_Describe, false, true",
+        "cluster_Describe, true, false",
+        "cluster_Alter, true, true"
+    })
+    void shouldShowTheLinesOfTheAuditLogOnlyWithAlter(String client, boolean lines, boolean isAllowed) {
+        FakeContext context =
+                sendAs(client, ApiKeys.DESCRIBE_AUDIT_LOG, new DescribeAuditLogRequestData().setIncludeLines(lines));
+
+        assertEquals(isAllowed, context.failure == null);
     }
 
     @ParameterizedTest

@@ -193,8 +193,8 @@ public final class TestBroker implements AutoCloseable {
                 schemaIds,
                 new LocalBroker(replicaManager, controllerThread)));
         features.all().forEach(feature -> feature.start(services));
-        handlers =
-                new RequestHandlers(served, Authorizer.ALLOW_ALL, RequestObserver.NONE, quotas, null, levels::levels);
+        handlers = new RequestHandlers(
+                served, Authorizer.ALLOW_ALL, RequestObserver.NONE, Auditor.NONE, quotas, null, levels::levels);
         socketServer = new SocketServer(
                 new SocketServerConfig(
                         0,
@@ -219,7 +219,7 @@ public final class TestBroker implements AutoCloseable {
                 metadataCache,
                 new MetadataWaits(metadataCache, scheduler),
                 cluster,
-                new AutoTopicCreation(cluster, config),
+                new AutoTopicCreation(cluster, config, Auditor.NONE),
                 cluster,
                 features.collect(Feature::configChecks),
                 context::brokerClient,
@@ -274,6 +274,7 @@ public final class TestBroker implements AutoCloseable {
                 schemaIds,
                 Authorizer.ALLOW_ALL,
                 RequestObserver.NONE,
+                Auditor.NONE,
                 new Metrics(),
                 BrokerPlugins.NONE);
     }

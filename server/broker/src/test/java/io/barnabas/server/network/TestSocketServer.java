@@ -14,6 +14,7 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.config.HeapBudget;
+import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
@@ -68,6 +69,7 @@ final class TestSocketServer implements AutoCloseable {
                         new ArrayList<>(builder.handlers.values()),
                         builder.authorizer,
                         builder.observer,
+                        builder.auditor,
                         builder.quotas,
                         builder.plugins,
                         () -> FeatureLevels.NONE),
@@ -121,6 +123,7 @@ final class TestSocketServer implements AutoCloseable {
     static final class Builder {
         private final Map<ApiKeys, RequestHandler<?>> handlers = new TreeMap<>();
         private Authorizer authorizer = Authorizer.ALLOW_ALL;
+        private Auditor auditor = Auditor.NONE;
         private RequestObserver observer = RequestObserver.NONE;
         private ListenerSecurity security = ListenerSecurity.PLAINTEXT;
         private ClientQuotas quotas = new ClientQuotas(QuotaWindows.DEFAULT, QuotaWindows.DEFAULT, Time.SYSTEM);
@@ -153,6 +156,11 @@ final class TestSocketServer implements AutoCloseable {
 
         Builder authorizer(Authorizer newAuthorizer) {
             this.authorizer = newAuthorizer;
+            return this;
+        }
+
+        Builder auditor(Auditor newAuditor) {
+            this.auditor = newAuditor;
             return this;
         }
 

@@ -24,6 +24,7 @@ import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.TopicConfigs;
 import io.barnabas.server.config.keys.SecurityConfigs;
+import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.handler.RequestObserver;
 import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.security.AclAuthorizer;
@@ -393,6 +394,7 @@ public final class SimBroker {
                 SchemaIds.UNAVAILABLE,
                 authorizer(),
                 RequestObserver.NONE,
+                Auditor.NONE,
                 new Metrics(),
                 BrokerPlugins.NONE);
     }

@@ -25,6 +25,14 @@ public abstract class AbstractSaslServer implements SaslServer {
         this.mechanismName = mechanismName;
     }
 
+    /**
+     * The user that the client has claimed to be, also after a refusal. It is null unless that user exists, because an unknown name may be a
+     * password in the wrong field.
+     */
+    public String claimedUser() {
+        return null;
+    }
+
     @Override
     public final String getMechanismName() {
         return mechanismName;

@@ -74,6 +74,11 @@ public final class ScramServer extends AbstractSaslServer {
     }
 
     @Override
+    public String claimedUser() {
+        return account == null ? null : account.user();
+    }
+
+    @Override
     public boolean isComplete() {
         return state == State.COMPLETE;
     }

@@ -141,6 +141,19 @@ public final class BarnabasConfigs {
                     "The balancer does not even out the bytes of a broker or log directory that is closer to the mean than this.")
             .atLeast(1);
 
+    public static final ConfigKey<String> AUDIT_LOG_DIR = string(
+            "barnabas.audit.log.dir",
+            "",
+            MEDIUM,
+            "Directory of the audit log, which has a line for each change, denial and failed login. Off if it is empty.");
+
+    public static final ConfigKey<Long> AUDIT_LOG_MAX_BYTES = int64(
+                    "barnabas.audit.log.max.bytes",
+                    100L * 1024 * 1024,
+                    LOW,
+                    "Bytes that each of the three files of the audit log may take, together with its older parts.")
+            .atLeast(10L * 1024 * 1024);
+
     private static final List<ConfigKey<?>> KEYS = List.of(
             ALLOW_UNSIGNED_TOKENS,
             FAILURE_DETECTION_ENABLE,
@@ -152,6 +165,8 @@ public final class BarnabasConfigs {
             LOG_DIR_UNFLUSHED_BYTES,
             AUTHORIZER_DENIAL_LOG_INTERVAL_MS,
             SLOW_REQUEST_MS,
+            AUDIT_LOG_DIR,
+            AUDIT_LOG_MAX_BYTES,
             PLUGIN_TIMEOUT_MS,
             HTTP_LISTENER,
             HTTP_HOST_NAMES,

@@ -9,7 +9,6 @@ import io.barnabas.server.config.keys.OffsetsConfigs;
 import io.barnabas.server.config.keys.TransactionConfigs;
 import io.barnabas.server.handler.AutoTopicCreation;
 import io.barnabas.server.handler.NewTopics;
-import io.barnabas.server.handler.RequestQuota;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import java.util.List;
@@ -116,7 +115,7 @@ public final class CoordinatorTopic {
                     + " This is normal while the cluster starts.");
             return CompletableFuture.completedFuture(null);
         }
-        return creation.create(List.of(kind.topic()), RequestQuota.UNLIMITED)
+        return creation.create(List.of(kind.topic()), null)
                 .thenCompose(outcomes -> awaitLeaders(outcomes.get(kind.topic())))
                 .handle((led, failure) -> null);
     }

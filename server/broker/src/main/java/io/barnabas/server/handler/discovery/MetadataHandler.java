@@ -231,7 +231,7 @@ public final class MetadataHandler implements RequestHandler<MetadataRequestData
             });
         }
         autoCreation
-                .create(unknown, context.quota())
+                .create(unknown, context)
                 .thenAccept(outcomes -> context.authorizing(() -> {
                     for (Map.Entry<String, Errors> outcome : outcomes.entrySet()) {
                         response.topics().add(topics.failed(outcome.getKey(), outcome.getValue()));

@@ -13,6 +13,7 @@ final class PlainServer extends AbstractSaslServer {
     private static final int FIELDS = 3;
 
     private final Map<String, String> passwords;
+    private String claimedUser;
     private String user;
 
     /** @param passwords by user name */
@@ -38,6 +39,7 @@ final class PlainServer extends AbstractSaslServer {
             throw new LoginRefusedException(FAILED + "password not specified");
         }
         String expected = passwords.get(name);
+        claimedUser = expected == null ? null : name;
         // An unknown user takes as long as a wrong password.
         boolean matches =
                 MessageDigest.isEqual(password.getBytes(UTF_8), (expected == null ? "" : expected).getBytes(UTF_8));
@@ -50,6 +52,11 @@ final class PlainServer extends AbstractSaslServer {
         }
         user = name;
         return new byte[0];
+    }
+
+    @Override
+    public String claimedUser() {
+        return claimedUser;
     }
 
     @Override

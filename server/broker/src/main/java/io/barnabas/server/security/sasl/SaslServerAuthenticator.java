@@ -116,6 +116,19 @@ public final class SaslServerAuthenticator {
         return principal;
     }
 
+    /** The chosen mechanism, or {@code SASL} before the client has chosen an enabled one. */
+    public String method() {
+        return mechanismName == null ? "SASL" : mechanismName;
+    }
+
+    /** The user that the client is or has claimed to be; null if that is unknown. See {@link AbstractSaslServer#claimedUser}. */
+    public String claimedUser() {
+        if (successes > 0) {
+            return principal.name();
+        }
+        return server instanceof AbstractSaslServer own ? own.claimedUser() : null;
+    }
+
     /** Whether the client logged in with a delegation token. */
     public boolean isByToken() {
         return byToken;
