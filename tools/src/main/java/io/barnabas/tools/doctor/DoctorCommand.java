@@ -183,6 +183,7 @@ public final class DoctorCommand extends Tool {
         steps.add(new BrokersStep(commandConfig));
         steps.add(new LeadersStep(topic));
         steps.add(new ToleranceStep(topic));
+        steps.add(new AuditStep());
         return steps;
     }
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.InternalTopics;
+import io.barnabas.common.message.DescribeAuditLogResponseData;
+import io.barnabas.common.message.DescribeAuditLogResponseData.DescribedAuditFile;
 import io.barnabas.common.message.DescribeConfigsResponseData;
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
@@ -34,6 +36,7 @@ class OutagesTest {
     private final MetadataResponsePartition own = partition();
     private final MetadataResponsePartition offsets = partition();
     private final DescribeProblemsResponseData problems = new DescribeProblemsResponseData();
+    private final DescribeAuditLogResponseData auditLog = new DescribeAuditLogResponseData();
     private final ScriptedBroker broker = new ScriptedBroker(Map.of());
 
     OutagesTest() throws IOException {
@@ -52,6 +55,7 @@ class OutagesTest {
                         .setConfigs(List.of(new DescribeConfigsResourceResult().setValue("2"))))));
         broker.serve(ApiKeys.LIST_OFFSETS, request -> responseTo(Errors.NONE));
         broker.serve(ApiKeys.DESCRIBE_PROBLEMS, request -> problems);
+        broker.serve(ApiKeys.DESCRIBE_AUDIT_LOG, request -> auditLog);
     }
 
     @AfterEach
@@ -91,6 +95,17 @@ class OutagesTest {
     @Test
     void shouldPassIfTheLeadersAnswer() {
         assertDoctor(0, "All checks passed");
+    }
+
+    @Test
+    void shouldSayWhetherTheAuditLogIsOnAndWarnOfLostLines() {
+        assertDoctor(0, "-    no broker reports an audit log");
+
+        auditLog.files().add(new DescribedAuditFile().setName("changes.log"));
+        assertDoctor(0, "ok   the audit log is on at 1 broker");
+
+        auditLog.files().get(0).setLostLines(3);
+        assertDoctor(0, "Broker 1 has lost 3 lines of changes.log");
     }
 
     @Test
