@@ -7,6 +7,7 @@ import io.barnabas.console.access.PasswordLogins;
 import io.barnabas.console.access.PooledAuthorizer;
 import io.barnabas.console.action.ActionPages;
 import io.barnabas.console.action.ActionsPage;
+import io.barnabas.console.audit.AuditPage;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.console.groups.CoordinatedGroups;
@@ -37,6 +38,7 @@ import io.barnabas.server.BrokerView;
 import io.barnabas.server.HttpListener;
 import io.barnabas.server.config.HttpListenerConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
+import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PartitionOffsets;
@@ -72,11 +74,12 @@ public final class ConsoleListener implements HttpListener {
                 new ListenerChoice(config, broker.config().listeners(), broker.security()::allListeners);
         ListenerSecurity security = listener.security();
         SecurityProtocol protocol = security.protocol();
+        Auditor auditor = broker.broker().handlers().auditor();
         PasswordLogins logins = protocol.usesSasl()
-                ? closeLater(
-                        new PasswordLogins(security, new PeerLogger(broker.brokerId(), broker.time()), broker.time()))
+                ? closeLater(new PasswordLogins(
+                        security, new PeerLogger(broker.brokerId(), broker.time()), auditor, broker.time()))
                 : null;
-        Access access = new Access(listener, authorizer(broker), logins);
+        Access access = new Access(listener, authorizer(broker), logins, auditor);
         BrokerClient brokers = closeLater(broker.broker().newClient("console", BrokerClient.DEFAULT_TIMEOUT_MS));
         PartitionOffsets offsets = new PartitionOffsets(brokers, broker.broker().metadataCache()::image);
         addMonitoring(broker, offsets, access);
@@ -84,6 +87,7 @@ public final class ConsoleListener implements HttpListener {
         Site site = new BrokerSite(new HostNames(ownNames(broker, config)), sites, changes).under(prefix);
         HttpServer server =
                 closeLater(new HttpServer(site, protocol.usesTls() ? access::newEngine : null, HttpLimits.FEW_USERS));
+        server.setHandshakeFailureListener(access::onTlsFailure);
         int port = server.bind(config.host(), config.port());
         String host = config.host().isEmpty() ? "localhost" : config.host();
         String address = (protocol.usesTls() ? "https://" : "http://") + (host.contains(":") ? "[" + host + "]" : host)
@@ -149,12 +153,17 @@ public final class ConsoleListener implements HttpListener {
         pages.putAll(IntegrationPages.of(broker.config(), broker.brokerId(), templates));
         pages.putAll(new SettingsPages(brokers, metadata, authorizer(broker), broker.brokerId(), templates).pages());
         pages.put(Section.GROUPS.path(), new GroupsPage(groups, offsets, broker.brokerId(), templates));
+        pages.put(Section.AUDIT.path(), new AuditPage(brokers, metadata, broker.brokerId(), templates));
         pages.put(GroupPage.PATH, new GroupPage(groups, offsets, actions, broker.brokerId(), templates));
         pages.put(
                 Section.ACTIONS.path(),
                 new ActionsPage(actions, new TopicSettings(brokers, broker.brokerId()), broker.brokerId(), templates));
         if (actions) {
-            ActionPages changing = new ActionPages(broker.time(), broker.brokerId(), templates);
+            ActionPages changing = new ActionPages(
+                    broker.time(),
+                    broker.brokerId(),
+                    templates,
+                    broker.broker().handlers().auditor());
             pages.putAll(changing.previews(
                     brokers,
                     groups,

@@ -12,10 +12,13 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.stream.ChunkedWriteHandler;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 
 /**
  * Serves HTTP/1.1 on one event loop of its own, so that its clients take no time from those of Kafka. Connections, sizes,
@@ -34,6 +37,7 @@ public final class HttpServer implements AutoCloseable {
     private final NetworkTransport transport = NetworkTransport.best();
     private final EventLoopGroup eventLoop = transport.newGroup(1, "http-listener");
     private final Connections connections;
+    private Consumer<InetAddress> handshakeFailureListener = address -> {};
 
     /**
      * Creates a server whose port is not open yet.
@@ -45,6 +49,11 @@ public final class HttpServer implements AutoCloseable {
         this.tls = tls;
         this.limits = limits;
         this.connections = new Connections(limits);
+    }
+
+    /** Sets the listener for clients whose TLS handshake fails. It must not block. Call it before {@link #bind}. */
+    public void setHandshakeFailureListener(Consumer<InetAddress> listener) {
+        handshakeFailureListener = listener;
     }
 
     /**
@@ -85,7 +94,15 @@ public final class HttpServer implements AutoCloseable {
 
     private void onAccepted(Channel channel) {
         if (tls != null) {
-            channel.pipeline().addLast(new SslHandler(tls.get()));
+            SslHandler handler = new SslHandler(tls.get());
+            InetAddress client = ((InetSocketAddress) channel.remoteAddress()).getAddress();
+            handler.handshakeFuture().addListener(handshake -> {
+                // A port check closes its connection without a handshake.
+                if (handshake.cause() instanceof SSLException) {
+                    handshakeFailureListener.accept(client);
+                }
+            });
+            channel.pipeline().addLast(handler);
         }
         channel.pipeline()
                 .addLast(

@@ -16,6 +16,7 @@ import io.barnabas.http.Response;
 import io.barnabas.http.Site;
 import io.barnabas.server.config.HttpListenerConfig;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.network.PeerLogger;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.listener.ListenerSecurity;
@@ -56,12 +57,12 @@ class HttpFuzzTest {
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         ListenerSecurity security = SaslListener.create(folder);
-        logins = new PasswordLogins(security, new PeerLogger(0, Time.SYSTEM), Time.SYSTEM);
+        logins = new PasswordLogins(security, new PeerLogger(0, Time.SYSTEM), Auditor.NONE, Time.SYSTEM);
         ListenerChoice listener = new ListenerChoice(
                 new HttpListenerConfig("localhost", 0, "SASL"),
                 KafkaConfig.of(Map.of("zookeeper.connect", "localhost:2181")).listeners(),
                 () -> Map.of("SASL", security));
-        Access access = new Access(listener, new PooledAuthorizer(Authorizer.ALLOW_ALL, null), logins);
+        Access access = new Access(listener, new PooledAuthorizer(Authorizer.ALLOW_ALL, null), logins, Auditor.NONE);
         Site withLogin = (request, reply) -> {
             CompletableFuture<Response> refusal = new CompletableFuture<>();
             access.checkDescribe(

@@ -6,11 +6,13 @@ import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.security.tls.TlsConfig.ClientAuth;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
+import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.plugin.PluginException;
 import io.barnabas.server.security.Authorizer.Audit;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import io.barnabas.server.security.plugin.Peer;
+import java.net.InetAddress;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -33,13 +35,15 @@ public final class Access {
     private final ListenerSecurity security;
     private final PooledAuthorizer authorizer;
     private final PasswordLogins logins;
+    private final Auditor auditor;
 
     /** @param logins null if the listener has no SASL */
-    public Access(ListenerChoice listener, PooledAuthorizer authorizer, PasswordLogins logins) {
+    public Access(ListenerChoice listener, PooledAuthorizer authorizer, PasswordLogins logins, Auditor auditor) {
         this.listener = listener;
         this.security = listener.security();
         this.authorizer = authorizer;
         this.logins = logins;
+        this.auditor = auditor;
     }
 
     /** The TLS engine of a new connection. A certificate is not required yet, because health checks have none. */
@@ -49,6 +53,11 @@ public final class Access {
             engine.setWantClientAuth(true);
         }
         return engine;
+    }
+
+    /** Audits a client whose handshake has failed, or whose certificate is missing or has no principal. */
+    public void onTlsFailure(InetAddress client) {
+        auditor.onFailedLogin(client, PasswordLogins.LISTENER_NAME, "TLS", null);
     }
 
     /**
@@ -64,6 +73,7 @@ public final class Access {
         } else if (security.tls() != null
                 && security.tls().config().clientAuth() == ClientAuth.REQUIRED
                 && !hasCertificate(request.tls())) {
+            onTlsFailure(request.clientAddress());
             refused.accept(Response.text(403, "A client certificate is required."));
         } else if (logins != null) {
             logins.check(request, principal -> authorize(principal, request, allowed, refused), refused);
@@ -84,6 +94,7 @@ public final class Access {
                         request.tls() == null ? KafkaPrincipal.ANONYMOUS : security.principalOf(request.tls());
                 authorize(principal, request, allowed, refused);
             } catch (IllegalArgumentException e) {
+                onTlsFailure(request.clientAddress());
                 refused.accept(Response.text(403, "The name in the client certificate has no principal."));
             }
         }

@@ -11,6 +11,7 @@ import io.barnabas.common.security.scram.ScramMechanism;
 import io.barnabas.console.access.LoginQueue.Client;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
+import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.network.PeerLogger;
 import io.barnabas.server.plugin.PluginException;
 import io.barnabas.server.security.KafkaPrincipal;
@@ -18,8 +19,11 @@ import io.barnabas.server.security.listener.ListenerSecurity;
 import io.barnabas.server.security.plugin.Peer;
 import io.barnabas.server.security.sasl.SaslServerAuthenticator;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +41,9 @@ import org.slf4j.LoggerFactory;
  * after a wrong password. Every request is checked, so a removed password ends at once. {@link LoginQueue} decides the order.
  */
 public final class PasswordLogins implements AutoCloseable {
+    /** The name of the HTTP listener in the audit log. */
+    static final String LISTENER_NAME = "HTTP";
+
     private static final Logger LOG = LoggerFactory.getLogger(PasswordLogins.class);
     private static final String SCHEME = "Basic ";
     private static final String PLAIN = "PLAIN";
@@ -44,6 +51,7 @@ public final class PasswordLogins implements AutoCloseable {
 
     private final ListenerSecurity security;
     private final PeerLogger log;
+    private final Auditor auditor;
     private final Time time;
     private final LoginQueue<Login> waiting = new LoginQueue<>();
     /** One task checks all logins that wait, so a second waiting task is not needed. */
@@ -53,9 +61,10 @@ public final class PasswordLogins implements AutoCloseable {
             Client client, Peer peer, String password, Consumer<KafkaPrincipal> accepted, Consumer<Response> refused) {}
 
     /** @param security of a listener with SASL */
-    public PasswordLogins(ListenerSecurity security, PeerLogger log, Time time) {
+    public PasswordLogins(ListenerSecurity security, PeerLogger log, Auditor auditor, Time time) {
         this.security = security;
         this.log = log;
+        this.auditor = auditor;
         this.time = time;
         thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
@@ -120,7 +129,8 @@ public final class PasswordLogins implements AutoCloseable {
     }
 
     private void checkNow(Login login) {
-        KafkaPrincipal principal = principalOf(login.peer(), login.client().user(), login.password());
+        Set<String> claimed = new HashSet<>();
+        KafkaPrincipal principal = principalOf(login.peer(), login.client().user(), login.password(), claimed);
         if (principal != null) {
             waiting.onLoggedIn(login.client());
             login.accepted().accept(principal);
@@ -128,6 +138,11 @@ public final class PasswordLogins implements AutoCloseable {
         }
         log.failedLogin(
                 login.client().address().toString(), "HTTP", "Authentication failed: Invalid username or password");
+        auditor.onFailedLogin(
+                login.client().address(),
+                LISTENER_NAME,
+                "Basic",
+                claimed.stream().findAny().orElse(null));
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(security.limits().failureDelayMs()));
         login.refused().accept(loginRequired("The name or the password is wrong."));
     }
@@ -144,15 +159,17 @@ public final class PasswordLogins implements AutoCloseable {
     /**
      * Returns null if the name or the password is wrong.
      *
+     * @param claimed gets the user if a mechanism knows it, but refuses the password
      * @throws PluginException if a plugin fails
      */
-    private KafkaPrincipal principalOf(Peer peer, String user, String password) {
+    private KafkaPrincipal principalOf(Peer peer, String user, String password, Set<String> claimed) {
         if (user.isEmpty()) {
             return null;
         }
         for (String mechanism : mechanisms()) {
             KafkaPrincipal principal = login(
                     peer,
+                    claimed,
                     mechanism.equals(PLAIN)
                             ? new PlainClient(user, password)
                             : new ScramClient(
@@ -173,7 +190,7 @@ public final class PasswordLogins implements AutoCloseable {
     }
 
     /** Plays the client's side of the exchange, because HTTP has only its result. */
-    private KafkaPrincipal login(Peer peer, SaslClient client) {
+    private KafkaPrincipal login(Peer peer, Set<String> claimed, SaslClient client) {
         SaslServerAuthenticator login = newLogin();
         login.setPeer(peer);
         login.choose(client.getMechanismName());
@@ -188,6 +205,7 @@ public final class PasswordLogins implements AutoCloseable {
                     throw new PluginException(step.refusal(), null);
                 }
                 if (step.refusal() != null) {
+                    Optional.ofNullable(login.claimedUser()).ifPresent(claimed::add);
                     return null;
                 }
                 answer = step.token();

@@ -17,6 +17,7 @@ import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
+import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PartitionOffsets;
 import java.util.List;
@@ -42,12 +43,14 @@ public final class ActionPages {
     private final PendingPlans pending;
     private final int brokerId;
     private final Templates templates;
+    private final Auditor auditor;
 
-    public ActionPages(Time time, int brokerId, Templates templates) {
+    public ActionPages(Time time, int brokerId, Templates templates, Auditor auditor) {
         this.time = time;
         this.pending = new PendingPlans(time);
         this.brokerId = brokerId;
         this.templates = templates;
+        this.auditor = auditor;
     }
 
     /**
@@ -152,11 +155,13 @@ public final class ActionPages {
         }
         String title = oneLine(plan.title());
         LOG.info("{} at {} started a change in the console: {}", user.principal(), user.clientAddress(), title);
-        List<String> problems;
+        List<String> problems = null;
         try {
             problems = plan.change().apply(user);
         } catch (ActionException e) {
             problems = List.of(e.getMessage());
+        } finally {
+            auditor.onConsoleAction(user, plan.subject(), plan.title(), problems != null && problems.isEmpty());
         }
         if (problems.isEmpty()) {
             LOG.info("The change is complete: {}", title);

@@ -15,6 +15,7 @@ import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Slice;
 import io.barnabas.http.Request;
+import io.barnabas.server.handler.Auditor.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -107,10 +108,17 @@ final class BalancerActions {
                         : "It still finishes " + Format.count(status.running().size(), "running move") + ", with "
                                 + Format.bytes(bytes) + " left to copy.");
         List<List<String>> rows = rows(status.running(), status.running().size(), notes, user);
-        return new Plan("Pause the balancer", notes, COLUMNS, rows, Section.BALANCE.path(), confirming -> {
-            requirePermission(confirming);
-            return alter(new AlterBalancerRequestData().setPause(true));
-        });
+        return new Plan(
+                Subject.ofCluster(ApiKeys.ALTER_BALANCER),
+                "Pause the balancer",
+                notes,
+                COLUMNS,
+                rows,
+                Section.BALANCE.path(),
+                confirming -> {
+                    requirePermission(confirming);
+                    return alter(new AlterBalancerRequestData().setPause(true));
+                });
     }
 
     private DescribeBalancerResponseData dryRun(AlterBalancerRequestData change, User user) {
@@ -138,15 +146,23 @@ final class BalancerActions {
         }
         List<List<String>> rows = rows(plan.planned(), plan.plannedMoves(), notes, user);
         List<Object> seen = premises(plan);
-        return new Plan(title, warning, notes, COLUMNS, rows, Section.BALANCE.path(), confirming -> {
-            requirePermission(confirming);
-            if (!premises(checked(balancer.status())).equals(seen)) {
-                throw new ActionException(
-                        "The state of the balancer is no longer that of the preview. Nothing has changed."
-                                + " Start again to see what would happen now.");
-            }
-            return alter(change);
-        });
+        return new Plan(
+                Subject.ofCluster(ApiKeys.ALTER_BALANCER),
+                title,
+                warning,
+                notes,
+                COLUMNS,
+                rows,
+                Section.BALANCE.path(),
+                confirming -> {
+                    requirePermission(confirming);
+                    if (!premises(checked(balancer.status())).equals(seen)) {
+                        throw new ActionException(
+                                "The state of the balancer is no longer that of the preview. Nothing has changed."
+                                        + " Start again to see what would happen now.");
+                    }
+                    return alter(change);
+                });
     }
 
     private static List<String> outcome(DescribeBalancerResponseData plan, String summary) {

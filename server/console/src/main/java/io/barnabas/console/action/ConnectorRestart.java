@@ -9,6 +9,7 @@ import io.barnabas.console.access.User;
 import io.barnabas.console.integration.JsonSource;
 import io.barnabas.console.page.Section;
 import io.barnabas.http.Request;
+import io.barnabas.server.handler.Auditor.Subject;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.List;
@@ -37,6 +38,7 @@ final class ConnectorRestart implements Action {
             throw new ActionException(e.getMessage());
         }
         return new Plan(
+                new Subject("RestartConnector", "Connector", name),
                 "Restart connector " + name,
                 List.of("The connector and all its tasks stop, and continue at their last committed offsets."),
                 List.of(),

@@ -12,6 +12,7 @@ import io.barnabas.console.groups.GroupOffset;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Section;
 import io.barnabas.http.Request;
+import io.barnabas.server.handler.Auditor.Subject;
 import io.barnabas.server.link.BrokerClient;
 import java.util.List;
 
@@ -47,6 +48,7 @@ final class GroupDeletion implements Action {
                 + " for good. If its consumers start again, they skip messages or read them again, as "
                 + (described.isShareGroup() ? "share." : "") + "auto.offset.reset says.";
         return new Plan(
+                Subject.of(ApiKeys.DELETE_GROUPS, ResourceType.GROUP, group),
                 "Delete group " + group,
                 hasNone ? null : warning,
                 hasNone ? List.of("The group has no offsets.") : List.of(),

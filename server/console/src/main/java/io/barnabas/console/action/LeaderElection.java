@@ -14,6 +14,7 @@ import io.barnabas.console.page.Section;
 import io.barnabas.http.Request;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
+import io.barnabas.server.handler.Auditor.Subject;
 import io.barnabas.server.link.BrokerClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -65,6 +66,7 @@ final class LeaderElection implements Action {
                                     + waiting + ".");
         }
         return new Plan(
+                Subject.ofCluster(ApiKeys.ELECT_LEADERS),
                 "Elect the preferred leaders of " + Format.count(possible.size(), "partition"),
                 behind.isEmpty()
                         ? List.of()

@@ -30,6 +30,7 @@ import io.barnabas.console.page.Format;
 import io.barnabas.http.Request;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
+import io.barnabas.server.handler.Auditor.Subject;
 import io.barnabas.server.link.BrokerClient;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -227,6 +228,7 @@ final class MessageSending {
             notes.add("This is a tombstone. It deletes nothing, because the topic is not compacted.");
         }
         return new Plan(
+                Subject.of(ApiKeys.PRODUCE, ResourceType.TOPIC, topic.name()),
                 what + " to partition " + partition + " of topic " + topic.name(),
                 isCompacted && shown.value == null
                         ? "This is a tombstone. Compaction deletes all earlier messages with its key for good."

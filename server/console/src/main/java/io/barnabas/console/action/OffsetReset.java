@@ -16,6 +16,7 @@ import io.barnabas.console.groups.GroupOffset;
 import io.barnabas.console.groups.GroupPage;
 import io.barnabas.console.page.Format;
 import io.barnabas.http.Request;
+import io.barnabas.server.handler.Auditor.Subject;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PartitionOffsets;
 import java.time.LocalDateTime;
@@ -101,6 +102,7 @@ final class OffsetReset implements Action {
                     + Format.count(committed.size() - targets.size(), "partition") + ".");
         }
         return new Plan(
+                Subject.of(ApiKeys.OFFSET_COMMIT, ResourceType.GROUP, group),
                 "Reset " + Format.count(changes.size(), "offset") + " of group " + group,
                 notes,
                 List.of("Partition", "Offset now", "New offset", "The group"),

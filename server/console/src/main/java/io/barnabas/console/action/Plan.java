@@ -1,12 +1,14 @@
 package io.barnabas.console.action;
 
 import io.barnabas.console.access.User;
+import io.barnabas.server.handler.Auditor.Subject;
 import java.util.List;
 import java.util.function.Function;
 
 /**
  * A change to the cluster that has not happened yet.
  *
+ * @param subject the operation and its resource, for the audit log
  * @param title what happens, also for the log: {@code Create topic orders}
  * @param warning what can be lost; null if nothing can
  * @param notes what the user should know, one sentence each
@@ -17,6 +19,7 @@ import java.util.function.Function;
  *     not work, one sentence each, or throws an {@link ActionException} if nothing has changed.
  */
 record Plan(
+        Subject subject,
         String title,
         String warning,
         List<String> notes,
@@ -26,12 +29,13 @@ record Plan(
         Function<User, List<String>> change) {
     /** A change that destroys nothing. */
     Plan(
+            Subject subject,
             String title,
             List<String> notes,
             List<String> columns,
             List<List<String>> rows,
             String next,
             Function<User, List<String>> change) {
-        this(title, null, notes, columns, rows, next, change);
+        this(subject, title, null, notes, columns, rows, next, change);
     }
 }

@@ -26,6 +26,7 @@ import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.config.keys.EncryptedTopicConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
+import io.barnabas.server.handler.Auditor.Subject;
 import io.barnabas.server.link.BrokerClient;
 import java.util.HashMap;
 import java.util.List;
@@ -98,6 +99,7 @@ final class TopicAlteration {
         SettingEffect effect = SettingEffect.of(name, before, after, () -> stored.apply(topic), time.milliseconds());
         String wanted = SettingText.of(name, after.get(name));
         return new Plan(
+                Subject.of(api, ResourceType.TOPIC, topic.name()),
                 "Set " + name + " of topic " + topic.name() + " to " + (value.isEmpty() ? "the default, " : "")
                         + Format.cut(wanted, MAX_VALUE_IN_TITLE),
                 effect.warning(),
@@ -155,6 +157,7 @@ final class TopicAlteration {
                 request.parameter("partitions"), "number of partitions in the console", Checks.MAX_PARTITIONS);
         extend(topic.name(), count, true);
         return new Plan(
+                Subject.of(api, ResourceType.TOPIC, topic.name()),
                 "Extend topic " + topic.name() + " to " + Format.count(count, "partition"),
                 List.of(
                         "It has " + Format.count(topic.partitionCount(), "partition")

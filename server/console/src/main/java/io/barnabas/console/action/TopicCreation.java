@@ -15,6 +15,7 @@ import io.barnabas.console.page.Format;
 import io.barnabas.console.page.SettingText;
 import io.barnabas.http.Request;
 import io.barnabas.metadata.MetadataImage;
+import io.barnabas.server.handler.Auditor.Subject;
 import io.barnabas.server.link.BrokerClient;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,6 +59,7 @@ final class TopicCreation implements Action {
                     "A partition is not available while its broker is stopped, and lost if the disk of this broker fails.");
         }
         return new Plan(
+                Subject.of(ApiKeys.CREATE_TOPICS, ResourceType.TOPIC, topic.name()),
                 "Create topic " + topic.name(),
                 notes,
                 topic.configs().isEmpty() ? List.of() : List.of("Setting", "Value"),

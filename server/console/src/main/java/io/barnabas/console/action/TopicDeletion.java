@@ -2,6 +2,7 @@ package io.barnabas.console.action;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.DeleteRecordsRequestData;
 import io.barnabas.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
 import io.barnabas.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
@@ -18,6 +19,7 @@ import io.barnabas.console.page.Section;
 import io.barnabas.http.Request;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
+import io.barnabas.server.handler.Auditor.Subject;
 import io.barnabas.server.link.BrokerClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +68,7 @@ final class TopicDeletion {
             throw new ActionException("The topic is empty already.");
         }
         return new Plan(
+                Subject.of(api, ResourceType.TOPIC, topic.name()),
                 "Empty topic " + topic.name(),
                 "This deletes " + messages.all().words() + " for good, also if consumers have not read them.",
                 List.of("Messages that arrive from now on stay. So do the settings, and the offsets of groups."),
@@ -124,6 +127,7 @@ final class TopicDeletion {
         TopicImage topic = Checks.topic(metadata.get(), user, api, AclOperation.DELETE, request.parameter("topic"));
         StoredMessages messages = stored.apply(topic);
         return new Plan(
+                Subject.of(api, ResourceType.TOPIC, topic.name()),
                 "Delete topic " + topic.name(),
                 "The topic is deleted for good, with its settings and the offsets of groups in it. It has "
                         + (messages.all().isNothing()

@@ -9,6 +9,7 @@ public enum Section {
     BROKERS("Brokers", "/brokers"),
     BALANCE("Balance", "/balance"),
     ERASURES("Erasures", "/erasures"),
+    AUDIT("Audit", "/audit"),
     SETTINGS("Settings", "/settings"),
     SCHEMAS("Schemas", "/schemas"),
     CONNECTORS("Connectors", "/connectors"),

@@ -15,6 +15,7 @@ import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.server.config.HttpListenerConfig;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.network.PeerLogger;
 import io.barnabas.server.security.AuthorizableRequest;
 import io.barnabas.server.security.Authorizer;
@@ -67,6 +68,14 @@ class AccessTest {
         }
     };
 
+    private final List<String> failedLogins = new CopyOnWriteArrayList<>();
+    private final Auditor auditor = new Auditor() {
+        @Override
+        public void onFailedLogin(InetAddress address, String listener, String method, String user) {
+            failedLogins.add(address.getHostAddress() + " " + user);
+        }
+    };
+
     private static Account account(ScramMechanism mechanism, String name, boolean isToken) {
         return mechanism == ScramMechanism.SCRAM_SHA_512 && name.equals("carol") && !isToken
                 ? new Account(CREDENTIAL, name, null)
@@ -99,6 +108,16 @@ class AccessTest {
     @CsvSource({"Bearer abc", "Basic", "Basic ?", "Basic YQ==YQ=="})
     void shouldAskForALoginIfThereIsNone(String header) throws Exception {
         assertEquals(401, status("SASL_PLAINTEXT", header));
+    }
+
+    @Test
+    void shouldAuditWrongPasswordsWithTheUserIfItExists() throws Exception {
+        status("SASL_PLAINTEXT", null);
+        for (String credentials : List.of("alice:wrong", "carol:wrong", "nobody:wrong", "carol:scram:secret")) {
+            status("SASL_PLAINTEXT", "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8)));
+        }
+
+        assertEquals(List.of("10.0.0.1 alice", "10.0.0.1 carol", "10.0.0.1 null"), failedLogins);
     }
 
     @Test
@@ -193,7 +212,7 @@ class AccessTest {
     }
 
     private PasswordLogins logins(ListenerSecurity listener) {
-        PasswordLogins logins = new PasswordLogins(listener, new PeerLogger(1, Time.SYSTEM), Time.SYSTEM);
+        PasswordLogins logins = new PasswordLogins(listener, new PeerLogger(1, Time.SYSTEM), auditor, Time.SYSTEM);
         toClose.add(logins);
         return logins;
     }
@@ -210,7 +229,8 @@ class AccessTest {
         Access access = new Access(
                 choice,
                 new PooledAuthorizer(authorizer, null),
-                listener.protocol().usesSasl() ? logins(listener) : null);
+                listener.protocol().usesSasl() ? logins(listener) : null,
+                auditor);
         CompletableFuture<Integer> status = new CompletableFuture<>();
         Consumer<Response> refused = response -> status.complete(response.status());
         access.checkDescribe(request("10.0.0.1", authorization), user -> status.complete(ALLOWED), refused);

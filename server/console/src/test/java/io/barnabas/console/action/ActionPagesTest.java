@@ -27,6 +27,8 @@ import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.page.Html;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
+import io.barnabas.server.handler.Auditor;
+import io.barnabas.server.security.AuthorizableRequest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -53,7 +55,13 @@ class ActionPagesTest {
             .group("billing", 0, Map.of(FIRST, 100L, SECOND, 50L, new TopicPartition("gone", 0), 1L));
     private final Set<String> denied = new HashSet<>();
     private final User user = FakeUser.without("alice", denied);
-    private final ActionPages pages = new ActionPages(Time.SYSTEM, 1, new Templates());
+    private final List<String> audited = new ArrayList<>();
+    private final ActionPages pages = new ActionPages(Time.SYSTEM, 1, new Templates(), new Auditor() {
+        @Override
+        public void onConsoleAction(AuthorizableRequest by, Subject subject, String action, boolean isComplete) {
+            audited.add(by.principal() + " " + subject.operation() + " " + subject.resource() + " " + isComplete);
+        }
+    });
     /** The requests that changed something. */
     private final List<ApiMessage> changes = new ArrayList<>();
 
@@ -202,6 +210,16 @@ class ActionPagesTest {
 
         assertFalse(preview.contains("pay.roll"), preview);
         assertTrue(preview.contains("Choose another name"), preview);
+    }
+
+    @Test
+    void shouldAuditConfirmedActionsUnderTheNameOfTheUser() {
+        confirm(preview(TOPIC, "name", "new"));
+        String preview = preview(OFFSETS, "group", "billing", "to", "earliest");
+        response = Errors.UNKNOWN_MEMBER_ID;
+        confirm(preview);
+
+        assertEquals(List.of("User:alice CreateTopics new true", "User:alice OffsetCommit billing false"), audited);
     }
 
     @Test

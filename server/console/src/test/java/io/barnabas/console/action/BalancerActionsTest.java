@@ -20,6 +20,7 @@ import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.page.Html;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.Response;
+import io.barnabas.server.handler.Auditor;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +41,7 @@ class BalancerActionsTest {
     private final FakeCluster cluster = new FakeCluster(1, 2);
     private final Set<String> denied = new HashSet<>();
     private final User user = FakeUser.without("alice", denied);
-    private final ActionPages pages = new ActionPages(Time.SYSTEM, 1, new Templates());
+    private final ActionPages pages = new ActionPages(Time.SYSTEM, 1, new Templates(), Auditor.NONE);
     private final DescribeBalancerResponseData state = new DescribeBalancerResponseData()
             .setMode("suggest")
             .setTask("none")

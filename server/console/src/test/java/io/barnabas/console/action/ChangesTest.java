@@ -34,6 +34,7 @@ import io.barnabas.console.page.Templates;
 import io.barnabas.http.HttpLimits;
 import io.barnabas.http.HttpServer;
 import io.barnabas.http.Response;
+import io.barnabas.server.handler.Auditor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -64,7 +65,7 @@ class ChangesTest {
     private final FakeTopics topics = new FakeTopics(cluster, 100);
     private final Set<String> denied = new HashSet<>();
     private final User user = FakeUser.without("alice", denied);
-    private final ActionPages pages = new ActionPages(Time.SYSTEM, 1, new Templates());
+    private final ActionPages pages = new ActionPages(Time.SYSTEM, 1, new Templates(), Auditor.NONE);
     private JsonSource connect = path -> Map.of();
 
     @BeforeEach

@@ -26,7 +26,7 @@ class PendingPlansTest {
     });
 
     private static Plan plan(String title) {
-        return new Plan(title, List.of(), List.of(), List.of(), "/", user -> List.of());
+        return new Plan(null, title, List.of(), List.of(), List.of(), "/", user -> List.of());
     }
 
     @Test

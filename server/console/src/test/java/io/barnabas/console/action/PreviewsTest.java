@@ -25,6 +25,7 @@ import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.messages.FakeLogs;
 import io.barnabas.console.page.Html;
 import io.barnabas.console.page.Templates;
+import io.barnabas.server.handler.Auditor;
 import io.barnabas.storage.validation.SchemaId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -56,7 +57,7 @@ class PreviewsTest {
     private final FakeTopics topics = new FakeTopics(cluster, 4_000);
     private final Set<String> denied = new HashSet<>();
     private final User user = FakeUser.without("alice", denied);
-    private final ActionPages pages = new ActionPages(Time.SYSTEM, 1, new Templates());
+    private final ActionPages pages = new ActionPages(Time.SYSTEM, 1, new Templates(), Auditor.NONE);
     /** The schema ids of the subjects, by the topic and whether they are for keys. */
     private final Map<String, Integer> subjects = new HashMap<>();
     /** Key, value and headers in hex. */

@@ -1,0 +1,2 @@
+/** The page with the state and the latest entries of the audit log. */
+package io.barnabas.console.audit;
