@@ -164,6 +164,15 @@ groups:
             They may be the last copy of their records, and stay until you take them back or delete them. To list them, with
             the commands: bin/kafka-doctor.sh --bootstrap-server HOST:9092
 
+      - alert: KafkaAuditLinesLost
+        expr: increase(kafka_server_auditlog_lostlines_total{file!="refusals.log"}[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The audit log {{ $labels.file }} of {{ $labels.instance }} loses lines"
+          description: >-
+            Changes of the cluster are not recorded. The disk of barnabas.audit.log.dir is full or too slow, or a user floods
+            the log (docs/audit.md). To see the state: bin/kafka-doctor.sh --bootstrap-server HOST:9092
+
       - alert: KafkaDiskFull
         expr: kafka_log_directory_refuses_writes > 0
         labels: {severity: critical}

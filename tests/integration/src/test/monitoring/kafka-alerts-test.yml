@@ -25,6 +25,8 @@ tests:
       - {series: 'kafka_log_logmanager_offlinelogdirectorycount{job="kafka",instance="b2"}', values: 1+0x60}
       - {series: 'kafka_log_logmanager_hanginglogdirectorycount{job="kafka",instance="b2"}', values: 1+0x60}
       - {series: 'kafka_log_logmanager_straylogcount{job="kafka",instance="b2"}', values: 1+0x60}
+      - {series: 'kafka_server_auditlog_lostlines_total{job="kafka",instance="b2",file="changes.log"}', values: 0+1x60}
+      - {series: 'kafka_server_auditlog_lostlines_total{job="kafka",instance="b2",file="refusals.log"}', values: 0+1x60}
       - {series: 'kafka_log_directory_refuses_writes{job="kafka",instance="b2",logDirectory="/d"}', values: 1+0x60}
       - {series: 'kafka_log_directory_free_bytes{job="kafka",instance="b2",logDirectory="/d"}', values: 90-1x60}
       - {series: 'process_open_fds{job="kafka",instance="b2"}', values: 750+0x60}
@@ -59,6 +61,7 @@ tests:
           - {labels: '{alertname="KafkaLogDirectoryFailed"}', value: 1}
           - {labels: '{alertname="KafkaLogDirectoryHangs"}', value: 1}
           - {labels: '{alertname="KafkaStrayLogs"}', value: 1}
+          - {labels: '{alertname="KafkaAuditLinesLost"}', value: 1}
           - {labels: '{alertname="KafkaDiskFull"}', value: 1}
           - {labels: '{alertname="KafkaDiskAlmostFull"}', value: 1}
           - {labels: '{alertname="KafkaDiskFullSoon"}', value: 1}
