@@ -6,13 +6,22 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.handler.ClientInformation;
 import io.barnabas.server.handler.ObservedRequest;
+import io.barnabas.server.handler.RequestContext;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntConsumer;
 
 /** The values of the requests of one API, or of one kind of them. Counts the error codes that it consumes. Thread-safe. */
 final class ApiMetrics implements IntConsumer {
     private static final double MILLISECONDS_PER_MICROSECOND = 0.001;
     private static final String UNIT = "requests";
+
+    /** The number of kinds of software that are counted separately in each deprecated version. Clients choose their names. */
+    static final int MAX_SOFTWARE = 20;
+
+    private static final ClientInformation OTHER_SOFTWARE = new ClientInformation("other", "other");
 
     private final Metrics metrics;
     private final String name;
@@ -28,6 +37,8 @@ final class ApiMetrics implements IntConsumer {
     private final Meter[] requests;
     /** The error meters, by the ordinal of the error. */
     private final Meter[] errors = new Meter[Errors.values().length];
+    /** The meters of deprecated requests (KIP-896), by version and software. */
+    private final Map<Short, Map<ClientInformation, Meter>> deprecated = new ConcurrentHashMap<>();
 
     /** @param name of the API, such as {@code Fetch}, or of a kind of requests, such as {@code FetchFollower} */
     ApiMetrics(Metrics metrics, ApiKeys api, String name) {
@@ -54,6 +65,7 @@ final class ApiMetrics implements IntConsumer {
 
     void record(ObservedRequest request) {
         countVersion(request.context().apiVersion());
+        countIfDeprecated(request.context());
         queued.update(request.queuedNs() / 1_000);
         processing.update(request.processingNs() / 1_000);
         waiting.update(request.waitingNs() / 1_000);
@@ -73,6 +85,28 @@ final class ApiMetrics implements IntConsumer {
         if (meter == null) {
             meter = metrics.meter(named("RequestsPerSec").with("version", Integer.toString(version)), UNIT);
             requests[version] = meter;
+        }
+        meter.mark();
+    }
+
+    private void countIfDeprecated(RequestContext context) {
+        short version = context.apiVersion();
+        if (!context.apiKey().isVersionDeprecated(version)) {
+            return;
+        }
+        Map<ClientInformation, Meter> meters = deprecated.computeIfAbsent(version, first -> new ConcurrentHashMap<>());
+        ClientInformation software = context.clientInformation();
+        if (meters.size() >= MAX_SOFTWARE && !meters.containsKey(software)) {
+            software = OTHER_SOFTWARE;
+        }
+        Meter meter = meters.get(software);
+        if (meter == null) {
+            MetricName tagged = named("DeprecatedRequestsPerSec")
+                    .with("version", Short.toString(version))
+                    .with("clientSoftwareName", software.softwareName())
+                    .with("clientSoftwareVersion", software.softwareVersion());
+            meter = metrics.meter(tagged, UNIT);
+            meters.put(software, meter);
         }
         meter.mark();
     }

@@ -8,7 +8,8 @@ import io.barnabas.server.handler.RequestContext;
 import java.util.concurrent.TimeUnit;
 
 /** A request that was processed for 1 ms, and then waited. */
-record FakeRequest(RequestContext context, ApiMessage request, ApiMessage response, long waitingMs, int throttleMs)
+public record FakeRequest(
+        RequestContext context, ApiMessage request, ApiMessage response, long waitingMs, int throttleMs)
         implements ObservedRequest {
     FakeRequest(ApiKeys api, int version, ApiMessage request, ApiMessage response) {
         this(new FakeContext(api, version), request, response, 0, 0);

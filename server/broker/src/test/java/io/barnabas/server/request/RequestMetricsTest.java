@@ -23,6 +23,8 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.handler.ClientInformation;
+import io.barnabas.server.handler.FakeContext;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +62,35 @@ class RequestMetricsTest {
         assertEquals(3, requests("Fetch"));
         assertEquals(2, count(name("RequestsPerSec", "Fetch").with("version", "12")));
         assertEquals(1, count(name("RequestsPerSec", "FetchFollower").with("version", "17")));
+    }
+
+    private void fetchWith(int version, String software) {
+        FakeContext context = new FakeContext(ApiKeys.FETCH, version);
+        context.onClientInformation(new ClientInformation(software, "1.0"));
+        requests.onEnd(new FakeRequest(context, new FetchRequestData(), null, 0, 0));
+    }
+
+    private static MetricName deprecated(String request, int version, String software, String softwareVersion) {
+        return name("DeprecatedRequestsPerSec", request)
+                .with("version", Integer.toString(version))
+                .with("clientSoftwareName", software)
+                .with("clientSoftwareVersion", softwareVersion);
+    }
+
+    @Test
+    void shouldCountDeprecatedRequestsForABoundedNumberOfSoftwareNames() {
+        // When
+        for (int i = 0; i < ApiMetrics.MAX_SOFTWARE + 5; i++) {
+            fetchWith(3, "client-" + i);
+        }
+        fetchWith(3, "client-0");
+        fetchWith(4, "client-0");
+
+        // Then
+        assertEquals(2, count(deprecated("Fetch", 3, "client-0", "1.0")));
+        assertEquals(2, count(deprecated("FetchConsumer", 3, "client-0", "1.0")));
+        assertEquals(5, count(deprecated("Fetch", 3, "other", "other")));
+        assertNull(metrics.get(deprecated("Fetch", 4, "client-0", "1.0")));
     }
 
     @Test

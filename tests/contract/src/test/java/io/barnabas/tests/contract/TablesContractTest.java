@@ -8,6 +8,7 @@ import io.barnabas.common.message.ApiMessages;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.errors.RetriableException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,25 @@ class TablesContractTest {
         assertEquals(api, ApiKeys.forId(api.id));
         assertEquals(api.id, ApiMessages.newRequest(api).apiKey());
         assertEquals(api.id, ApiMessages.newResponse(api).apiKey());
+    }
+
+    /** {@code kafka-clients.sh --outdated} relies on it. The marks of Kafka 3.9 have changed between its releases. */
+    @ParameterizedTest
+    @MethodSource("apisOfClients")
+    void shouldDeprecateExactlyTheVersionsThatKafka4Refuses(ApiKeys api) {
+        var theirs = org.apache.kafka.common.protocol.ApiKeys.forId(api.id);
+
+        for (short version = api.oldestVersion(); version <= api.latestVersion(); version++) {
+            // Not the range in ApiVersions, where Kafka 4 still has Produce 0 to 2.
+            boolean refused = Release.IS_KAFKA_4
+                    ? version < theirs.messageType.lowestSupportedVersion()
+                    : theirs.isVersionDeprecated(version);
+            assertEquals(refused, api.isVersionDeprecated(version), "version " + version);
+        }
+    }
+
+    static Stream<ApiKeys> apisOfClients() {
+        return ApiKeys.zkBrokerApis().stream().filter(api -> !api.clusterAction);
     }
 
     private static String sorted(ApiKeys api) {
