@@ -4,6 +4,7 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.ConfigCheck;
 import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.handler.RequestObserver;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -28,6 +29,11 @@ public interface Feature {
 
     /** Creates the handlers of the feature's APIs. */
     List<RequestHandler<?>> handlers(ApiServices services);
+
+    /** The feature's observers, which see every request of every API. */
+    default List<RequestObserver> observers() {
+        return List.of();
+    }
 
     /** The feature's checks of changes of settings. */
     default List<ConfigCheck> configChecks() {

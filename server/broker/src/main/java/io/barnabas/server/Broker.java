@@ -47,6 +47,7 @@ import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.AutoTopicCreation;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
+import io.barnabas.server.handler.RequestObserver;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
@@ -162,7 +163,7 @@ public final class Broker {
         this.handlers = new RequestHandlers(
                 allHandlers(),
                 ports.auditor().watch(ports.authorizer()),
-                ports.observer(),
+                features.collect(Feature::observers).stream().reduce(ports.observer(), RequestObserver::and),
                 ports.auditor(),
                 limits,
                 ports.plugins().host(),

@@ -6,6 +6,7 @@ import io.barnabas.feature.FeatureContext;
 import io.barnabas.feature.StorageContext;
 import io.barnabas.feature.audit.AuditFeature;
 import io.barnabas.feature.balancer.BalancerFeature;
+import io.barnabas.feature.clients.ClientsFeature;
 import io.barnabas.feature.encryption.EncryptionFeature;
 import io.barnabas.feature.erasure.ErasureFeature;
 import io.barnabas.feature.group.GroupFeature;
@@ -70,6 +71,7 @@ public final class BrokerFeatures {
                         services, groups.coordinator()::partitionFor, transactions.coordinator()::partitionFor)),
                 new TokenFeature(context),
                 new AuditFeature(ports.auditor()),
+                new ClientsFeature(context),
                 new CoreFeatures.ReplicaChecks(context, ports.logs(), ports.logManager()),
                 new BalancerFeature(context)));
         all.addAll(ports.logFeatures().all);

@@ -104,6 +104,7 @@ public enum ApiKeys {
     ERASE_RECORDS(ApiMessageType.ERASE_RECORDS),
     DESCRIBE_ERASURES(ApiMessageType.DESCRIBE_ERASURES),
     DESCRIBE_PROBLEMS(ApiMessageType.DESCRIBE_PROBLEMS),
+    DESCRIBE_CLIENTS(ApiMessageType.DESCRIBE_CLIENTS),
     DESCRIBE_AUDIT_LOG(ApiMessageType.DESCRIBE_AUDIT_LOG);
 
     /** The name by which our own clients introduce themselves in ApiVersions (KIP-511). */

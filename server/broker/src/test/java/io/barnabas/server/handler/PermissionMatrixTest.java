@@ -170,6 +170,8 @@ class PermissionMatrixTest {
         "DESCRIBE_ENCRYPTION, cluster_Describe, NONE",
         "DESCRIBE_PROBLEMS, topic_All, CLUSTER_AUTHORIZATION_FAILED",
         "DESCRIBE_PROBLEMS, cluster_Describe, NONE",
+        "DESCRIBE_CLIENTS, topic_All, CLUSTER_AUTHORIZATION_FAILED",
+        "DESCRIBE_CLIENTS, cluster_Describe, NONE",
         "REWRAP_KEYS, cluster_Describe, CLUSTER_AUTHORIZATION_FAILED",
         "REWRAP_KEYS, cluster_Alter, INVALID_CONFIG",
         "PREVIEW_ERASURE, topic_Describe, TOPIC_AUTHORIZATION_FAILED",

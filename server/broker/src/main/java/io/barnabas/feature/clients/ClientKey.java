@@ -1,0 +1,86 @@
+package io.barnabas.feature.clients;
+
+import io.barnabas.common.ClientText;
+import io.barnabas.common.message.DescribeClientsResponseData.DescribedClient;
+import io.barnabas.server.handler.ClientInformation;
+import io.barnabas.server.handler.RequestContext;
+import io.barnabas.server.security.KafkaPrincipal;
+import java.net.InetAddress;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The identity of a client, whose connections are counted together. A part is null in the key of a sum of several clients.
+ *
+ * <p>It is mutable, so that a lookup allocates nothing. Tables store a {@link #copy}.
+ */
+final class ClientKey {
+    private @Nullable String user;
+    private @Nullable InetAddress address;
+    private @Nullable String clientId;
+    private @Nullable ClientInformation software;
+
+    /** Changes this key to that of the request's client. */
+    void set(RequestContext context) {
+        KafkaPrincipal principal = context.principal();
+        boolean isLoggingIn = context.securityProtocol().usesSasl() && principal.equals(KafkaPrincipal.ANONYMOUS);
+        // The header of a newer ApiVersions request cannot be read.
+        boolean isUnread = context.apiVersion() > context.apiKey().latestVersion();
+        // With their own keys, these first requests would list each client twice.
+        boolean isKnown = !isLoggingIn && !isUnread;
+        user = isLoggingIn ? "" : ClientText.shorten(principal.name());
+        address = context.clientAddress();
+        clientId = isKnown ? ClientText.shorten(context.clientId()) : null;
+        software = isKnown ? context.clientInformation() : null;
+    }
+
+    ClientKey copy() {
+        ClientKey copy = origin();
+        copy.clientId = clientId;
+        copy.software = software;
+        return copy;
+    }
+
+    /** The key of all clients with this user and address, which a client cannot choose freely. */
+    ClientKey origin() {
+        ClientKey origin = new ClientKey();
+        origin.user = user;
+        origin.address = address;
+        return origin;
+    }
+
+    boolean isSum() {
+        return clientId == null;
+    }
+
+    DescribedClient describe() {
+        return new DescribedClient()
+                .setUser(user)
+                .setAddress(address == null ? null : address.getHostAddress())
+                .setClientId(clientId)
+                .setSoftware(software == null ? null : text(software));
+    }
+
+    private static String text(ClientInformation software) {
+        return software.equals(ClientInformation.UNKNOWN)
+                ? ""
+                : software.softwareName() + " " + software.softwareVersion();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ClientKey key
+                && Objects.equals(clientId, key.clientId)
+                && Objects.equals(address, key.address)
+                && Objects.equals(user, key.user)
+                && Objects.equals(software, key.software);
+    }
+
+    @Override
+    public int hashCode() {
+        int hash = Objects.hashCode(user);
+        hash = 31 * hash + Objects.hashCode(address);
+        hash = 31 * hash + Objects.hashCode(clientId);
+        return 31 * hash + Objects.hashCode(software);
+    }
+}

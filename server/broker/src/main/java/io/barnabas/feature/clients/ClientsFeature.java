@@ -1,0 +1,50 @@
+package io.barnabas.feature.clients;
+
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.message.DescribeClientsRequestData;
+import io.barnabas.common.message.DescribeClientsResponseData;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.feature.Feature;
+import io.barnabas.feature.FeatureContext;
+import io.barnabas.server.config.keys.NetworkConfigs;
+import io.barnabas.server.handler.ApiServices;
+import io.barnabas.server.handler.Permissions;
+import io.barnabas.server.handler.PrivateHandler;
+import io.barnabas.server.handler.RequestContext;
+import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.handler.RequestObserver;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Counts the requests of each client, and serves DescribeClients. */
+public final class ClientsFeature implements Feature {
+    private final ClientTracker tracker;
+
+    public ClientsFeature(FeatureContext context) {
+        tracker = new ClientTracker(
+                context.config().get(NetworkConfigs.NUM_NETWORK_THREADS),
+                context.metadataCache()::image,
+                context.time());
+    }
+
+    @Override
+    public List<RequestObserver> observers() {
+        return List.of(tracker);
+    }
+
+    @Override
+    public List<RequestHandler<?>> handlers(ApiServices services) {
+        return List.of(new PrivateHandler<>(
+                ApiKeys.DESCRIBE_CLIENTS, this::describe, (error, message) -> new DescribeClientsResponseData()
+                        .setErrorCode(error.code())));
+    }
+
+    private CompletableFuture<DescribeClientsResponseData> describe(
+            RequestContext context, DescribeClientsRequestData request) {
+        Permissions.requireCluster(context, AclOperation.DESCRIBE);
+        DescribeClientsResponseData response = tracker.describe(request.outdated());
+        ClientList.hideTopics(response, topic -> context.isAllowed(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
+        return CompletableFuture.completedFuture(response);
+    }
+}
