@@ -128,6 +128,7 @@ if [ "$tools" = all ]; then
   printf '{"partitions":[{"topic":"classes","partition":0,"offset":0}]}' > "$work/offsets.json"
   run_tool kafka-reassign-partitions.sh --list
   run_tool kafka-balance.sh --status
+  run_tool kafka-clients.sh
   run_tool kafka-encryption.sh --status
   run_tool kafka-erase.sh --topic classes --key classes
   run_tool kafka-leader-election.sh --election-type preferred --all-topic-partitions

@@ -8,6 +8,8 @@ import io.barnabas.common.message.AlterBalancerRequestData;
 import io.barnabas.common.message.AlterBalancerResponseData;
 import io.barnabas.common.message.DescribeBalancerRequestData;
 import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeClientsRequestData;
+import io.barnabas.common.message.DescribeClientsResponseData;
 import io.barnabas.common.message.DescribeEncryptionRequestData;
 import io.barnabas.common.message.DescribeEncryptionResponseData;
 import io.barnabas.common.message.DescribeErasuresRequestData;
@@ -136,6 +138,17 @@ public final class PrivateCalls {
                 brokerId,
                 new RequestSpec(ApiKeys.DESCRIBE_ENCRYPTION, version -> request, DescribeEncryptionResponseData::new),
                 response -> new Response(response.errorCode(), response.errorMessage()),
+                options);
+    }
+
+    /** Describes the load that each client causes on the broker, or only the requests that Kafka 4 would refuse. */
+    public CompletableFuture<DescribeClientsResponseData> describeClients(
+            int brokerId, boolean outdated, CallOptions options) {
+        ApiMessage request = new DescribeClientsRequestData().setOutdated(outdated);
+        return sendOnce(
+                brokerId,
+                new RequestSpec(ApiKeys.DESCRIBE_CLIENTS, version -> request, DescribeClientsResponseData::new),
+                response -> new Response(response.errorCode(), null),
                 options);
     }
 

@@ -28,6 +28,7 @@ class OptionNamesIT {
             "kafka-avro-console-consumer.sh",
             "kafka-avro-console-producer.sh",
             "kafka-balance.sh",
+            "kafka-clients.sh",
             "kafka-console-share-consumer.sh", // Only in Apache Kafka 4.
             "kafka-dev.sh",
             "kafka-doctor.sh",

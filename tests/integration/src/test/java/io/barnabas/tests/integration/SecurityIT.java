@@ -1,6 +1,7 @@
 package io.barnabas.tests.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,7 +26,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.KeyManagerFactory;
@@ -208,6 +213,58 @@ class SecurityIT {
         allowAlice("--topic people --operation Delete");
         KeyedCluster.expect(0, Installation.start(work, "kafka-erase.sh", erase));
         assertEquals(16, Events.read(cluster.bootstrap(), "people").get(0).size());
+    }
+
+    @Test
+    @Tag("thorough")
+    void shouldListClientsOnlyWithTheTopicsThatTheUserMayDescribe() throws Exception {
+        // Given a client that keeps writing to two topics
+        Path settings = Installation.write(
+                work.resolve("bob.properties"),
+                "security.protocol=SASL_PLAINTEXT",
+                "sasl.mechanism=PLAIN",
+                "sasl.jaas.config=" + TestSecurity.jaas("PLAIN", "bob"));
+        String[] list = ("--bootstrap-server 127.0.0.1:" + SASL_PLAINTEXT + " --command-config " + settings
+                        + " --refresh 1 --iterations 2")
+                .split(" ");
+        ExecutorService writer = Executors.newSingleThreadExecutor();
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()));
+                KafkaProducer<String, String> producer = Events.producer(cluster.bootstrap(), "none")) {
+            admin.createTopics(Set.of(new NewTopic("visits", 1, (short) 1), new NewTopic("wages", 1, (short) 1)))
+                    .all()
+                    .get();
+            Callable<?> write = () -> {
+                producer.send(new ProducerRecord<>("wages", LARGE)).get();
+                return producer.send(new ProducerRecord<>("visits", LARGE)).get();
+            };
+            write.call();
+            Future<?> writing = writer.submit(() -> {
+                while (true) {
+                    write.call();
+                }
+            });
+
+            // When, then
+            KeyedCluster.expect(1, Installation.start(work, "kafka-clients.sh", list), "needs Describe on the cluster");
+
+            // When
+            AclBinding mayDescribeVisits = new AclBinding(
+                    new ResourcePattern(ResourceType.TOPIC, "visits", PatternType.LITERAL),
+                    new AccessControlEntry("User:bob", "*", AclOperation.DESCRIBE, AclPermissionType.ALLOW));
+            admin.createAcls(List.of(mayDescribeCluster("User:bob"), mayDescribeVisits))
+                    .all()
+                    .get();
+            String output = KeyedCluster.expect(
+                    0, Installation.start(work, "kafka-clients.sh", list), "apache-kafka-java", "visits");
+            writing.cancel(true);
+
+            // Then
+            assertFalse(output.contains("wages"), output);
+            assertEquals(
+                    2, output.lines().filter(line -> line.contains("CLIENT-ID")).count(), output);
+        } finally {
+            writer.shutdownNow();
+        }
     }
 
     private static void allowAlice(String what) {
