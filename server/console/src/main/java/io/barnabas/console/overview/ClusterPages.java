@@ -2,6 +2,7 @@ package io.barnabas.console.overview;
 
 import io.barnabas.console.balance.BalancePage;
 import io.barnabas.console.brokers.BrokersPage;
+import io.barnabas.console.clients.ClientsPage;
 import io.barnabas.console.cluster.BalancerClient;
 import io.barnabas.console.cluster.Disks;
 import io.barnabas.console.cluster.ReplicaSizes;
@@ -60,6 +61,8 @@ public final class ClusterPages implements AutoCloseable {
                                 templates),
                 Section.ERASURES.path(),
                         new ErasuresPage(forErasures, commands, broker.time(), broker.brokerId(), templates),
+                Section.CLIENTS.path(),
+                        new ClientsPage(brokers, broker.broker().metadataCache()::image, broker.brokerId(), templates),
                 Section.GRAPHS.path(), new GraphsPage(broker.brokerId(), history, templates),
                 Section.BROKERS.path(), new BrokersPage(broker, brokers, balancer, disks, sizes, templates));
         this.sampler = new Sampler(broker, brokers, offsets, groups, history);

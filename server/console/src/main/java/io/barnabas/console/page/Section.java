@@ -7,6 +7,7 @@ public enum Section {
     GROUPS("Consumer groups", "/groups"),
     GRAPHS("Graphs", "/graphs"),
     BROKERS("Brokers", "/brokers"),
+    CLIENTS("Clients", "/clients"),
     BALANCE("Balance", "/balance"),
     ERASURES("Erasures", "/erasures"),
     AUDIT("Audit", "/audit"),
