@@ -23,13 +23,15 @@ public record BalancerState(
         Orders orders,
         List<Move> moves,
         SortedMap<Integer, Set<String>> throttleRates,
-        SortedSet<ThrottledReplica> throttledReplicas) {
+        SortedSet<ThrottledReplica> throttledReplicas,
+        Demotions demotions) {
     /** The state of a new cluster. */
     public static final BalancerState INITIAL = new BalancerState(
             new Orders(Mode.SUGGEST, false, Task.NONE, 20_000_000, Collections.emptySortedSet()),
             List.of(),
             Collections.emptySortedMap(),
-            Collections.emptySortedSet());
+            Collections.emptySortedSet(),
+            Demotions.NONE);
 
     /** How much the balancer does by itself. */
     public enum Mode {
@@ -92,14 +94,18 @@ public record BalancerState(
     }
 
     public BalancerState withOrders(Orders newOrders) {
-        return new BalancerState(newOrders, moves, throttleRates, throttledReplicas);
+        return new BalancerState(newOrders, moves, throttleRates, throttledReplicas, demotions);
     }
 
     public BalancerState withMoves(List<Move> newMoves) {
-        return new BalancerState(orders, newMoves, throttleRates, throttledReplicas);
+        return new BalancerState(orders, newMoves, throttleRates, throttledReplicas, demotions);
     }
 
     public BalancerState withThrottles(SortedMap<Integer, Set<String>> rates, SortedSet<ThrottledReplica> replicas) {
-        return new BalancerState(orders, moves, rates, replicas);
+        return new BalancerState(orders, moves, rates, replicas, demotions);
+    }
+
+    public BalancerState withDemotions(Demotions newDemotions) {
+        return new BalancerState(orders, moves, throttleRates, throttledReplicas, newDemotions);
     }
 }

@@ -56,7 +56,7 @@ public record ClusterCounts(
                             context.isReplicaPresent(state.leader(), new TopicPartition(name, state.partitionIndex()))
                                     ? 0
                                     : 1;
-                    notPreferred += isPreferred(state) ? 0 : 1;
+                    notPreferred += isPreferred(state, context.demotedBrokers()) ? 0 : 1;
                 }
             }
         }
@@ -70,13 +70,14 @@ public record ClusterCounts(
                 blockedDeletions(context));
     }
 
-    /** Whether the preferred replica leads. A replica that a reassignment adds need not lead before it is in sync. */
-    private static boolean isPreferred(PartitionImage state) {
+    /** Whether the preferred replica leads. A replica that a reassignment adds need not lead before it is in sync, and a demoted one not at all. */
+    private static boolean isPreferred(PartitionImage state, Set<Integer> demoted) {
         ReplicaAssignment assignment = state.assignment();
         int preferred = assignment.replicas().isEmpty()
                 ? state.leader()
                 : assignment.replicas().get(0);
         return state.leader() == preferred
+                || demoted.contains(preferred)
                 || (assignment.addingReplicas().contains(preferred)
                         && !state.isr().contains(preferred));
     }

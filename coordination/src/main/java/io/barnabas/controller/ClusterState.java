@@ -20,6 +20,7 @@ import java.util.TreeSet;
  * @param eligible the eligible replicas that were written with the states in the image
  * @param lastOwnEpoch the epoch of the last controller that was not one of Apache's brokers
  * @param complete whether every topic could be read; if not, brokers must not treat missing topics as deleted
+ * @param demoted the brokers that lead only where no other in-sync replica can
  */
 public record ClusterState(
         int controllerEpoch,
@@ -29,7 +30,8 @@ public record ClusterState(
         BrokerStarts starts,
         Map<TopicPartition, EligibleReplicas> eligible,
         int lastOwnEpoch,
-        boolean complete) {
+        boolean complete,
+        Set<Integer> demoted) {
     public ClusterState {
         // Sorted, because a copy of Set.copyOf iterates in a different order in every process.
         topicsToDelete = Collections.unmodifiableSet(new TreeSet<>(topicsToDelete));

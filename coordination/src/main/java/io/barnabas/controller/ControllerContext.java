@@ -13,6 +13,7 @@ import io.barnabas.metadata.TopicImage;
 import io.barnabas.metadata.UncleanStart;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,6 +53,7 @@ public final class ControllerContext {
     /** The content of {@code /admin/reassign_partitions} when it was last read. */
     private final Map<TopicPartition, List<Integer>> legacyReassignments = new TreeMap<>();
 
+    private Set<Integer> demoted = Set.of();
     private int controllerEpoch;
     private boolean complete;
 
@@ -91,6 +93,10 @@ public final class ControllerContext {
     void shutDown(int brokerId) {
         shuttingDown.add(brokerId);
         staying.remove(brokerId);
+    }
+
+    void setDemoted(Set<Integer> brokers) {
+        demoted = Collections.unmodifiableSet(new TreeSet<>(brokers));
     }
 
     void setReplicasOffline(int brokerId, Set<TopicPartition> offline) {
@@ -146,6 +152,7 @@ public final class ControllerContext {
     void load(ClusterState state) {
         controllerEpoch = state.controllerEpoch();
         complete = state.complete();
+        setDemoted(state.demoted());
         image = state.image();
         staying.addAll(image.brokers().keySet());
         staying.forEach(fullStates::onRegistered);
@@ -259,6 +266,20 @@ public final class ControllerContext {
 
     public Set<Integer> shuttingDownBrokers() {
         return Collections.unmodifiableSet(shuttingDown);
+    }
+
+    /** The brokers that lead only where no other in-sync replica can, in order. They need not be alive. */
+    public Set<Integer> demotedBrokers() {
+        return demoted;
+    }
+
+    /** The order in which elections try these replicas: their own, except that those on demoted brokers come last. */
+    List<Integer> demotedLast(List<Integer> replicas) {
+        return demoted.isEmpty()
+                ? replicas
+                : replicas.stream()
+                        .sorted(Comparator.comparing(demoted::contains))
+                        .toList();
     }
 
     public boolean isLiveOrShuttingDown(int broker) {

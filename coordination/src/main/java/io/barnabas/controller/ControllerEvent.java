@@ -244,6 +244,22 @@ public sealed interface ControllerEvent {
         }
     }
 
+    /** These brokers, and no others, are demoted now. */
+    record DemotionsChanged(Set<Integer> demoted) implements ControllerEvent {
+        @Override
+        public Decision decide(KafkaController controller) {
+            return controller.elections.onDemotionsChanged(demoted);
+        }
+    }
+
+    /** It is time for demoted brokers to hand these partitions over, if they still have these partition epochs. */
+    record HandoversDue(Map<TopicPartition, Integer> partitionEpochs) implements ControllerEvent {
+        @Override
+        public Decision decide(KafkaController controller) {
+            return controller.elections.onHandoversDue(partitionEpochs);
+        }
+    }
+
     /** These topics allow unclean elections: a replica outside the ISR may lead if no other is left. */
     record UncleanLeaderElectionEnabled(Set<String> topics, Map<TopicPartition, List<ReportedLog>> reports)
             implements ControllerEvent {

@@ -209,6 +209,13 @@ public sealed interface ControllerRecord {
         }
     }
 
+    record DemotionsObserved(Set<Integer> demoted) implements Observed {
+        @Override
+        public void replay(ControllerContext context) {
+            context.setDemoted(demoted);
+        }
+    }
+
     /** These brokers are sent the full state now. */
     record FullStateSent(Set<Integer> brokers) implements Observed {
         @Override

@@ -111,6 +111,11 @@ public final class KafkaController {
         return elections.verdicts(election);
     }
 
+    /** The partitions that demoted brokers lead, with their partition epochs. */
+    public Map<TopicPartition, Integer> ledByDemotedBrokers() {
+        return elections.ledBy(context.demotedBrokers());
+    }
+
     public void setAssignmentLimit(AssignmentLimit limit) {
         reassignment.setLimit(limit);
     }

@@ -21,7 +21,8 @@ import java.util.Optional;
  *   <li>the online replica with the most complete log, if an unclean election is allowed
  * </ol>
  *
- * The first and the third step wait for a last leader that has stopped cleanly with records that the others may lack.
+ * The first and the third step wait for a last leader that has stopped cleanly with records that the others may lack. All steps
+ * ignore demotions, because the safest leader counts more.
  */
 final class LastResortElections {
     private final ControllerContext context;

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -71,6 +72,11 @@ final class LeaderElections {
         if (done) {
             return new ApiException(Errors.ELECTION_NOT_NEEDED);
         }
+        if (!unclean && context.replicas(partition).stream().limit(1).anyMatch(context.demotedBrokers()::contains)) {
+            return new ApiException(
+                    Errors.PREFERRED_LEADER_NOT_AVAILABLE,
+                    "The preferred leader of " + partition + " is demoted: see kafka-balance.sh --undemote.");
+        }
         return new ApiException(
                 unclean ? Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE : Errors.PREFERRED_LEADER_NOT_AVAILABLE,
                 "Failed to elect leader for partition " + partition + " under strategy "
@@ -121,6 +127,35 @@ final class LeaderElections {
             }
         });
         return Decision.ofLeadership(states.electPreferred(candidates));
+    }
+
+    /** Takes the leadership from the brokers that have just been demoted. The balancer gives it back to undemoted ones. */
+    Decision onDemotionsChanged(Set<Integer> demoted) {
+        Set<Integer> added = new TreeSet<>(demoted);
+        added.removeAll(context.demotedBrokers());
+        return new Decision(
+                List.of(new ControllerRecord.DemotionsObserved(demoted)),
+                List.of(),
+                List.of(new ControllerEvent.HandoversDue(ledBy(added))));
+    }
+
+    Decision onHandoversDue(Map<TopicPartition, Integer> partitionEpochs) {
+        return Decision.ofLeadership(states.changes(
+                partitionEpochs.keySet(),
+                (partition, now) -> Objects.equals(partitionEpochs.get(partition), now.partitionEpoch())
+                        ? states.handOver(partition, now)
+                        : Optional.empty()));
+    }
+
+    /** The partitions that these brokers lead, in order and with their partition epochs. */
+    Map<TopicPartition, Integer> ledBy(Set<Integer> brokers) {
+        Map<TopicPartition, Integer> epochs = new TreeMap<>();
+        for (TopicPartition partition : context.partitionsWhere(state -> brokers.contains(state.leader()))) {
+            context.registration(partition)
+                    .ifPresent(
+                            state -> epochs.put(partition, state.leaderAndIsr().partitionEpoch()));
+        }
+        return epochs;
     }
 
     /** Elects leaders at once for the leaderless partitions of these topics, which allow unclean elections. */

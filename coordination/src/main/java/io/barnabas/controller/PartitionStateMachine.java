@@ -40,8 +40,8 @@ final class PartitionStateMachine {
             }
             List<Integer> isr = context.online(context.replicas(partition), partition);
             if (!isr.isEmpty()) {
-                records.add(
-                        new ControllerRecord.PartitionCreated(partition, written(new LeaderAndIsr(isr.get(0), isr))));
+                int leader = context.demotedLast(isr).get(0);
+                records.add(new ControllerRecord.PartitionCreated(partition, written(new LeaderAndIsr(leader, isr))));
             }
         }
         return records;
@@ -96,7 +96,7 @@ final class PartitionStateMachine {
 
     private Optional<LeaderAndIsr> elect(TopicPartition partition, LeaderAndIsr now, List<Integer> complete) {
         List<Integer> isr = context.online(complete, partition);
-        return Election.offline(context.replicas(partition), isr, r -> true)
+        return Election.offline(context.demotedLast(context.replicas(partition)), isr, r -> true)
                 .map(leader -> now.newLeaderAndIsr(leader, isr));
     }
 
@@ -215,7 +215,7 @@ final class PartitionStateMachine {
                 && isr.stream().noneMatch(r -> context.canLead(r, partition));
     }
 
-    /** Elects the preferred leaders that can lead. */
+    /** Elects the preferred leaders that can lead and are not demoted. */
     List<ControllerRecord> electPreferred(Collection<TopicPartition> partitions) {
         return changes(partitions, (partition, now) -> preferredLeader(partition, now)
                 .filter(preferred -> preferred != now.leader())
@@ -223,7 +223,20 @@ final class PartitionStateMachine {
     }
 
     private Optional<Integer> preferredLeader(TopicPartition partition, LeaderAndIsr now) {
-        return Election.preferredReplica(context.replicas(partition), now.isr(), r -> context.canLead(r, partition));
+        return Election.preferredReplica(context.replicas(partition), now.isr(), r -> mayTakeOver(r, partition));
+    }
+
+    /** Replaces a demoted leader, if another in-sync replica can take over. The ISR stays as it is. */
+    Optional<LeaderAndIsr> handOver(TopicPartition partition, LeaderAndIsr now) {
+        return context.demotedBrokers().contains(now.leader())
+                ? Election.offline(context.replicas(partition), now.isr(), r -> mayTakeOver(r, partition))
+                        .map(now::newLeader)
+                : Optional.empty();
+    }
+
+    /** Whether an in-sync replica may replace a leader that has not failed. */
+    private boolean mayTakeOver(int replica, TopicPartition partition) {
+        return context.canLead(replica, partition) && !context.demotedBrokers().contains(replica);
     }
 
     /** Moves leaderships and in-sync memberships away from a broker that is shutting down, if another replica can take over. */
@@ -238,7 +251,7 @@ final class PartitionStateMachine {
             }
             return now.leader() == broker
                     ? Election.controlledShutdown(
-                                    context.replicas(partition),
+                                    context.demotedLast(context.replicas(partition)),
                                     now.isr(),
                                     r -> context.isReplicaPresent(r, partition),
                                     leaving)

@@ -234,7 +234,7 @@ final class Reassignment {
     }
 
     private int elected(ReplicaAssignment next, List<Integer> isr, TopicPartition partition) {
-        return Election.reassign(next.replicas(), isr, r -> context.canLead(r, partition))
+        return Election.reassign(context.demotedLast(next.replicas()), isr, r -> context.canLead(r, partition))
                 .orElse(LeaderAndIsr.NO_LEADER);
     }
 
@@ -310,7 +310,7 @@ final class Reassignment {
         boolean stays = target.contains(now.leader()) && context.isReplicaPresent(now.leader(), partition);
         int leader = stays
                 ? now.leader()
-                : Election.reassign(target, isr, r -> context.canLead(r, partition))
+                : Election.reassign(context.demotedLast(target), isr, r -> context.canLead(r, partition))
                         .orElseThrow();
         return now.newLeaderAndIsr(leader, isr);
     }

@@ -42,6 +42,9 @@ public interface BalancerStore {
         /** Reads the replicas and the state of partitions, which a broker's metadata may not have yet. Leaves out missing ones. */
         CompletableFuture<Map<TopicPartition, PartitionImage>> read(Set<TopicPartition> partitions);
 
+        /** Whether a broker is registered, and would ignore demotions as the controller: it is Apache's, or an older Barnabas. */
+        CompletableFuture<Boolean> ignoresDemotions(int brokerId);
+
         /**
          * Changes the overrides of an entity, as {@link ConfigStore#alter} does. It also fails if the entity is a topic that does not
          * exist.

@@ -12,6 +12,7 @@ import java.util.Objects;
  * @param uncleanLeaderElectionEnable unclean.leader.election.enable, the default of topics without an override
  * @param rebalance the settings of automatic preferred leader elections
  * @param candidateWaitMs barnabas.election.candidate.wait.ms
+ * @param replicaLagTimeMaxMs replica.lag.time.max.ms
  */
 public record ControllerConfig(
         int brokerId,
@@ -20,7 +21,8 @@ public record ControllerConfig(
         boolean deleteTopicEnable,
         boolean uncleanLeaderElectionEnable,
         LeaderRebalance rebalance,
-        long candidateWaitMs) {
+        long candidateWaitMs,
+        long replicaLagTimeMaxMs) {
     public static final long DEFAULT_CANDIDATE_WAIT_MS = 30_000;
 
     public ControllerConfig {

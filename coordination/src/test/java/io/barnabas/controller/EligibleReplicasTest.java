@@ -44,7 +44,7 @@ class EligibleReplicasTest {
                 List.copyOf(live.values()), List.of(Transcript.topic("t", ALL)), Map.of(T0, new LeaderAndIsr(1, ALL)));
         BrokerStarts starts = new BrokerStarts(defaults, Set.of(), marks);
         transcript.on(new ControllerEvent.Startup(
-                new ClusterState(7, image, Set.of(), Set.of(), starts, Map.of(), lastOwnEpoch, true)));
+                new ClusterState(7, image, Set.of(), Set.of(), starts, Map.of(), lastOwnEpoch, true, Set.of())));
     }
 
     private void stop(int... ids) {

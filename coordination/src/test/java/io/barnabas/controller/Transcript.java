@@ -89,7 +89,7 @@ final class Transcript {
     }
 
     static ClusterState state(MetadataImage image, Set<Integer> running, BrokerStarts starts) {
-        return new ClusterState(7, image, Set.of(), running, starts, Map.of(), 6, true);
+        return new ClusterState(7, image, Set.of(), running, starts, Map.of(), 6, true, Set.of());
     }
 
     /** The states were written by controller 6, after all brokers had registered. */

@@ -13,6 +13,7 @@ public final class ControllerConfigs {
                 true,
                 false,
                 new ControllerConfig.LeaderRebalance(true, 300, 10),
-                ControllerConfig.DEFAULT_CANDIDATE_WAIT_MS);
+                ControllerConfig.DEFAULT_CANDIDATE_WAIT_MS,
+                30_000);
     }
 }

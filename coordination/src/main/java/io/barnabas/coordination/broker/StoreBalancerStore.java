@@ -1,12 +1,14 @@
 package io.barnabas.coordination.broker;
 
 import io.barnabas.balancer.BalancerState;
+import io.barnabas.balancer.Demotions;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.controller.Election;
 import io.barnabas.coordination.BalancerStore;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.CoordinationException;
+import io.barnabas.coordination.store.ClusterView;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Stat;
@@ -16,6 +18,7 @@ import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.BalancerZNode;
 import io.barnabas.coordination.znode.BrokerIdZNode;
+import io.barnabas.coordination.znode.BrokerProfileZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.PartitionImage;
@@ -96,16 +99,24 @@ final class StoreBalancerStore implements BalancerStore {
                         : Write.setData(BalancerZNode.STATE, data, version));
         return StoreFutures.createMissing(store, stored.isEmpty() ? BalancerZNode.FOLDERS : List.of())
                 .thenCompose(nothing -> store.multi(writes))
-                .thenApply(results -> new Election(brokerId, new StoreTerm(state, version + 1)));
+                .thenCompose(results -> StoreFutures.optional(store.get(BalancerZNode.DEMOTIONS)))
+                .thenApply(demotions -> new Election(
+                        brokerId,
+                        new StoreTerm(
+                                state.withDemotions(ClusterView.demotions(demotions)),
+                                version + 1,
+                                demotions.isPresent())));
     }
 
     private final class StoreTerm implements Term {
         private volatile BalancerState state;
         private volatile int version;
+        private volatile boolean hasDemotionsNode;
 
-        StoreTerm(BalancerState state, int version) {
+        StoreTerm(BalancerState state, int version, boolean hasDemotionsNode) {
             this.state = state;
             this.version = version;
+            this.hasDemotionsNode = hasDemotionsNode;
         }
 
         boolean holds(Optional<Node> stored) {
@@ -122,11 +133,33 @@ final class StoreBalancerStore implements BalancerStore {
             if (next.equals(state)) {
                 return CompletableFuture.completedFuture(null);
             }
-            return store.multi(List.of(Write.setData(BalancerZNode.STATE, BalancerZNode.encode(next), version)))
-                    .thenAccept(results -> {
-                        version = results.get(0).stat().orElseThrow().version();
-                        state = next;
-                    });
+            List<Write> writes = new ArrayList<>();
+            writes.add(Write.setData(BalancerZNode.STATE, BalancerZNode.encode(next), version));
+            boolean writesDemotions = !next.demotions().equals(state.demotions());
+            if (writesDemotions) {
+                byte[] data = BalancerZNode.encodeDemotions(next.demotions());
+                writes.add(
+                        hasDemotionsNode
+                                ? Write.setData(BalancerZNode.DEMOTIONS, data, MetadataStore.ANY_VERSION)
+                                : Write.create(BalancerZNode.DEMOTIONS, data));
+            }
+            return store.multi(writes).thenAccept(results -> {
+                version = results.get(0).stat().orElseThrow().version();
+                hasDemotionsNode = hasDemotionsNode || writesDemotions;
+                state = next;
+            });
+        }
+
+        @Override
+        public CompletableFuture<Boolean> ignoresDemotions(int id) {
+            // In this order, a profile is never older than the registration that was written with it.
+            return StoreFutures.optional(store.get(BrokerIdZNode.path(id)))
+                    .thenCombine(
+                            StoreFutures.optional(store.get(BrokerProfileZNode.path(id))),
+                            (registration, profile) -> registration.isPresent()
+                                    && !(FeatureObstacles.isOurs(registration.get(), profile)
+                                            && FeatureObstacles.features(id, profile)
+                                                    .contains(Demotions.FEATURE)));
         }
 
         @Override

@@ -12,6 +12,7 @@ import io.barnabas.coordination.store.MetadataStore.Watch;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.Unreadable;
+import io.barnabas.coordination.znode.BalancerZNode;
 import io.barnabas.coordination.znode.DeleteTopicsZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.BrokerRegistration;
@@ -73,13 +74,14 @@ final class ClusterReader {
         CompletableFuture<BrokerStarts> starts = registered.thenCompose(durability::readAllStarts);
         CompletableFuture<List<BrokerRegistration>> brokers =
                 starts.thenCompose(found -> reachable.apply(registered.join(), found));
+        var demotions = StoreFutures.optional(store.get(BalancerZNode.DEMOTIONS));
         CompletableFuture<Integer> lastOwnEpoch = durability.swapOwnEpoch(controllerEpoch);
         CompletableFuture<Map<String, Node>> eligibleNodes = durability.readEligibleNodes();
         CompletableFuture<List<TopicAssignment>> identified =
                 mirror.refreshAfter(deletions).thenCompose(nothing -> readTopics(withoutIds(mirror), name -> null));
         var eligible = Futures.all(List.of(identified, eligibleNodes))
                 .thenComposeAsync(nothing -> durability.keepValid(eligibleNodes.join(), mirror.image()), thread);
-        return Futures.all(List.of(brokers, lastOwnEpoch, eligible))
+        return Futures.all(List.of(brokers, lastOwnEpoch, eligible, demotions))
                 .thenApplyAsync(
                         nothing -> {
                             MetadataDelta delta = new MetadataDelta(mirror.image());
@@ -97,7 +99,8 @@ final class ClusterReader {
                                     starts.join(),
                                     eligible.join(),
                                     lastOwnEpoch.join(),
-                                    mirror.isComplete());
+                                    mirror.isComplete(),
+                                    ClusterView.demotions(demotions.join()).demoted());
                         },
                         thread);
     }

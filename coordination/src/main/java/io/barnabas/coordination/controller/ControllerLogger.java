@@ -56,6 +56,8 @@ final class ControllerLogger {
                     list(e.starts().stream().map(UncleanStart::brokerId).toList()));
         } else if (event instanceof ControllerEvent.ControlledShutdown e) {
             LOG.info("{}Shutting down broker {}", prefix, e.brokerId());
+        } else if (event instanceof ControllerEvent.DemotionsChanged e) {
+            LOG.info("{}The demoted brokers are now {}", prefix, e.demoted());
         } else if (event instanceof ControllerEvent.AutoPreferredReplicaLeaderElection) {
             LOG.info("{}Processing automatic preferred replica leader election", prefix);
         } else if (event instanceof ControllerEvent.ReplicaLeaderElection e && e.partitions() != null) {

@@ -204,6 +204,7 @@ final class ControllerTerm {
         next();
         electionSettings.checkMinIsr(Optional.empty());
         new AdminNodes(dependencies.store(), term).begin();
+        new DemotionWatcher(dependencies.store(), term, config.replicaLagTimeMaxMs()).begin();
         if (config.rebalance().enable()) {
             rebalanceLater(FIRST_REBALANCE_MS);
         }

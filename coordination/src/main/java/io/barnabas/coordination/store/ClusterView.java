@@ -1,6 +1,7 @@
 package io.barnabas.coordination.store;
 
 import io.barnabas.balancer.BalancerState;
+import io.barnabas.balancer.Demotions;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -85,6 +86,12 @@ public record ClusterView(
     private static Optional<BrokerRegistration> decode(int id, MetadataStore.Node node) {
         return Unreadable.skip(
                 () -> BrokerIdZNode.decode(id, node.data(), node.stat().czxid()));
+    }
+
+    /** Decodes the node with the demotions. A missing or invalid one demotes no broker. */
+    public static Demotions demotions(Optional<MetadataStore.Node> stored) {
+        return stored.flatMap(node -> Unreadable.skip(() -> BalancerZNode.decodeDemotions(node.data())))
+                .orElse(Demotions.NONE);
     }
 
     /** Returns the broker ids in ascending order. Ignores names that are not numbers. */

@@ -5,6 +5,7 @@ import io.barnabas.balancer.BalancerState.Mode;
 import io.barnabas.balancer.BalancerState.Orders;
 import io.barnabas.balancer.BalancerState.Task;
 import io.barnabas.balancer.BalancerState.ThrottledReplica;
+import io.barnabas.balancer.Demotions;
 import io.barnabas.balancer.Goal;
 import io.barnabas.balancer.Move;
 import io.barnabas.common.Json;
@@ -30,6 +31,11 @@ public final class BalancerZNode {
     public static final String LEADER = PARENT + "/leader";
     /** The node with the {@link BalancerState}. Every election raises its version, which fences earlier leaders. */
     public static final String STATE = PARENT + "/state";
+    /**
+     * The node with the {@link Demotions}, which the controller watches. It is written together with the state. It is no part of that,
+     * because older versions of Barnabas drop unknown fields when they write the state.
+     */
+    public static final String DEMOTIONS = PARENT + "/demotions";
 
     private static final int VERSION = 1;
 
@@ -101,15 +107,12 @@ public final class BalancerZNode {
     }
 
     /**
-     * Decodes the balancer's state.
+     * Decodes the balancer's state, without its demotions.
      *
      * @throws IllegalArgumentException if the data is invalid, or of a newer version
      */
     public static BalancerState decode(byte @Nullable [] data) {
-        Fields fields = Fields.of(STATE, data);
-        if (fields.integer("version") != VERSION) {
-            throw new IllegalArgumentException(STATE + " has the unknown version " + fields.integer("version"));
-        }
+        Fields fields = versioned(STATE, data);
         Orders orders = new Orders(
                 constant(fields, "mode", Mode.class),
                 fields.flag("paused"),
@@ -129,7 +132,46 @@ public final class BalancerZNode {
                 orders,
                 fields.objects("moves").stream().map(BalancerZNode::move).toList(),
                 rates,
-                replicas);
+                replicas,
+                Demotions.NONE);
+    }
+
+    public static byte[] encodeDemotions(Demotions demotions) {
+        Map<Integer, Set<TopicPartition>> displaced = new TreeMap<>();
+        demotions.displaced().forEach((partition, broker) -> displaced
+                .computeIfAbsent(broker, id -> new TreeSet<>())
+                .add(partition));
+        Map<String, Object> json = object("version", VERSION, "demoted", List.copyOf(demotions.demoted()));
+        json.put("returning", List.copyOf(demotions.returning()));
+        json.put(
+                "displaced",
+                displaced.entrySet().stream()
+                        .map(each -> object("broker", each.getKey(), "partitions", Fields.byTopic(each.getValue())))
+                        .toList());
+        return Json.bytes(json);
+    }
+
+    /**
+     * Decodes the demotions.
+     *
+     * @throws IllegalArgumentException if the data is invalid, or of a newer version
+     */
+    public static Demotions decodeDemotions(byte @Nullable [] data) {
+        Fields fields = versioned(DEMOTIONS, data);
+        SortedMap<TopicPartition, Integer> displaced = new TreeMap<>();
+        for (Fields each : fields.objects("displaced")) {
+            each.partitions("partitions").forEach(partition -> displaced.put(partition, each.integer("broker")));
+        }
+        return new Demotions(
+                new TreeSet<>(fields.integers("demoted")), new TreeSet<>(fields.integers("returning")), displaced);
+    }
+
+    private static Fields versioned(String path, byte @Nullable [] data) {
+        Fields fields = Fields.of(path, data);
+        if (fields.integer("version") != VERSION) {
+            throw new IllegalArgumentException(path + " has the unknown version " + fields.integer("version"));
+        }
+        return fields;
     }
 
     private static Move move(Fields fields) {

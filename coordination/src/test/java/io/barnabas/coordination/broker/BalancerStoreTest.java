@@ -6,6 +6,7 @@ import static io.barnabas.coordination.broker.ClusterCoordinationContract.broker
 import static io.barnabas.coordination.broker.ClusterCoordinationContract.only;
 import static io.barnabas.coordination.broker.ClusterCoordinationContract.refusal;
 import static io.barnabas.coordination.broker.ClusterCoordinationContract.topic;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +16,7 @@ import io.barnabas.balancer.BalancerState.Mode;
 import io.barnabas.balancer.BalancerState.Orders;
 import io.barnabas.balancer.BalancerState.Task;
 import io.barnabas.balancer.BalancerState.ThrottledReplica;
+import io.barnabas.balancer.Demotions;
 import io.barnabas.balancer.Goal;
 import io.barnabas.balancer.Move;
 import io.barnabas.common.Time;
@@ -76,7 +78,8 @@ class BalancerStoreTest {
                     Goal.DRAIN,
                     "broker 2 is drained")),
             new TreeMap<>(Map.of(1, Set.of("1777", "2777"))),
-            new TreeSet<>(Set.of(new ThrottledReplica(T0, 1, false), new ThrottledReplica(T0, 2, true))));
+            new TreeSet<>(Set.of(new ThrottledReplica(T0, 1, false), new ThrottledReplica(T0, 2, true))),
+            new Demotions(new TreeSet<>(Set.of(3)), new TreeSet<>(Set.of(4)), new TreeMap<>(Map.of(T0, 3))));
 
     private final List<ClusterCoordination> brokers = new ArrayList<>();
     private final AtomicInteger changesSeenBySecond = new AtomicInteger();
@@ -129,6 +132,36 @@ class BalancerStoreTest {
 
         Await.until("told", () -> changesSeenBySecond.get() > 0);
         assertEquals(BUSY, value(second.elect(null)).term().state());
+    }
+
+    @Test
+    void shouldKeepTheDemotionsOutOfTheStateThatAnOlderVersionRewrites() {
+        value(value(first.elect(null)).term().store(BUSY));
+
+        assertArrayEquals(
+                BalancerZNode.encode(BUSY.withDemotions(Demotions.NONE)),
+                value(store.get(BalancerZNode.STATE)).data());
+    }
+
+    @Test
+    void shouldOverwriteDamagedDemotions() {
+        value(value(first.elect(null)).term().store(BUSY));
+        value(store.multi(
+                List.of(Write.setData(BalancerZNode.DEMOTIONS, new byte[] {'?'}, MetadataStore.ANY_VERSION))));
+
+        Term term = value(first.elect(null)).term();
+        assertEquals(BUSY.withDemotions(Demotions.NONE), term.state());
+        value(term.store(BUSY));
+
+        assertEquals(BUSY, value(first.elect(null)).term().state());
+    }
+
+    @Test
+    void shouldKnowThatOnlyARegisteredBrokerWithoutTheFeatureIgnoresDemotions() {
+        Term term = value(first.elect(null)).term();
+
+        assertEquals(true, value(term.ignoresDemotions(2)));
+        assertEquals(false, value(term.ignoresDemotions(7)));
     }
 
     @Test

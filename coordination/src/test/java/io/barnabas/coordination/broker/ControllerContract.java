@@ -372,7 +372,14 @@ abstract class ControllerContract extends ControllerFixture {
 
         // When
         var config = new ControllerConfig(
-                0, "PLAINTEXT", "3.9-IV0", true, false, new ControllerConfig.LeaderRebalance(true, 300, 10), 100);
+                0,
+                "PLAINTEXT",
+                "3.9-IV0",
+                true,
+                false,
+                new ControllerConfig.LeaderRebalance(true, 300, 10),
+                100,
+                30_000);
         joinUnclean(0).startController(config, brokers);
         awaitState(store, -1, "[0,1,2]");
         clusters.get(1).close();

@@ -123,7 +123,14 @@ final class StubCluster implements BrokerChannel {
                     new Metrics());
             InMemoryMetadataStore store = stores.get(id);
             ControllerConfig config = new ControllerConfig(
-                    id, "PLAINTEXT", "3.9-IV0", true, false, new ControllerConfig.LeaderRebalance(false, 300, 10), 0);
+                    id,
+                    "PLAINTEXT",
+                    "3.9-IV0",
+                    true,
+                    false,
+                    new ControllerConfig.LeaderRebalance(false, 300, 10),
+                    0,
+                    30_000);
             // No test needs an unclean election, which would read settings.
             controllers.put(id, new StoreController(store, environment, null, null, config, this));
             controllers.get(id).start();

@@ -421,7 +421,8 @@ public final class Broker {
                         config.autoLeaderRebalanceEnable(),
                         config.get(ReplicationConfigs.LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS),
                         config.get(ReplicationConfigs.LEADER_IMBALANCE_PER_BROKER_PERCENTAGE)),
-                config.get(BarnabasConfigs.ELECTION_CANDIDATE_WAIT_MS));
+                config.get(BarnabasConfigs.ELECTION_CANDIDATE_WAIT_MS),
+                config.get(ReplicationConfigs.REPLICA_LAG_TIME_MAX_MS));
     }
 
     /** Stops serving the partitions of a failed log directory, and notifies the controller. */

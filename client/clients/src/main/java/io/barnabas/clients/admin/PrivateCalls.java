@@ -75,14 +75,22 @@ public final class PrivateCalls {
                 .start();
     }
 
-    /** Changes the balancer. INVALID_REQUEST refuses the change. */
+    /** Changes the balancer. INVALID_REQUEST refuses the change, and UNSUPPORTED_VERSION a demotion that the balancer is too old for. */
     public CompletableFuture<AlterBalancerResponseData> alterBalancer(AlterBalancerRequestData request) {
         return new Search<AlterBalancerResponseData>(
                         "The balancer",
                         new RequestSpec(ApiKeys.ALTER_BALANCER, version -> request, AlterBalancerResponseData::new),
                         response -> new Response(response.errorCode(), response.errorMessage(), response.balancerId()),
                         CallOptions.DEFAULT)
-                .start();
+                .start()
+                .thenApply(response -> {
+                    if ((request.demote() >= 0 || request.undemote() >= 0) && !response.supportsDemotion()) {
+                        throw Errors.UNSUPPORTED_VERSION.exception(
+                                "The balancer runs on broker " + response.balancerId()
+                                        + ", whose version of Barnabas has no demotions. Upgrade that broker first.");
+                    }
+                    return response;
+                });
     }
 
     /** Stores or abandons a request to erase records. */

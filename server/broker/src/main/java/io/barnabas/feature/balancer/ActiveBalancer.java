@@ -4,6 +4,7 @@ import io.barnabas.balancer.BalancerState;
 import io.barnabas.balancer.BalancerState.Mode;
 import io.barnabas.balancer.BalancerState.Orders;
 import io.barnabas.balancer.BalancerState.Task;
+import io.barnabas.balancer.Demotions;
 import io.barnabas.balancer.Goal;
 import io.barnabas.balancer.Move;
 import io.barnabas.common.Failures;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The balancer during one term. It decides when to plan, and when a task is finished. Whatever writes to the store is a job, and jobs
- * run one after the other. Without work, and outside the mode on, it has no timer.
+ * run one after the other. Without work and demotions, and outside the mode on, it has no timer.
  */
 final class ActiveBalancer {
     private static final Logger LOG = LoggerFactory.getLogger(ActiveBalancer.class);
@@ -60,6 +61,7 @@ final class ActiveBalancer {
     private final StoredState stored;
     private final WriteRates rates;
     private final MoveRunner runner;
+    private final HandoverRunner handovers;
     private final OperatorRates.Reader operatorRates;
     private final long intervalMs;
     /** How long a removed replica may take to free its space. Until then its volume looks as full as before. */
@@ -93,6 +95,7 @@ final class ActiveBalancer {
         this.intervalMs = parts.config().get(BarnabasConfigs.BALANCER_INTERVAL_MS);
         this.rates = new WriteRates(parts.calls(), loop, intervalMs);
         this.runner = new MoveRunner(parts, stored, rates);
+        this.handovers = new HandoverRunner(parts, stored, runner);
         this.operatorRates = new OperatorRates.Reader(parts.configs(), stored::get, loop);
         this.deletionMs = 2 * parts.config().get(LogRetentionConfigs.LOG_SEGMENT_DELETE_DELAY_MS) + RETRY_MS;
         this.nextPlanMs = loop.nowMs();
@@ -122,7 +125,10 @@ final class ActiveBalancer {
             return;
         }
         inRound = true;
-        job(() -> runner.round(!planning && isWorking())).whenComplete((changed, thrown) -> {
+        // Two jobs, so that a failure of one does not hold up the other.
+        CompletableFuture<Boolean> handedOver = job(handovers::round);
+        CompletableFuture<Boolean> moved = job(() -> runner.round(!planning && isWorking()));
+        moved.thenCombine(handedOver, Boolean::logicalOr).whenComplete((changed, thrown) -> {
             inRound = false;
             if (thrown != null) {
                 onProblem(thrown);
@@ -131,7 +137,7 @@ final class ActiveBalancer {
             published = status(OperatorRates.NONE);
             boolean watching =
                     runner.isMoving() || !stored.get().throttledReplicas().isEmpty();
-            if (watching || isWorking()) {
+            if (watching || isWorking() || handovers.isActive()) {
                 timer.set(thrown == null && changed ? QUICK_ROUND_MS : ROUND_MS);
             } else if (wantsPlans() && !planning) {
                 timer.set(Math.max(QUICK_ROUND_MS, nextPlanMs - loop.nowMs()));
@@ -258,7 +264,9 @@ final class ActiveBalancer {
         }
         return job(() -> {
                     Orders next = OrderChanges.apply(stored.orders(), request);
-                    return throwIfUndrainable(request.drain(), next).thenCompose(nothing -> obey(next));
+                    Demotions demotions = OrderChanges.apply(
+                            stored.demotions(), request, parts.calls().metadata());
+                    return throwIfUndrainable(request.drain(), next).thenCompose(nothing -> obey(next, demotions));
                 })
                 .thenCompose(nothing -> readOperatorRates())
                 .thenApply(OperatorRates::sentences);
@@ -283,34 +291,38 @@ final class ActiveBalancer {
                 && !parts.calls().metadata().brokers().containsKey(broker)
                 && snapshot.partitions().stream()
                         .noneMatch(each -> each.replicas().contains(broker))) {
-            throw OrderChanges.refusal("Broker " + broker + " does not run and has no replicas.");
+            throw OrderChanges.unknownBroker(broker);
         }
         Planner.whyUndrainable(snapshot, subject).ifPresent(why -> {
             throw OrderChanges.refusal("Broker " + broker + " cannot be drained. " + why);
         });
     }
 
-    private CompletableFuture<Void> obey(Orders next) {
+    private CompletableFuture<Void> obey(Orders next, Demotions demotions) {
         Orders before = stored.orders();
-        return stored.change(state -> state.withOrders(next)).thenRun(() -> {
-            if (next.task() != before.task() || !next.drained().equals(before.drained())) {
-                runner.clearQueue();
-                notes = List.of();
-            }
-            begun &= next.task() == Task.BALANCE;
-            changes++;
-            nextPlanMs = loop.nowMs();
-            obstacles = List.of();
-            preview = null;
-            published = status(OperatorRates.NONE);
-            wake();
-        });
+        boolean demotionsChange = !demotions.equals(stored.demotions());
+        return stored.change(state -> state.withOrders(next).withDemotions(demotions))
+                .thenRun(() -> {
+                    if (next.task() != before.task() || !next.drained().equals(before.drained()) || demotionsChange) {
+                        runner.clearQueue();
+                        notes = List.of();
+                    }
+                    begun &= next.task() == Task.BALANCE;
+                    changes++;
+                    nextPlanMs = loop.nowMs();
+                    obstacles = List.of();
+                    preview = null;
+                    published = status(OperatorRates.NONE);
+                    wake();
+                });
     }
 
     /** The status, and the plan if the request asks for it. Requests within a few seconds share one plan. */
     CompletableFuture<DescribeBalancerResponseData> describe(DescribeBalancerRequestData request) {
         if (request.plan() && request.dryRun()) {
-            return dryRun(request);
+            boolean ofDemotion =
+                    request.demote() != OrderChanges.NO_BROKER || request.undemote() != OrderChanges.NO_BROKER;
+            return ofDemotion ? dryRunOfDemotion(request) : dryRun(request);
         }
         if (!request.plan() || stored.orders().mode() == Mode.OFF) {
             return readOperatorRates().thenApply(this::status);
@@ -325,6 +337,15 @@ final class ActiveBalancer {
             shared = made;
         }
         return shared.thenCompose(made -> report(made, request.maxMoves()));
+    }
+
+    private CompletableFuture<DescribeBalancerResponseData> dryRunOfDemotion(DescribeBalancerRequestData request) {
+        Demotions next = OrderChanges.apply(
+                stored.demotions(),
+                new AlterBalancerRequestData().setDemote(request.demote()).setUndemote(request.undemote()),
+                parts.calls().metadata());
+        return handovers.readController().thenApply(nothing -> status(OperatorRates.NONE)
+                .setHandovers(handovers.describe(next)));
     }
 
     /** The moves that a change would start, and why they would wait. */
@@ -375,6 +396,8 @@ final class ActiveBalancer {
                 .setThrottle(orders.throttle())
                 .setOverrides(overrides.sentences())
                 .setDrained(List.copyOf(orders.drained()))
+                .setDemoted(List.copyOf(stored.demotions().demoted()))
+                .setHandovers(handovers.describe(stored.demotions()))
                 .setWaiting(waiting())
                 .setNotes(notes);
         return DescribeBalancerMessages.addProgress(status, runner, overrides, loop.nowMs());

@@ -1,7 +1,9 @@
 package io.barnabas.feature.balancer;
 
+import io.barnabas.balancer.Demotions;
 import io.barnabas.feature.Feature;
 import io.barnabas.feature.FeatureContext;
+import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
 import java.util.List;
@@ -25,6 +27,11 @@ public final class BalancerFeature implements Feature {
     @Override
     public List<RequestHandler<?>> handlers(ApiServices services) {
         return BalancerHandlers.of(balancer);
+    }
+
+    @Override
+    public List<String> offered(KafkaConfig config) {
+        return List.of(Demotions.FEATURE);
     }
 
     @Override

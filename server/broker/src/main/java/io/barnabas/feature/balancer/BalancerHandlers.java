@@ -57,7 +57,8 @@ public final class BalancerHandlers {
             LOG.info("{} has changed the balancer: {}", principal, request);
             return new AlterBalancerResponseData()
                     .setBalancerId(balancer.leader())
-                    .setOverrides(overrides);
+                    .setOverrides(overrides)
+                    .setSupportsDemotion(true);
         });
     }
 

@@ -1,6 +1,7 @@
 package io.barnabas.feature.balancer;
 
 import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerHandover;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
@@ -41,6 +42,10 @@ final class BalancerMetrics {
         gauge(name("RemainingMoves"), DescribeBalancerResponseData::remainingMoves);
         gauge(name("RemainingBytes"), DescribeBalancerResponseData::remainingBytes);
         gauge(name("DrainedBrokers"), now -> now.drained().size());
+        gauge(name("DemotedBrokers"), now -> now.demoted().size());
+        gauge(name("BlockedHandovers"), now -> now.handovers().stream()
+                .mapToLong(BalancerHandover::blocked)
+                .sum());
         gauge(name("MaxStalledMs"), BalancerMetrics::maxStalledMs);
     }
 

@@ -7,10 +7,13 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.balancer.Move;
 import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerBlockedPartition;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerBroker;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerHandover;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLoad;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLogDir;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
+import io.barnabas.feature.balancer.rules.Handovers;
 import io.barnabas.feature.balancer.rules.Plan;
 import io.barnabas.feature.balancer.rules.Snapshot;
 import java.util.ArrayList;
@@ -24,6 +27,7 @@ import java.util.stream.Stream;
 /** Puts moves and loads into DescribeBalancer's terms. */
 final class DescribeBalancerMessages {
     private static final int MAX_MOVES = 100_000;
+    private static final int MAX_BLOCKED = 100;
     /** The expected time for the reassignment and the election of a move, even if nothing is copied. */
     private static final long MS_PER_MOVE = 1_000;
 
@@ -99,6 +103,20 @@ final class DescribeBalancerMessages {
                                 : slowest(left, status.throttle(), rates).expectedMs());
     }
 
+    static BalancerHandover handover(int broker, Handovers.Progress progress) {
+        return new BalancerHandover()
+                .setBrokerId(broker)
+                .setPending(progress.pending())
+                .setBlocked(progress.blocked().size())
+                .setFirstBlocked(progress.blocked().entrySet().stream()
+                        .limit(MAX_BLOCKED)
+                        .map(each -> new BalancerBlockedPartition()
+                                .setTopic(each.getKey().topic())
+                                .setPartition(each.getKey().partition())
+                                .setReason(each.getValue()))
+                        .toList());
+    }
+
     private static BalancerMove move(Move move, long copiedBytes, long throttle, OperatorRates rates) {
         return new BalancerMove()
                 .setTopic(move.partition().topic())
@@ -142,7 +160,7 @@ final class DescribeBalancerMessages {
         BalancerBroker report = new BalancerBroker()
                 .setBrokerId(broker.id())
                 .setRack(broker.rack())
-                .setState(broker.restarting() ? "restarting" : broker.alive() ? "up" : "down")
+                .setState(survey.isRestarting(broker.id()) ? "restarting" : broker.alive() ? "up" : "down")
                 .setNow(load(requireNonNull(plan.before().get(broker.id()))))
                 .setAfter(load(after));
         if (measured != null) {

@@ -3,6 +3,7 @@ package io.barnabas.feature.balancer;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.balancer.BalancerState.Mode;
+import io.barnabas.balancer.Demotions;
 import io.barnabas.balancer.Goal;
 import io.barnabas.balancer.Move;
 import io.barnabas.common.TopicPartition;
@@ -107,6 +108,11 @@ final class MoveRunner implements Survey.Own {
     public boolean avoids(TopicPartition partition) {
         Long untilMs = avoidedUntilMs.get(partition);
         return untilMs != null && untilMs > loop.nowMs();
+    }
+
+    @Override
+    public Demotions demotions() {
+        return stored.demotions();
     }
 
     /** A sentence for each volume that has lately had no room for a copy. */
@@ -271,7 +277,10 @@ final class MoveRunner implements Survey.Own {
             } else if (phase == Phase.UNDONE) {
                 end(run, "somebody has cancelled or replaced it", afterUndoMs);
             } else if (phase == Phase.SETTLING && run.needsElection(requireNonNull(state))) {
-                elections.add(name);
+                // Apache's controller would elect a demoted broker.
+                if (!demotions().demoted().contains(run.move.to().get(0))) {
+                    elections.add(name);
+                }
             } else if (phase == Phase.COPYING
                     && (isUnwanted(run.move)
                             || lacksRoom(run.move, budget.tooFullToFinish(run.move))

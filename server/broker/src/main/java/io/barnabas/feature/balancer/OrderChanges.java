@@ -1,20 +1,25 @@
 package io.barnabas.feature.balancer;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.balancer.BalancerState;
 import io.barnabas.balancer.BalancerState.Mode;
 import io.barnabas.balancer.BalancerState.Orders;
 import io.barnabas.balancer.BalancerState.Task;
+import io.barnabas.balancer.Demotions;
 import io.barnabas.common.message.AlterBalancerRequestData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.MetadataImage;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Applies an AlterBalancer request to the balancer's orders. Each request can be repeated without harm. */
+/** Applies an AlterBalancer request to the balancer's orders and demotions. Each request can be repeated without harm. */
 final class OrderChanges {
     static final int NO_BROKER = -1;
 
+    private static final String OPPOSITES = "The request asks for a change and for its opposite.";
     private static final long SAME_THROTTLE = -1;
     private static final long MIN_THROTTLE = 1_000;
     private static final long MAX_THROTTLE = 1_000_000_000_000L;
@@ -45,6 +50,38 @@ final class OrderChanges {
                 drained);
     }
 
+    /**
+     * Returns the demotions after a request.
+     *
+     * @throws ApiException INVALID_REQUEST
+     */
+    static Demotions apply(Demotions before, AlterBalancerRequestData request, MetadataImage metadata) {
+        throwIfContradictory(request.demote(), request.undemote());
+        SortedSet<Integer> demoted = new TreeSet<>(before.demoted());
+        SortedSet<Integer> returning = new TreeSet<>(before.returning());
+        if (demoted.remove(request.undemote())) {
+            returning.add(request.undemote());
+        }
+        if (request.demote() != NO_BROKER && demoted.add(request.demote())) {
+            throwIfUnknown(request.demote(), metadata);
+            returning.remove(request.demote());
+        }
+        return new Demotions(demoted, returning, before.displaced());
+    }
+
+    private static void throwIfUnknown(int broker, MetadataImage metadata) {
+        if (!metadata.brokers().containsKey(broker)
+                && metadata.topicNames().stream()
+                        .flatMap(name -> requireNonNull(metadata.topic(name)).partitions().stream())
+                        .noneMatch(partition -> partition.replicas().contains(broker))) {
+            throw unknownBroker(broker);
+        }
+    }
+
+    static ApiException unknownBroker(int broker) {
+        return refusal("Broker " + broker + " does not run and has no replicas.");
+    }
+
     static ApiException refusal(String sentence) {
         return new ApiException(Errors.INVALID_REQUEST, sentence);
     }
@@ -54,15 +91,21 @@ final class OrderChanges {
                 && (request.throttle() < MIN_THROTTLE || request.throttle() > MAX_THROTTLE)) {
             throw refusal("The throttle must be from " + MIN_THROTTLE + " to " + MAX_THROTTLE + " bytes per second.");
         }
-        if (request.drain() < NO_BROKER || request.undrain() < NO_BROKER) {
-            throw refusal("A broker id is 0 or more.");
-        }
-        if ((request.pause() && request.resume())
-                || (request.drain() != NO_BROKER && request.drain() == request.undrain())) {
-            throw refusal("The request asks for a change and for its opposite.");
+        throwIfContradictory(request.drain(), request.undrain());
+        if (request.pause() && request.resume()) {
+            throw refusal(OPPOSITES);
         }
         if (mode == Mode.OFF && (request.execute() || request.drain() != NO_BROKER)) {
             throw refusal("The balancer is off. Set the mode suggest or on first.");
+        }
+    }
+
+    private static void throwIfContradictory(int marked, int unmarked) {
+        if (marked < NO_BROKER || unmarked < NO_BROKER) {
+            throw refusal("A broker id is 0 or more.");
+        }
+        if (marked != NO_BROKER && marked == unmarked) {
+            throw refusal(OPPOSITES);
         }
     }
 

@@ -2,6 +2,7 @@ package io.barnabas.feature.balancer;
 
 import io.barnabas.balancer.BalancerState;
 import io.barnabas.balancer.BalancerState.Orders;
+import io.barnabas.balancer.Demotions;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.ApiException;
@@ -53,6 +54,10 @@ final class StoredState {
         return state.orders();
     }
 
+    Demotions demotions() {
+        return state.demotions();
+    }
+
     void end() {
         ended = true;
     }
@@ -67,6 +72,10 @@ final class StoredState {
 
     CompletableFuture<Map<TopicPartition, PartitionImage>> read(Set<TopicPartition> partitions) {
         return call(() -> term.read(partitions), false);
+    }
+
+    CompletableFuture<Boolean> ignoresDemotions(int brokerId) {
+        return call(() -> term.ignoresDemotions(brokerId), false);
     }
 
     CompletableFuture<?> alterConfig(ConfigEntity entity, UnaryOperator<Map<String, String>> change) {

@@ -2,6 +2,7 @@ package io.barnabas.feature.balancer;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.balancer.Demotions;
 import io.barnabas.balancer.Move;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.coordination.EncryptionRules.Limits;
@@ -34,6 +35,7 @@ final class Survey {
     private final Set<Integer> drained;
     private final Limits limits;
     private final Set<Integer> brokerIds = new TreeSet<>();
+    private final Set<Integer> restarting = new TreeSet<>();
     private final List<Snapshot.Broker> brokers = new ArrayList<>();
     private final List<Snapshot.Partition> partitions = new ArrayList<>();
     private final Map<Integer, Integer> operatorsCopies = new HashMap<>();
@@ -63,6 +65,8 @@ final class Survey {
         Move running(TopicPartition partition);
 
         boolean avoids(TopicPartition partition);
+
+        Demotions demotions();
     }
 
     private Survey(
@@ -96,7 +100,7 @@ final class Survey {
                     survey.image.forEachTopic(topic -> topic.partitions()
                             .forEach(each -> survey.add(
                                     new TopicPartition(topic.name(), each.partitionIndex()), each, rates, own)));
-                    survey.finish(parts.restarts(), rates);
+                    survey.finish(parts.restarts(), rates, own.demotions());
                     return survey;
                 });
     }
@@ -159,11 +163,11 @@ final class Survey {
         return hold == null;
     }
 
-    private void finish(Restarts restarts, WriteRates rates) {
+    private void finish(Restarts restarts, WriteRates rates, Demotions demotions) {
         brokerIds.addAll(image.brokers().keySet());
         brokerIds.addAll(drained);
         logDirs.forEach(this::addStrays);
-        brokerIds.forEach(id -> addBroker(id, restarts.remainingMs(id)));
+        brokerIds.forEach(id -> addBroker(id, restarts.remainingMs(id), demotions));
         held.forEach((hold, count) -> obstacles.add(hold.sentence + count + "."));
         if (leaderless > 0) {
             notes.add("Partitions without a leader cannot move: " + leaderless + ".");
@@ -175,7 +179,7 @@ final class Survey {
         }
     }
 
-    private void addBroker(int id, long graceMs) {
+    private void addBroker(int id, long graceMs, Demotions demotions) {
         BrokerRegistration registration = image.brokers().get(id);
         LogDirs described = logDirs.get(id);
         boolean silent = registration != null && described == null;
@@ -187,13 +191,22 @@ final class Survey {
         } else if (registration == null && !drained.contains(id)) {
             notes.add("Broker " + id + " is down. Its partitions stay as they are until it returns or is drained.");
         }
+        if (silent || graceMs > 0) {
+            restarting.add(id);
+        }
+        boolean demoted = demotions.demoted().contains(id);
+        if (demoted && !drained.contains(id)) {
+            notes.add("Broker " + id + " is demoted. It gives and gets no replicas until it is undemoted.");
+        }
+        // A plan must neither hand it leaders, nor share out those that it is going to get back.
+        boolean leftAlone =
+                restarting.contains(id) || demoted || demotions.returning().contains(id);
         List<Snapshot.LogDir> dirs = new ArrayList<>();
         if (described != null) {
             described.dirs().forEach((path, dir) -> dirs.add(logDir(new Location(id, path), dir)));
         }
         String rack = registration == null ? null : registration.rack().orElse(null);
-        brokers.add(
-                new Snapshot.Broker(id, rack, described != null, silent || graceMs > 0, drained.contains(id), dirs));
+        brokers.add(new Snapshot.Broker(id, rack, described != null, leftAlone, drained.contains(id), dirs));
     }
 
     private Snapshot.LogDir logDir(Location location, LogDirs.Dir dir) {
@@ -241,6 +254,11 @@ final class Survey {
     /** The size of the logs in a log directory that are no replicas of its broker. */
     long strayBytes(int broker, String path) {
         return strays.getOrDefault(broker, Map.of()).getOrDefault(path, 0L);
+    }
+
+    /** Whether a broker has left or returned a short time ago, or does not respond. */
+    boolean isRestarting(int broker) {
+        return restarting.contains(broker);
     }
 
     Snapshot snapshot() {

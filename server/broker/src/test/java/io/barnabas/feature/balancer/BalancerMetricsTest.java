@@ -3,6 +3,7 @@ package io.barnabas.feature.balancer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerHandover;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.Meter;
@@ -35,6 +36,8 @@ class BalancerMetricsTest {
                 .setPaused(true)
                 .setDrained(List.of(4, 5, 6))
                 .setRunning(List.of(new BalancerMove().setStalledMs(30), new BalancerMove().setStalledMs(9_000)))
+                .setDemoted(List.of(1))
+                .setHandovers(List.of(new BalancerHandover().setBlocked(5)))
                 .setRemainingMoves(7)
                 .setRemainingBytes(800));
 
@@ -45,6 +48,8 @@ class BalancerMetricsTest {
                         "Mode{mode=on}", 1L,
                         "Paused", 1L,
                         "DrainedBrokers", 3L,
+                        "DemotedBrokers", 1L,
+                        "BlockedHandovers", 5L,
                         "RunningMoves", 2L,
                         "MaxStalledMs", 9_000L,
                         "RemainingMoves", 7L,

@@ -56,6 +56,11 @@ class ThrottleKeeperTest {
         }
 
         @Override
+        public CompletableFuture<Boolean> ignoresDemotions(int brokerId) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public CompletableFuture<?> alterConfig(ConfigEntity entity, UnaryOperator<Map<String, String>> change) {
             return write(() -> configs.alter(entity, change).join());
         }

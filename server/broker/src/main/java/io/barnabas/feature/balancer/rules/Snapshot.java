@@ -16,7 +16,7 @@ public record Snapshot(List<Broker> brokers, List<Partition> partitions) {
      *
      * @param rack null if it has none, or if it does not run
      * @param alive whether it runs and has described its log directories
-     * @param restarting whether it has left or returned a short time ago. It then neither gives nor gets anything
+     * @param restarting whether it has left or returned a short time ago, or is demoted. It then neither gives nor gets anything
      * @param drained whether it has to give away all its replicas, also if it is restarting or down
      * @param dirs its log directories that work
      */

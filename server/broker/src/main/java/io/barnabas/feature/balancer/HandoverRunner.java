@@ -1,0 +1,160 @@
+package io.barnabas.feature.balancer;
+
+import static java.util.Objects.requireNonNull;
+
+import io.barnabas.balancer.Demotions;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Loop;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerHandover;
+import io.barnabas.feature.balancer.rules.Handovers;
+import io.barnabas.feature.balancer.rules.Handovers.Step;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
+import io.barnabas.server.config.keys.ReplicationConfigs;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out the steps of {@link Handovers}, in rounds. It needs no measurements and copies nothing, so neither the mode nor a pause
+ * applies. A step that fails is found again in the next round.
+ */
+final class HandoverRunner {
+    private static final Logger LOG = LoggerFactory.getLogger(HandoverRunner.class);
+    private static final int MAX_STEPS_PER_ROUND = 500;
+
+    private final StoredState stored;
+    private final ClusterCalls calls;
+    private final Loop loop;
+    private final Survey.Own moves;
+    private final long lagTimeMaxMs;
+    /**
+     * The partitions whose ISR has just grown. A follower joins at the high watermark, which stands still below
+     * min.insync.replicas. So its election would drop records that were written with acks=1, until it has caught up or left again.
+     */
+    private final Map<TopicPartition, Long> catchingUpUntilMs = new HashMap<>();
+
+    private MetadataImage seen = MetadataImage.EMPTY;
+    /** Whether the controller ignored demotions when it was last read. */
+    private boolean reorders;
+
+    HandoverRunner(BalancerParts parts, StoredState stored, Survey.Own moves) {
+        this.stored = stored;
+        this.calls = parts.calls();
+        this.loop = parts.loop();
+        this.moves = moves;
+        this.lagTimeMaxMs = parts.config().get(ReplicationConfigs.REPLICA_LAG_TIME_MAX_MS);
+    }
+
+    /** Whether it needs further rounds. */
+    boolean isActive() {
+        return !stored.demotions().equals(Demotions.NONE);
+    }
+
+    /** The progress of each broker, if these were the demotions. */
+    List<BalancerHandover> describe(Demotions demotions) {
+        Handovers handovers = new Handovers(demotions, calls.metadata(), reorders);
+        return demotions.brokers().stream()
+                .map(broker -> DescribeBalancerMessages.handover(broker, handovers.progress(broker)))
+                .toList();
+    }
+
+    /** Runs one round, and returns whether it has stored or dropped an order. Only one round may run at a time. */
+    CompletableFuture<Boolean> round() {
+        if (!isActive()) {
+            seen = MetadataImage.EMPTY;
+            catchingUpUntilMs.clear();
+            return CompletableFuture.completedFuture(false);
+        }
+        MetadataImage image = calls.metadata();
+        CompletableFuture<Void> known = image == seen ? CompletableFuture.completedFuture(null) : readController();
+        return known.thenCompose(read -> {
+            Handovers handovers = new Handovers(stored.demotions(), image, reorders);
+            recordJoins(handovers);
+            seen = image;
+            Map<TopicPartition, Step> steps = dueSteps(handovers);
+            // The metadata lags behind the store, and does not show reassignments.
+            return steps.isEmpty()
+                    ? endReturns(handovers).thenApply(nothing -> false)
+                    : stored.read(steps.keySet()).thenCompose(states -> take(handovers, steps, states));
+        });
+    }
+
+    /** Finds out whether the controller ignores demotions. */
+    CompletableFuture<Void> readController() {
+        return stored.ignoresDemotions(calls.metadata().controllerId()).thenAccept(ignores -> reorders = ignores);
+    }
+
+    private void recordJoins(Handovers handovers) {
+        catchingUpUntilMs.values().removeIf(untilMs -> untilMs <= loop.nowMs());
+        handovers.partitions().forEach((name, state) -> {
+            PartitionImage before = seen.partition(name);
+            if (before != null && !before.isr().containsAll(state.isr())) {
+                catchingUpUntilMs.put(name, loop.nowMs() + lagTimeMaxMs);
+            }
+        });
+    }
+
+    private Map<TopicPartition, Step> dueSteps(Handovers handovers) {
+        Map<TopicPartition, Step> steps = new TreeMap<>();
+        Stream.concat(handovers.partitions().keySet().stream(), stored.demotions().displaced().keySet().stream())
+                .takeWhile(name -> steps.size() < MAX_STEPS_PER_ROUND)
+                .forEach(name -> {
+                    Step step = handovers.next(name, seen.partition(name));
+                    boolean waits = step == Step.WAIT
+                            || (step == Step.ELECT ? catchingUpUntilMs.containsKey(name) : moves.running(name) != null);
+                    if (step != Step.NONE && !waits) {
+                        steps.put(name, step);
+                    }
+                });
+        return steps;
+    }
+
+    /** Takes the steps that are also due according to the store. */
+    private CompletableFuture<Boolean> take(
+            Handovers handovers, Map<TopicPartition, Step> steps, Map<TopicPartition, PartitionImage> states) {
+        Demotions before = stored.demotions();
+        SortedMap<TopicPartition, Integer> displaced = new TreeMap<>(before.displaced());
+        Map<TopicPartition, List<Integer>> orders = new TreeMap<>();
+        Set<TopicPartition> elections = new TreeSet<>();
+        steps.entrySet().removeIf(each -> handovers.next(each.getKey(), states.get(each.getKey())) != each.getValue());
+        steps.forEach((name, step) -> {
+            switch (step) {
+                case REMEMBER ->
+                    displaced.put(
+                            name, requireNonNull(states.get(name)).replicas().get(0));
+                case REORDER -> orders.put(name, handovers.order(name, requireNonNull(states.get(name))));
+                case ELECT -> elections.add(name);
+                case FORGET -> displaced.remove(name);
+                case NONE, WAIT -> throw new IllegalStateException(step + " is no action");
+            }
+        });
+        if (!orders.isEmpty()) {
+            LOG.info("Reordering replicas for the demoted brokers {}: {}", before.demoted(), orders);
+        }
+        // The reordering comes first, which leaves an operator's reassignment only one round trip to collide.
+        return calls.reassign(orders)
+                .thenCompose(refusals -> calls.electPreferred(elections))
+                .thenCompose(nothing -> stored.change(
+                        state -> state.withDemotions(new Demotions(before.demoted(), before.returning(), displaced))))
+                .thenApply(nothing -> !displaced.equals(before.displaced()));
+    }
+
+    /** Ends the return of the brokers that have got all leadership that they can get. */
+    private CompletableFuture<Void> endReturns(Handovers handovers) {
+        Demotions before = stored.demotions();
+        SortedSet<Integer> returning = new TreeSet<>(before.returning());
+        returning.removeIf(broker -> handovers.progress(broker).pending() == 0);
+        return stored.change(
+                state -> state.withDemotions(new Demotions(before.demoted(), returning, before.displaced())));
+    }
+}
