@@ -8,6 +8,7 @@ import io.barnabas.clients.admin.CallOptions;
 import io.barnabas.clients.admin.TopicPartitionReplica;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerHandover;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.admin.AdminTool;
@@ -26,7 +27,8 @@ import picocli.CommandLine.Mixin;
 /** {@code kafka-balance.sh}: shows and controls the balancer. Every failure gives the exit code 1. */
 @Command(
         name = "kafka-balance.sh",
-        description = "Spreads data and leaders evenly over brokers and log directories, or empties a broker.",
+        description =
+                "Spreads data and leaders evenly over brokers and log directories, empties a broker, or takes its leadership for maintenance.",
         footer = {
             "# See what would move, and why",
             "kafka-balance.sh --bootstrap-server localhost:9092 --plan",
@@ -68,6 +70,8 @@ public final class BalanceCommand extends AdminTool {
                         .get());
             } else if (options.plan) {
                 plan(admin);
+            } else if (options.demote >= 0 || options.undemote >= 0) {
+                handOver(admin, Math.max(options.demote, options.undemote), options.demote >= 0);
             } else {
                 confirm(admin.privateCalls()
                         .alterBalancer(options.change())
@@ -167,6 +171,37 @@ public final class BalanceCommand extends AdminTool {
                     "The balancer has stopped. A new plan has " + count(plan.plannedMoves(), "move") + ": see --plan.");
         } else {
             out.println(notes.isEmpty() ? "The cluster is balanced." : "The balancer has made all moves that it can.");
+        }
+    }
+
+    private void handOver(Admin admin, int broker, boolean demotes) throws ExecutionException, InterruptedException {
+        boolean wasDemoted = admin.privateCalls()
+                .describeBalancer(0, CallOptions.DEFAULT)
+                .get()
+                .demoted()
+                .contains(broker);
+        admin.privateCalls().alterBalancer(options.change()).get();
+        out.println("Broker " + broker
+                + (demotes
+                        ? " is demoted until --undemote " + broker + "."
+                        : wasDemoted ? " is no longer demoted." : " was not demoted."));
+        if (options.noWait) {
+            return;
+        }
+        DescribeBalancerResponseData state = display.followHandover(admin, broker);
+        if (state.demoted().contains(broker) != demotes) {
+            throw new TerseException(
+                    "Broker " + broker + " was " + (demotes ? "undemoted" : "demoted again") + " in the meantime.");
+        }
+        BalancerHandover handover = BalanceReport.handoverOf(broker, state);
+        if (!demotes && admin.describeCluster().get().nodes().stream().noneMatch(node -> node.id() == broker)) {
+            out.println("It is not running. After its start, it may lead like any other broker.");
+        } else if (handover.blocked() > 0) {
+            report.handover(handover, demotes);
+        } else if (demotes) {
+            out.println("It leads no partitions.");
+        } else if (wasDemoted) {
+            out.println("It has its leadership back.");
         }
     }
 

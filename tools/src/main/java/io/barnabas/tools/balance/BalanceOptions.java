@@ -10,7 +10,8 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code kafka-balance.sh}. */
 final class BalanceOptions {
-    private static final String[] ACTIONS = {"status", "plan", "execute", "pause", "resume", "drain", "undrain", "mode"
+    private static final String[] ACTIONS = {
+        "status", "plan", "execute", "pause", "resume", "drain", "undrain", "demote", "undemote", "mode"
     };
 
     @Heading("Actions (choose one)")
@@ -42,6 +43,19 @@ final class BalanceOptions {
     int undrain = -1;
 
     @Option(
+            names = "--demote",
+            paramLabel = "BROKER",
+            description = "Move all leadership away from the broker with this id, without copying data, and keep it"
+                    + " away. It still leads where no other replica can, and the command lists those partitions.")
+    int demote = -1;
+
+    @Option(
+            names = "--undemote",
+            paramLabel = "BROKER",
+            description = "Give a demoted broker its leadership back. It need not be running.")
+    int undemote = -1;
+
+    @Option(
             names = "--mode",
             paramLabel = "MODE",
             completionCandidates = Modes.class,
@@ -70,7 +84,7 @@ final class BalanceOptions {
             description = "Also write all moves to this file, for kafka-reassign-partitions.sh.")
     String planFile;
 
-    @Heading("For --execute and --drain")
+    @Heading("For --execute, --drain, --demote and --undemote")
     @Option(names = "--no-wait", description = "Return as soon as the balancer has accepted the request.")
     boolean noWait;
 
@@ -80,18 +94,20 @@ final class BalanceOptions {
         if (!given.has("throttle") || !given.among(ACTIONS).isEmpty()) {
             given.requireOne(ACTIONS);
         }
-        given.exclude("throttle", "status", "plan", "pause", "resume", "undrain");
+        given.exclude("throttle", "status", "plan", "pause", "resume", "undrain", "demote", "undemote");
         if (planFile != null && !plan) {
             throw new UsageException(
                     "--reassignment-json-file needs --plan",
                     "kafka-reassign-partitions.sh --execute carries out a file.");
         }
-        if (noWait && !execute && !given.has("drain")) {
-            throw new UsageException("--no-wait needs --execute or --drain");
+        if (noWait && given.among("execute", "drain", "demote", "undemote").isEmpty()) {
+            throw new UsageException("--no-wait needs --execute, --drain, --demote or --undemote");
         }
         // In the request, -1 means "no change".
         refuseNegative(given, "drain", drain);
         refuseNegative(given, "undrain", undrain);
+        refuseNegative(given, "demote", demote);
+        refuseNegative(given, "undemote", undemote);
         refuseNegative(given, "throttle", throttle);
     }
 
@@ -109,7 +125,9 @@ final class BalanceOptions {
                 .setResume(resume)
                 .setExecute(execute)
                 .setDrain(drain)
-                .setUndrain(undrain);
+                .setUndrain(undrain)
+                .setDemote(demote)
+                .setUndemote(undemote);
     }
 
     static final class Modes extends Choices {

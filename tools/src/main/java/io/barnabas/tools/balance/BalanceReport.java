@@ -5,7 +5,9 @@ import static io.barnabas.common.Quantities.count;
 import static io.barnabas.common.Quantities.duration;
 
 import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerBlockedPartition;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerBroker;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerHandover;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLoad;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLogDir;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
@@ -63,14 +65,50 @@ final class BalanceReport extends Report {
         out.println("Runs on:   broker " + state.balancerId());
         out.println("Throttle:  " + throttle(state.throttle(), state.overrides()));
         out.println("Drained:   " + (state.drained().isEmpty() ? "none" : ids(state.drained())));
+        out.println("Demoted:   " + (state.demoted().isEmpty() ? "none" : ids(state.demoted())));
         out.println("Task:      " + state.task());
         if (state.remainingMoves() > 0) {
             out.println("Remaining: " + work(state.remainingMoves(), state.remainingBytes(), state.remainingMs()));
         }
         moves(state.running(), state.running().size(), new Column<>("COPIED", BalanceReport::copied));
+        for (BalancerHandover handover : state.handovers()) {
+            if (handover.pending() + handover.blocked() > 0) {
+                out.println();
+                handover(handover, state.demoted().contains(handover.brokerId()));
+            }
+        }
         overrides(state.overrides());
         sentences("Waiting", state.waiting());
         sentences("Notes", state.notes());
+    }
+
+    /** The broker's handover in a state, or an empty one. */
+    static BalancerHandover handoverOf(int broker, DescribeBalancerResponseData state) {
+        return state.handovers().stream()
+                .filter(each -> each.brokerId() == broker)
+                .findFirst()
+                .orElseGet(BalancerHandover::new);
+    }
+
+    void handover(BalancerHandover handover, boolean demoted) {
+        String broker = "Broker " + handover.brokerId();
+        if (handover.pending() > 0) {
+            out.println(broker + (demoted ? " is handing over " : " is getting back ")
+                    + count(handover.pending(), "partition") + ".");
+        }
+        if (handover.blocked() > 0) {
+            out.println(broker + (demoted ? " still leads " : " cannot get back ")
+                    + count(handover.blocked(), "partition") + ", for as long as these reasons hold:");
+            table(
+                    handover.firstBlocked(),
+                    List.of(
+                            new Column<>("PARTITION", each -> each.topic() + "-" + each.partition()),
+                            new Column<>("REASON", BalancerBlockedPartition::reason)));
+        }
+        if (handover.firstBlocked().size() < handover.blocked()) {
+            out.println("... and "
+                    + count(handover.blocked() - handover.firstBlocked().size()) + " more");
+        }
     }
 
     private static String copied(BalancerMove move) {
@@ -88,7 +126,8 @@ final class BalanceReport extends Report {
                         new Column<>(
                                 "STATE",
                                 broker -> broker.state()
-                                        + (plan.drained().contains(broker.brokerId()) ? ", drained" : "")),
+                                        + (plan.drained().contains(broker.brokerId()) ? ", drained" : "")
+                                        + (plan.demoted().contains(broker.brokerId()) ? ", demoted" : "")),
                         load("SIZE", load -> bytes(load.bytes())),
                         load("REPLICAS", load -> count(load.replicas())),
                         load("LEADERS", load -> count(load.leaders())),

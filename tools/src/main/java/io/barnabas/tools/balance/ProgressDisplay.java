@@ -1,5 +1,7 @@
 package io.barnabas.tools.balance;
 
+import static io.barnabas.common.Quantities.count;
+
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
 import io.barnabas.common.message.DescribeBalancerResponseData;
@@ -24,7 +26,12 @@ final class ProgressDisplay {
     /** Each takes a second, or up to the time-out. So the only Barnabas broker of a cluster has minutes for a restart. */
     private static final int MAX_FAILED_POLLS = 300;
 
+    /** The polls after which a handover without progress is given up. The controller needs up to two replica.lag.time.max.ms. */
+    private static final int MAX_STALLED_POLLS = 300;
+
     private static final CallOptions POLL = new CallOptions(10_000);
+    private static final String NO_BALANCER =
+            "No balancer answers. Its work goes on when a Barnabas broker takes over.";
     private static final int POLLS_PER_LINE = 10;
     private static final int BAR_WIDTH = 20;
 
@@ -58,7 +65,7 @@ final class ProgressDisplay {
                 DescribeBalancerResponseData state = poll(admin);
                 if (state == null) {
                     failures++;
-                    show(null, List.of("No balancer answers. Its work goes on when a Barnabas broker takes over."));
+                    show(null, List.of(NO_BALANCER));
                 } else if (state.task().equals("none")) {
                     return state;
                 } else {
@@ -69,6 +76,38 @@ final class ProgressDisplay {
             }
             throw new TerseException(
                     "No balancer has answered for a long time.", "start a Barnabas broker, then use --status.");
+        } finally {
+            line.erase();
+        }
+    }
+
+    /**
+     * Returns the balancer's state when all leadership that can move has left a broker, or has returned to it.
+     *
+     * @throws TerseException if none moves for a long time
+     */
+    DescribeBalancerResponseData followHandover(Admin admin, int broker)
+            throws ExecutionException, InterruptedException {
+        try {
+            int fewest = Integer.MAX_VALUE;
+            for (int stalled = 0; stalled < MAX_STALLED_POLLS; stalled++) {
+                DescribeBalancerResponseData state = poll(admin);
+                if (state == null) {
+                    show(null, List.of(NO_BALANCER));
+                } else {
+                    int pending = BalanceReport.handoverOf(broker, state).pending();
+                    if (pending == 0) {
+                        return state;
+                    }
+                    stalled = pending < fewest ? 0 : stalled;
+                    fewest = Math.min(fewest, pending);
+                    show("Waiting for the leadership of " + count(pending, "partition") + " to move.", List.of());
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pollMs));
+            }
+            throw new TerseException(
+                    "No leadership has moved for a long time. The cluster keeps trying.",
+                    "--status shows what is left.");
         } finally {
             line.erase();
         }

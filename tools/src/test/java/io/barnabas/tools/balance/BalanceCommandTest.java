@@ -9,7 +9,9 @@ import io.barnabas.common.message.AlterBalancerRequestData;
 import io.barnabas.common.message.AlterBalancerResponseData;
 import io.barnabas.common.message.DescribeBalancerRequestData;
 import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerBlockedPartition;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerBroker;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerHandover;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLoad;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLogDir;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
@@ -75,7 +77,7 @@ class BalanceCommandTest {
                         .setPort(broker.port()))));
         broker.serve(ApiKeys.ALTER_BALANCER, request -> {
             changes.add(request);
-            return new AlterBalancerResponseData().setBalancerId(1);
+            return new AlterBalancerResponseData().setBalancerId(1).setSupportsDemotion(true);
         });
         broker.serve(
                 ApiKeys.DESCRIBE_BALANCER,
@@ -154,6 +156,7 @@ class BalanceCommandTest {
                 Runs on:   broker 1
                 Throttle:  20 MB/s per broker
                 Drained:   3
+                Demoted:   none
                 Task:      balance
                 Remaining: 3 moves, 120 MB to copy, about 6 s
 
@@ -367,6 +370,58 @@ class BalanceCommandTest {
         assertEquals("Broker 3 still has 1 replica. Do not remove it yet.", firstError());
     }
 
+    private static DescribeBalancerResponseData demoted(BalancerHandover handover) {
+        return idle().setDemoted(List.of(3)).setHandovers(List.of(handover.setBrokerId(3)));
+    }
+
+    @Test
+    void shouldWaitForTheLeadersThatCanLeaveAndListTheOthers() {
+        // Given
+        states.add(idle());
+        states.add(demoted(new BalancerHandover().setPending(4)));
+        states.add(demoted(new BalancerHandover()
+                .setBlocked(3)
+                .setFirstBlocked(List.of(
+                        new BalancerBlockedPartition().setTopic("single").setReason("it has no other replica")))));
+
+        // When
+        assertEquals(0, run("--demote 3"));
+
+        // Then
+        assertEquals(3, ((AlterBalancerRequestData) changes.get(0)).demote());
+        assertEquals(
+                """
+                Broker 3 is demoted until --undemote 3.
+                Waiting for the leadership of 4 partitions to move.
+                Broker 3 still leads 3 partitions, for as long as these reasons hold:
+
+                PARTITION  REASON
+                single-0   it has no other replica
+                ... and 2 more
+                """,
+                out());
+    }
+
+    @Test
+    void shouldFailADemotionThatWasUndoneOrMakesNoProgress() {
+        assertEquals(1, run("--demote 3"));
+        assertEquals("Broker 3 was undemoted in the meantime.", firstError());
+
+        err.reset();
+        states.addAll(Collections.nCopies(400, demoted(new BalancerHandover().setPending(1))));
+        assertEquals(1, run("--demote 3"));
+        assertEquals("No leadership has moved for a long time. The cluster keeps trying.", firstError());
+    }
+
+    @Test
+    void shouldFailADemotionThatAnOlderBalancerIgnores() {
+        broker.serve(ApiKeys.ALTER_BALANCER, request -> new AlterBalancerResponseData().setBalancerId(1));
+
+        assertEquals(1, run("--demote 3 --no-wait"));
+
+        assertTrue(firstError().contains("whose version of Barnabas has no demotions"), firstError());
+    }
+
     @Test
     void shouldFailADrainThatWasUndone() {
         assertEquals(1, run("--drain 3"));
@@ -424,7 +479,8 @@ class BalanceCommandTest {
             --pause --resume | Option "[pause]" can't be used with option "[resume]"
             --plan --throttle 5000 | Option "[throttle]" can't be used with option "[plan]"
             --execute --reassignment-json-file a | --reassignment-json-file needs --plan
-            --status --no-wait | --no-wait needs --execute or --drain
+            --status --no-wait | --no-wait needs --execute, --drain, --demote or --undemote
+            --demote -1 | --demote must not be negative
             --drain -1 | --drain must not be negative
             --undrain -1 | --undrain must not be negative
             --throttle -1 | --throttle must not be negative
