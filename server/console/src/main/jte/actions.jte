@@ -31,6 +31,7 @@
       <p>To produce a message, or to change, empty or delete a topic, open the <a href="/topics">topic</a>.</p>
       <p>To reset its offsets or delete it, open a <a href="/groups?state=Empty">consumer group without members</a>.</p>
       <p>To balance the cluster, to pause the balancer or to drain a broker, open the page <a href="/balance">Balance</a>.</p>
+      <p>To take the leadership from a broker before its maintenance, demote it on the page <a href="/brokers">Brokers</a>.</p>
     </article>
   @else
     <p>This console only reads. To produce messages and to change topics, groups, connectors and the balancer here, add this line to the

@@ -41,6 +41,33 @@
           @if(page.actions())<a href="/actions/undrain?broker=${broker}">Undrain broker ${broker}</a>@endif
         </p>
       @endfor
+      @for(var handover : status.handovers())
+        !{boolean demoted = status.demoted().contains(handover.brokerId());}
+        <p>
+          Broker ${handover.brokerId()} ${demoted ? "is demoted" : "is no longer demoted"}.
+          @if(handover.pending() > 0)It is ${demoted ? "handing over" : "getting back"} ${Format.count(handover.pending(), "partition")}.@endif
+          @if(handover.blocked() > 0)
+            It ${demoted ? "still leads" : "cannot get back"} ${Format.count(handover.blocked(), "partition")}.
+          @elseif(demoted && handover.pending() == 0)
+            It leads no partitions.
+          @endif
+          @if(demoted && page.actions())<a href="/actions/undemote?broker=${handover.brokerId()}">Undemote broker ${handover.brokerId()}</a>@endif
+        </p>
+        !{var blocked = handover.firstBlocked().stream().filter(each -> frame.user().maySeeTopic(each.topic())).toList();}
+        @if(!blocked.isEmpty())
+          <table>
+            <thead><tr><th>Partition</th><th>Why its leader stays</th></tr></thead>
+            <tbody>
+            @for(var each : blocked)
+              <tr><td>${each.topic()}-${each.partition()}</td><td>${each.reason()}</td></tr>
+            @endfor
+            </tbody>
+          </table>
+        @endif
+        @if(demoted && !page.actions())
+          <pre><code>${page.command("--undemote " + handover.brokerId())}</code></pre>
+        @endif
+      @endfor
       @for(var override : status.overrides())
         <p><mark>Override</mark> ${override}</p>
       @endfor

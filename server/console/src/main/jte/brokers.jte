@@ -11,13 +11,15 @@
       <thead><tr>
         <th>Broker</th><th class="number">Leads</th><th class="number">Replicas</th><th class="number">Not in sync</th>
         <th>Address</th><th>Disks</th><th>Details</th>
+        @if(page.actions())<th></th>@endif
       </tr></thead>
       <tbody>
       @for(var broker : page.brokers())
         <tr>
           <td rowspan="${broker.problems().isEmpty() ? 1 : 2}">
             <strong>${broker.id()}</strong> @if(!broker.role().isEmpty())<small>${broker.role()}</small>@endif
-            @if(page.drained().contains(broker.id()))<mark>drained</mark>@endif
+            @if(page.balancer().drained().contains(broker.id()))<mark>drained</mark>@endif
+            @if(page.balancer().demoted().contains(broker.id()))<mark>demoted</mark>@endif
             @if(!broker.isRunning())
               <mark class="bad">not running</mark>
             @endif
@@ -56,6 +58,9 @@
               <a href="${broker.console()}">its console</a>
             @endif
           </td>
+          @if(page.actions())
+            <td>@template.demote(broker = broker.id(), demoted = page.balancer().demoted().contains(broker.id()))</td>
+          @endif
         </tr>
         @if(!broker.problems().isEmpty())
           <tr>

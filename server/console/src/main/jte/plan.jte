@@ -19,6 +19,7 @@
       <td>
         <strong>${broker.brokerId()}</strong> @if(broker.rack() != null)<small>rack ${broker.rack()}</small>@endif
         @if(plan.drained().contains(broker.brokerId()))<mark>drained</mark>@endif
+        @if(plan.demoted().contains(broker.brokerId()))<mark>demoted</mark>@endif
         @if(!broker.state().equals("up"))<mark class="${broker.state().equals("down") ? "bad" : ""}">${broker.state()}</mark>@endif
       </td>
       @template.bars(bars = Bars.of(broker, plan.brokers(), plan.drained()), withMean = !plan.drained().contains(broker.brokerId()))
@@ -30,6 +31,7 @@
           @if(!plan.drained().contains(broker.brokerId()) || broker.now().replicas() > 0)
             <a href="/actions/drain?broker=${broker.brokerId()}" aria-label="Drain broker ${broker.brokerId()}">Drain</a>
           @endif
+          @template.demote(broker = broker.brokerId(), demoted = plan.demoted().contains(broker.brokerId()))
         </td>
       @endif
     </tr>

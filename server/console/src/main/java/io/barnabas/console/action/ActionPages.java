@@ -85,7 +85,7 @@ public final class ActionPages {
                 Map.entry("/actions/delete-topic", preview(deletion::planDeletion)),
                 Map.entry(PRODUCE, preview(sending::planNew)),
                 Map.entry("/actions/resend", preview(sending::planCopy)),
-                Map.entry("/actions/leaders", preview(new LeaderElection(metadata, brokers))),
+                Map.entry("/actions/leaders", preview(new LeaderElection(metadata, brokers, brokerId))),
                 Map.entry("/actions/restart-connector", preview(new ConnectorRestart(connect))));
     }
 
@@ -96,6 +96,8 @@ public final class ActionPages {
                 "/actions/balance", preview(actions::planExecution),
                 "/actions/pause-balancer", preview(actions::planPause),
                 "/actions/resume-balancer", preview(actions::planResumption),
+                "/actions/demote", preview(actions::planDemotion),
+                "/actions/undemote", preview(actions::planUndemotion),
                 "/actions/drain", preview(actions::planDrain),
                 "/actions/undrain", preview(actions::planUndrain));
     }

@@ -5,6 +5,7 @@ import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.AlterBalancerRequestData;
 import io.barnabas.common.message.AlterBalancerResponseData;
 import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerHandover;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
@@ -75,6 +76,68 @@ final class BalancerActions {
         List<String> notes = List.of("Broker " + broker
                 + " may get replicas again. Those that have left it return only when the cluster is balanced again.");
         return plan("Undrain broker " + broker, null, notes, change, plan, user);
+    }
+
+    Plan planDemotion(Request request, User user) {
+        int broker = broker(request);
+        AlterBalancerRequestData change = new AlterBalancerRequestData().setDemote(broker);
+        DescribeBalancerResponseData plan = dryRun(change, user);
+        if (plan.demoted().contains(broker)) {
+            throw new ActionException("Broker " + broker + " is demoted already.");
+        }
+        BalancerHandover handover = handoverOf(broker, plan);
+        List<String> notes = List.of(
+                "Broker " + broker + " hands over the leadership of " + Format.count(handover.pending(), "partition")
+                        + ". It keeps its replicas, and no data is copied.",
+                "Until it is undemoted, it leads only where no other replica can, also after a restart.");
+        String warning = handover.blocked() == 0
+                ? null
+                : "Broker " + broker + " keeps leading " + Format.count(handover.blocked(), "partition") + " for now.";
+        return planHandover("Demote broker " + broker, warning, notes, change, handover, user);
+    }
+
+    Plan planUndemotion(Request request, User user) {
+        int broker = broker(request);
+        AlterBalancerRequestData change = new AlterBalancerRequestData().setUndemote(broker);
+        DescribeBalancerResponseData plan = dryRun(change, user);
+        if (!plan.demoted().contains(broker)) {
+            throw new ActionException("Broker " + broker + " is not demoted.");
+        }
+        BalancerHandover handover = handoverOf(broker, plan);
+        List<String> notes = List.of("Broker " + broker + " may lead again, and gets back the leadership of "
+                + Format.count(handover.pending(), "partition") + ".");
+        String warning = handover.blocked() == 0
+                ? null
+                : "It cannot get back " + Format.count(handover.blocked(), "partition") + " for now.";
+        return planHandover("Undemote broker " + broker, warning, notes, change, handover, user);
+    }
+
+    private static BalancerHandover handoverOf(int broker, DescribeBalancerResponseData plan) {
+        return plan.handovers().stream()
+                .filter(each -> each.brokerId() == broker)
+                .findFirst()
+                .orElseThrow(() -> new ActionException("The balancer runs on broker " + plan.balancerId()
+                        + ", whose version of Barnabas has no demotions. Upgrade that broker first."));
+    }
+
+    /** It copies nothing and can be undone at once, so it holds whatever has changed since the preview. */
+    private Plan planHandover(
+            String title,
+            String warning,
+            List<String> notes,
+            AlterBalancerRequestData change,
+            BalancerHandover handover,
+            User user) {
+        List<List<String>> rows = handover.firstBlocked().stream()
+                .filter(each -> user.maySeeTopic(each.topic()))
+                .map(each -> List.of(each.topic() + "-" + each.partition(), each.reason()))
+                .toList();
+        List<String> columns = List.of("Partition", "Why its leader stays");
+        Subject subject = Subject.ofCluster(ApiKeys.ALTER_BALANCER);
+        return new Plan(subject, title, warning, notes, columns, rows, Section.BALANCE.path(), confirming -> {
+            requirePermission(confirming);
+            return alter(change);
+        });
     }
 
     Plan planResumption(Request request, User user) {

@@ -9,6 +9,7 @@ import io.barnabas.common.message.ElectLeadersResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.BalancerClient;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Section;
 import io.barnabas.http.Request;
@@ -33,10 +34,12 @@ final class LeaderElection implements Action {
 
     private final Supplier<MetadataImage> metadata;
     private final BrokerClient brokers;
+    private final BalancerClient balancer;
 
-    LeaderElection(Supplier<MetadataImage> metadata, BrokerClient brokers) {
+    LeaderElection(Supplier<MetadataImage> metadata, BrokerClient brokers, int self) {
         this.metadata = metadata;
         this.brokers = brokers;
+        this.balancer = new BalancerClient(timeoutMs -> brokers, self);
     }
 
     @Override
@@ -45,10 +48,11 @@ final class LeaderElection implements Action {
         MetadataImage image = metadata.get();
         Map<TopicPartition, PartitionImage> possible = new TreeMap<>();
         TreeSet<Integer> behind = new TreeSet<>();
+        List<Integer> demoted = balancer.status().demoted();
         image.forEachTopic(topic -> {
             for (PartitionImage partition : topic.partitions()) {
-                if (partition.leader() != partition.replicas().get(0)) {
-                    int preferred = partition.replicas().get(0);
+                int preferred = partition.replicas().get(0);
+                if (partition.leader() != preferred && !demoted.contains(preferred)) {
                     if (partition.isr().contains(preferred) && image.brokers().containsKey(preferred)) {
                         possible.put(new TopicPartition(topic.name(), partition.partitionIndex()), partition);
                     } else {
@@ -62,6 +66,7 @@ final class LeaderElection implements Action {
             throw new ActionException(
                     behind.isEmpty()
                             ? "All partitions have their preferred leaders already."
+                                    + (demoted.isEmpty() ? "" : " Demoted brokers do not count.")
                             : "No leadership can move now. Wait until these brokers run and have all messages: "
                                     + waiting + ".");
         }

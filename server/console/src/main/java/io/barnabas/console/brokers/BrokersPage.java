@@ -2,6 +2,7 @@ package io.barnabas.console.brokers;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.message.DescribeProblemsResponseData;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.BalancerClient;
@@ -22,6 +23,7 @@ import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.BrokerView;
 import io.barnabas.server.config.HttpListenerConfig;
+import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.request.SlowRequest;
 import java.util.ArrayList;
@@ -64,7 +66,8 @@ public final class BrokersPage implements Page {
     /**
      * The content of the page.
      *
-     * @param drained the brokers that the balancer keeps empty
+     * @param balancer its status, with the drained and the demoted brokers
+     * @param actions whether this broker allows actions
      * @param moves null if the controller does not answer
      * @param moveCount all moves. Only the first ones are shown
      * @param clients connections of this broker
@@ -74,7 +77,8 @@ public final class BrokersPage implements Page {
     public record Brokers(
             int self,
             List<BrokerRow> brokers,
-            List<Integer> drained,
+            DescribeBalancerResponseData balancer,
+            boolean actions,
             List<Move> moves,
             int moveCount,
             List<ClientConnections> clients,
@@ -110,7 +114,8 @@ public final class BrokersPage implements Page {
                 new Brokers(
                         broker.brokerId(),
                         rows(metadata, request.tls() == null ? "http://" : "https://"),
-                        balancer.status().drained(),
+                        balancer.status(),
+                        broker.config().get(BarnabasConfigs.HTTP_ACTIONS),
                         moves == null
                                 ? null
                                 : moves.first().stream()

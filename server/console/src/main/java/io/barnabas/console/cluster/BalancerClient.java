@@ -63,7 +63,9 @@ public final class BalancerClient implements AutoCloseable {
                 .setExecute(change.execute())
                 .setResume(change.resume())
                 .setDrain(change.drain())
-                .setUndrain(change.undrain()));
+                .setUndrain(change.undrain())
+                .setDemote(change.demote())
+                .setUndemote(change.undemote()));
     }
 
     private DescribeBalancerResponseData plan(DescribeBalancerRequestData request) {

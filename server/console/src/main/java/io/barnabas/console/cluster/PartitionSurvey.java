@@ -15,6 +15,7 @@ public final class PartitionSurvey {
     public static final int MAX_NAMED = 1_000;
 
     private final MetadataImage metadata;
+    private final List<Integer> demoted;
     private final Map<Integer, Load> loads = new TreeMap<>();
     private final Kind withoutLeader = new Kind();
     private final Kind catchingUp = new Kind();
@@ -73,13 +74,19 @@ public final class PartitionSurvey {
         }
     }
 
-    private PartitionSurvey(MetadataImage metadata) {
+    private PartitionSurvey(MetadataImage metadata, List<Integer> demoted) {
         this.metadata = metadata;
+        this.demoted = demoted;
     }
 
     /** Counts all partitions. It takes some milliseconds for a hundred thousand. */
     public static PartitionSurvey of(MetadataImage metadata) {
-        PartitionSurvey survey = new PartitionSurvey(metadata);
+        return of(metadata, List.of());
+    }
+
+    /** The same, if these brokers are not meant to lead. */
+    public static PartitionSurvey of(MetadataImage metadata, List<Integer> demoted) {
+        PartitionSurvey survey = new PartitionSurvey(metadata, demoted);
         metadata.brokers().keySet().forEach(survey::load);
         metadata.forEachTopic(survey::add);
         return survey;
@@ -119,7 +126,7 @@ public final class PartitionSurvey {
             catchingUp.add(name);
         }
         int preferred = partition.replicas().get(0);
-        if (partition.leader() != preferred && partition.isr().contains(preferred)) {
+        if (partition.leader() != preferred && partition.isr().contains(preferred) && !demoted.contains(preferred)) {
             ledByOthers++;
         }
     }

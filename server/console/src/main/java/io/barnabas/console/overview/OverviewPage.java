@@ -2,6 +2,7 @@ package io.barnabas.console.overview;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.BalancerClient;
@@ -83,13 +84,14 @@ public final class OverviewPage implements Page {
     @Override
     public Response show(Request request, User user) {
         MetadataImage metadata = broker.broker().metadataCache().image();
-        PartitionSurvey survey = PartitionSurvey.of(metadata);
+        DescribeBalancerResponseData status = balancer.status();
+        PartitionSurvey survey = PartitionSurvey.of(metadata, status.demoted());
         return templates.render(
                 "overview",
                 new Frame("Overview", Section.OVERVIEW, user, broker.brokerId()),
                 new Overview(
                         facts(metadata, survey),
-                        problems(metadata, survey, user),
+                        problems(metadata, survey, status, user),
                         history.graph(Measure.MESSAGES, GRAPH_MINUTES, name -> true)));
     }
 
@@ -123,7 +125,8 @@ public final class OverviewPage implements Page {
         return isRate ? Format.rate(value) : Format.count(Math.round(value));
     }
 
-    private List<Problem> problems(MetadataImage metadata, PartitionSurvey survey, User user) {
+    private List<Problem> problems(
+            MetadataImage metadata, PartitionSurvey survey, DescribeBalancerResponseData status, User user) {
         Commands commands =
                 Commands.of(broker.config().listeners(), metadata.brokers().get(broker.brokerId()));
         List<Problem> problems = new ArrayList<>();
@@ -146,7 +149,8 @@ public final class OverviewPage implements Page {
                 leaders.failures(metadata, survey.partitions())));
         problems.addAll(reported.find(metadata.brokers().keySet(), noZooKeeper.isEmpty(), commands, user::maySeeTopic));
         problems.addAll(DiskProblems.find(disks.read(metadata.brokers().keySet()), survey, commands));
-        problems.addAll(stalledMoves(balancer.status().running(), commands));
+        problems.addAll(stalledMoves(status.running(), commands));
+        status.demoted().forEach(id -> problems.add(demotion(id, commands)));
         problems.addAll(GroupProblems.find(
                 history.graph(
                         Measure.GROUP_LAG,
@@ -156,6 +160,15 @@ public final class OverviewPage implements Page {
                 commands));
         problems.sort(Comparator.comparing(Problem::isSevere).reversed());
         return problems;
+    }
+
+    private static Problem demotion(int brokerId, Commands commands) {
+        return new Problem(
+                false,
+                "Broker " + brokerId + " is demoted",
+                "It leads only where no other replica can, so the other brokers do its work. After the maintenance, give it"
+                        + " its leadership back:",
+                commands.of("kafka-balance", "--undemote " + brokerId));
     }
 
     static List<Problem> stalledMoves(List<BalancerMove> running, Commands commands) {

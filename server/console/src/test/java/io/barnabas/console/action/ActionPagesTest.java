@@ -9,6 +9,8 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.CreateTopicsRequestData;
 import io.barnabas.common.message.CreateTopicsResponseData;
 import io.barnabas.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import io.barnabas.common.message.DescribeBalancerRequestData;
+import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import io.barnabas.common.message.ElectLeadersRequestData;
 import io.barnabas.common.message.ElectLeadersResponseData;
@@ -65,6 +67,7 @@ class ActionPagesTest {
     /** The requests that changed something. */
     private final List<ApiMessage> changes = new ArrayList<>();
 
+    private final DescribeBalancerResponseData balancer = new DescribeBalancerResponseData();
     private Errors response = Errors.NONE;
 
     @BeforeEach
@@ -74,6 +77,7 @@ class ActionPagesTest {
         cluster.sendResponse(OffsetCommitRequestData.class, this::commit);
         cluster.sendResponse(CreateTopicsRequestData.class, this::create);
         cluster.sendResponse(ElectLeadersRequestData.class, this::elect);
+        cluster.sendResponse(DescribeBalancerRequestData.class, request -> balancer);
     }
 
     private ApiMessage commit(OffsetCommitRequestData request) {
@@ -285,6 +289,14 @@ class ActionPagesTest {
                 .setLeader(leader)
                 .setReplicas(replicas)
                 .setIsr(inSync);
+    }
+
+    @Test
+    void shouldNotOfferToElectADemotedBroker() {
+        cluster.update("orders", List.of(partition(0, 2, List.of(1, 2), List.of(1, 2))));
+        balancer.setDemoted(List.of(1));
+
+        assertTrue(preview(LEADERS).contains("already. Demoted brokers do not count."));
     }
 
     @Test

@@ -9,7 +9,9 @@ import io.barnabas.common.message.AlterBalancerRequestData;
 import io.barnabas.common.message.AlterBalancerResponseData;
 import io.barnabas.common.message.DescribeBalancerRequestData;
 import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerBlockedPartition;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerBroker;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerHandover;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLoad;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
 import io.barnabas.common.protocol.Errors;
@@ -201,6 +203,45 @@ class BalancerActionsTest {
         result.setErrorCode(Errors.NOT_CONTROLLER.code()).setBalancerId(2);
         cluster.silent.add(2);
         assertHas(confirm(token("drain")), "The balancer does not answer.");
+    }
+
+    @Test
+    void shouldPreviewADemotionWithTheLeadersThatStayAndTheUserMaySee() {
+        // Given
+        denied.add("DESCRIBE TOPIC secret");
+        state.setHandovers(List.of(new BalancerHandover()
+                .setBrokerId(2)
+                .setPending(5)
+                .setBlocked(2)
+                .setFirstBlocked(List.of(
+                        new BalancerBlockedPartition().setTopic("single").setReason("it has no other replica"),
+                        new BalancerBlockedPartition().setTopic("secret").setReason("it has no other replica")))));
+
+        // Then
+        assertHas(
+                preview("demote"),
+                "hands over the leadership of 5 partitions",
+                "keeps leading 2 partitions",
+                "single-0 it has no other replica");
+        assertFalse(Html.of(preview("demote")).contains("secret"));
+        assertHas(preview("undemote"), "Broker 2 is not demoted.");
+        assertEquals(List.of(), changes);
+
+        // When
+        assertHas(confirm(token("demote")), "Done.");
+        state.setDemoted(List.of(2));
+        assertHas(confirm(token("undemote")), "Done.");
+
+        // Then
+        assertEquals(
+                List.of(new AlterBalancerRequestData().setDemote(2), new AlterBalancerRequestData().setUndemote(2))
+                        .toString(),
+                changes.toString());
+    }
+
+    @Test
+    void shouldNotOfferADemotionThatAnOlderBalancerWouldIgnore() {
+        assertHas(preview("demote"), "whose version of Barnabas has no demotions");
     }
 
     private Response preview(String action) {

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.message.DescribeBalancerRequestData;
 import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerBlockedPartition;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerBroker;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerHandover;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLoad;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLogDir;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
@@ -69,6 +71,35 @@ class BalancePageTest {
                 "Reason clicks-0 no progress for 2 min 0 B of 4 kB",
                 "orders-0 1 kB of 4 kB 3 s [1] &rarr; [2] to /b of broker 2 broker 1 is drained");
         assertEquals(List.of(false), planRequested);
+    }
+
+    @Test
+    void shouldShowADemotedBrokerAlsoInTheModeOff() {
+        // Given
+        status.setMode("off")
+                .setDemoted(List.of(2))
+                .setHandovers(List.of(new BalancerHandover()
+                        .setBrokerId(2)
+                        .setPending(5)
+                        .setBlocked(2)
+                        .setFirstBlocked(List.of(
+                                new BalancerBlockedPartition()
+                                        .setTopic("single")
+                                        .setReason("it has no other replica"),
+                                new BalancerBlockedPartition()
+                                        .setTopic("secret")
+                                        .setReason("it has no other replica")))));
+
+        // When
+        String text = Html.visible(show());
+
+        // Then
+        assertHas(
+                text,
+                "Broker 2 is demoted. It is handing over 5 partitions. It still leads 2 partitions.",
+                "single-0 it has no other replica",
+                "--undemote 2");
+        assertFalse(text.contains("secret"), text);
     }
 
     @Test
@@ -158,9 +189,24 @@ class BalancePageTest {
         actions = true;
 
         // Then
-        assertEquals(List.of("pause-balancer", "undrain?broker=2", "drain?broker=1", "balance"), offeredActions());
-        status.setPaused(true).setTask("balance");
-        assertEquals(List.of("resume-balancer", "undrain?broker=2", "drain?broker=1"), offeredActions());
+        assertEquals(
+                List.of(
+                        "pause-balancer",
+                        "undrain?broker=2",
+                        "drain?broker=1",
+                        "demote?broker=1",
+                        "demote?broker=2",
+                        "balance"),
+                offeredActions());
+        status.setPaused(true).setTask("balance").setDemoted(List.of(2));
+        assertEquals(
+                List.of(
+                        "resume-balancer",
+                        "undrain?broker=2",
+                        "drain?broker=1",
+                        "demote?broker=1",
+                        "undemote?broker=2"),
+                offeredActions());
     }
 
     @Test
