@@ -4,10 +4,12 @@ import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.client.SimAdmin;
 import io.barnabas.simulation.client.SimOperator;
 import io.barnabas.simulation.invariant.BalancerRules;
+import io.barnabas.simulation.invariant.DemotionRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 
 /** The balancer's part of a scenario: its operator, its rules, and a topic that leaves some brokers empty. */
 final class BalancerCast {
@@ -28,6 +30,7 @@ final class BalancerCast {
     private final SimulatedCluster cluster;
     private final Random random;
     private final BalancerRules rules;
+    private final DemotionRules demotions;
     private final SimOperator operator;
 
     /** The brokers must not have started yet. They get one, two or three racks. */
@@ -35,6 +38,7 @@ final class BalancerCast {
         this.cluster = cluster;
         this.random = cluster.queue().random();
         this.rules = cluster.checker().addBalancer();
+        this.demotions = cluster.checker().addDemotions();
         List<Integer> ids = cluster.brokers().stream().map(SimBroker::id).toList();
         this.operator = new SimOperator(cluster.network(), node, ids, admin);
         cluster.network().observeCalls(rules::onCall);
@@ -59,18 +63,21 @@ final class BalancerCast {
     }
 
     void stop() {
-        operator.stop();
+        operator.stop(() -> demotions.leftLeaders().isEmpty());
     }
 
     /** Describes why the balancer is not at rest. */
     List<String> missing() {
         List<String> missing = new ArrayList<>(operator.unrest());
+        missing.addAll(demotions.leftLeaders());
         missing.addAll(rules.leftThrottles());
         missing.addAll(operator.wantsBalance() ? rules.leftReplicas() : List.of());
         return missing;
     }
 
     Map<String, Integer> counts() {
-        return rules.counts();
+        Map<String, Integer> counts = new TreeMap<>(rules.counts());
+        counts.putAll(demotions.counts());
+        return counts;
     }
 }

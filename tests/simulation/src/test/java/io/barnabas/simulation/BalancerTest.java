@@ -45,6 +45,7 @@ class BalancerTest {
     private static final List<String> CASES = List.of(
             "completed moves",
             "cancelled moves",
+            "handovers of demoted brokers",
             "moves between directories",
             "moves from drained brokers",
             "moves that the operator has overruled",

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -49,6 +50,7 @@ public final class SimOperator extends SimClient {
     /** The mode after the faults. Null until then. */
     private String lastMode;
 
+    private BooleanSupplier mayUndemote;
     private long lastThrottle;
     private List<String> running = List.of();
 
@@ -81,6 +83,21 @@ public final class SimOperator extends SimClient {
     public void start() {
         alter(new AlterBalancerRequestData().setMode("on").setThrottle(1_000L << random.nextInt(3)));
         busy();
+        if (random.nextBoolean()) {
+            maintain();
+        }
+    }
+
+    /** Demotes a broker for a while. Sometimes the next one follows before it is undemoted. */
+    private void maintain() {
+        int broker = anyBroker();
+        alter(new AlterBalancerRequestData().setDemote(broker));
+        later(random.nextInt(20_000), () -> alter(new AlterBalancerRequestData().setUndemote(broker)));
+        later(random.nextInt(30_000), () -> {
+            if (lastMode == null) {
+                maintain();
+            }
+        });
     }
 
     private void busy() {
@@ -193,8 +210,13 @@ public final class SimOperator extends SimClient {
         later(200, ask);
     }
 
-    /** Ends the random operations. From now on the operator lets the balancer finish its work, or switches it off. */
-    public void stop() {
+    /**
+     * Ends the random operations. From now on the operator lets the balancer finish its work, or switches it off.
+     *
+     * @param handedOver whether the demoted brokers have handed over their leadership. The operator undemotes them only then
+     */
+    public void stop(BooleanSupplier handedOver) {
+        mayUndemote = handedOver;
         lastMode = any(List.of("on", "on", "on", "suggest", "suggest", "off"));
         // A low rate makes the run long, but only then can the writes use it up.
         lastThrottle = random.nextInt(4) == 0 ? 1_000 : FAST;
@@ -231,8 +253,18 @@ public final class SimOperator extends SimClient {
                     boolean isAsWanted = response.mode().equals(lastMode)
                             && !response.paused()
                             && response.throttle() == lastThrottle;
-                    boolean isIdle =
-                            response.task().equals("none") && response.running().isEmpty();
+                    boolean isIdle = response.task().equals("none")
+                            && response.running().isEmpty()
+                            && response.handovers().isEmpty();
+                    if (mayUndemote.getAsBoolean()) {
+                        response.demoted()
+                                .forEach(id -> send(
+                                        balancerId,
+                                        new AlterBalancerRequestData().setUndemote(id),
+                                        0,
+                                        ignored -> {},
+                                        () -> {}));
+                    }
                     boolean isDone = response.plannedMoves() == 0
                             && response.brokers().stream()
                                     .allMatch(broker -> broker.state().equals("up"));

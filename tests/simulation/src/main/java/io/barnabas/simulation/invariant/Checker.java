@@ -71,6 +71,13 @@ public final class Checker {
         return rules;
     }
 
+    /** Adds the rules of demotions. */
+    public DemotionRules addDemotions() {
+        DemotionRules rules = new DemotionRules(histories, queue);
+        invariants.add(rules);
+        return rules;
+    }
+
     /** Adds the rules of erasures. */
     public ErasureRules addErasures() {
         erasures = new ErasureRules(histories, queue);
