@@ -11,7 +11,7 @@
     <th>Broker</th><th class="legend"><span class="now">now</span> <span class="after">after the plan</span> <span>mean</span></th>
     <th class="number">Now</th><th class="number">After</th>
     <th class="number">Replicas</th><th class="number">Preferred leaders</th><th class="number">Writes to them</th>
-    @if(page.actions())<th></th>@endif
+    @if(page.actions())<th></th><th></th>@endif
   </tr></thead>
   <tbody>
   @for(var broker : plan.brokers())
@@ -31,8 +31,8 @@
           @if(!plan.drained().contains(broker.brokerId()) || broker.now().replicas() > 0)
             <a href="/actions/drain?broker=${broker.brokerId()}" aria-label="Drain broker ${broker.brokerId()}">Drain</a>
           @endif
-          @template.demote(broker = broker.brokerId(), demoted = plan.demoted().contains(broker.brokerId()))
         </td>
+        <td>@template.demote(broker = broker.brokerId(), demoted = plan.demoted().contains(broker.brokerId()))</td>
       @endif
     </tr>
   @endfor
