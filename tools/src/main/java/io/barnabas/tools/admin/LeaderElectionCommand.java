@@ -221,7 +221,7 @@ public final class LeaderElectionCommand extends AdminTool {
         return switch (error) {
             case PREFERRED_LEADER_NOT_AVAILABLE ->
                 "the first of the partition's replicas must run and be in sync: kafka-topics.sh --describe"
-                        + " --under-replicated-partitions shows who is not.";
+                        + " --under-replicated-partitions shows who is not. It must not be demoted.";
             case ELIGIBLE_LEADERS_NOT_AVAILABLE ->
                 "none of the partition's replicas runs: start one of the brokers under Replicas in kafka-topics.sh"
                         + " --describe.";
