@@ -3,6 +3,8 @@ package io.barnabas.tools.doctor;
 import io.barnabas.coordination.zookeeper.ClusterSnapshot;
 import io.barnabas.coordination.zookeeper.ClusterSnapshot.Partition;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.Redundancy;
+import io.barnabas.metadata.Redundancy.Outage;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -43,11 +45,11 @@ record ClusterCheck(ClusterSnapshot cluster, int brokerId, int defaultMinIsr) {
 
     private void stopping(List<Finding> findings) {
         String without = " while broker " + brokerId + " is stopped: ";
-        partitions(each -> inSync(each).equals(List.of(brokerId)))
+        partitions(each -> outage(each) == Outage.OFFLINE)
                 .ifPresent(names -> findings.add(Finding.fail(
                         "Offline" + without + names,
                         "They need another in-sync replica. kafka-reassign-partitions.sh adds replicas.")));
-        partitions(this::losesWrites)
+        partitions(each -> outage(each) == Outage.WRITES)
                 .ifPresent(
                         names -> findings.add(
                                 Finding.fail(
@@ -67,12 +69,11 @@ record ClusterCheck(ClusterSnapshot cluster, int brokerId, int defaultMinIsr) {
                 .anyMatch(id -> !inSync.contains(id) && (id != brokerId || cluster.isLive(id)));
     }
 
-    private boolean losesWrites(Partition partition) {
+    private Outage outage(Partition partition) {
         String own =
                 cluster.config(ConfigEntity.topic(partition.name().topic())).get("min.insync.replicas");
         int minIsr = own == null ? defaultMinIsr : Integer.parseInt(own.trim());
-        List<Integer> inSync = inSync(partition);
-        return inSync.contains(brokerId) && inSync.size() > 1 && inSync.size() <= minIsr;
+        return new Redundancy(partition.assignment().replicas().size(), inSync(partition), minIsr).without(brokerId);
     }
 
     /** The last in-sync replica stays in the list when its broker dies. */

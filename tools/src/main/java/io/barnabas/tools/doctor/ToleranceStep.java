@@ -13,6 +13,7 @@ import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.SchemaException;
+import io.barnabas.metadata.Redundancy;
 import io.barnabas.tools.doctor.Finding.Verdict;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -149,14 +150,12 @@ final class ToleranceStep implements Step {
                 if (!live.contains(partition.leaderId())) {
                     return new Tolerance(-1, -1);
                 }
-                int inSync = (int)
-                        partition.isrNodes().stream().filter(live::contains).count();
-                reads = Math.min(reads, inSync - 1);
-                if (minIsr != null) {
-                    // A leader never requires more in-sync replicas than the partition has replicas.
-                    int required = Math.min(minIsr, partition.replicaNodes().size());
-                    writes = Math.min(writes, Math.max(-1, inSync - required));
-                }
+                Redundancy redundancy = new Redundancy(
+                        partition.replicaNodes().size(),
+                        partition.isrNodes().stream().filter(live::contains).toList(),
+                        minIsr == null ? 1 : minIsr);
+                reads = Math.min(reads, redundancy.spareForReads());
+                writes = Math.min(writes, Math.max(-1, redundancy.spareForWrites()));
             }
             return new Tolerance(reads, minIsr == null ? null : writes);
         }
