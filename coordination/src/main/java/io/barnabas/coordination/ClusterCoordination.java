@@ -110,6 +110,8 @@ public interface ClusterCoordination extends AutoCloseable {
     /** Returns the store of erasures. Each call gives a view with a listener of its own. */
     ErasureStore erasureStore();
 
+    RestartStore restartStore();
+
     /** Offsets of consumers that keep them in the store. */
     ConsumerOffsets consumerOffsets();
 

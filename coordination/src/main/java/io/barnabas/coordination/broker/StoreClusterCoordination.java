@@ -20,6 +20,7 @@ import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.ErasureStore;
 import io.barnabas.coordination.FailureDetectionConfig;
 import io.barnabas.coordination.ProducerIdAllocator;
+import io.barnabas.coordination.RestartStore;
 import io.barnabas.coordination.SessionListener;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.coordination.TopicAdminConfig;
@@ -243,6 +244,11 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     @Override
     public ErasureStore erasureStore() {
         return new StoreErasureStore(store);
+    }
+
+    @Override
+    public RestartStore restartStore() {
+        return new StoreRestartStore(store, configStore);
     }
 
     @Override

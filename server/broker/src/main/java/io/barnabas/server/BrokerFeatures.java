@@ -10,6 +10,7 @@ import io.barnabas.feature.clients.ClientsFeature;
 import io.barnabas.feature.encryption.EncryptionFeature;
 import io.barnabas.feature.erasure.ErasureFeature;
 import io.barnabas.feature.group.GroupFeature;
+import io.barnabas.feature.restart.RestartFeature;
 import io.barnabas.feature.share.ShareDeliveryFeature;
 import io.barnabas.feature.share.ShareGroupFeature;
 import io.barnabas.feature.share.ShareStateFeature;
@@ -73,6 +74,7 @@ public final class BrokerFeatures {
                 new AuditFeature(ports.auditor()),
                 new ClientsFeature(context),
                 new CoreFeatures.ReplicaChecks(context, ports.logs(), ports.logManager()),
+                new RestartFeature(context),
                 new BalancerFeature(context)));
         all.addAll(ports.logFeatures().all);
         return new BrokerFeatures(all);

@@ -6,6 +6,8 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.message.AlterBalancerRequestData;
 import io.barnabas.common.message.AlterBalancerResponseData;
+import io.barnabas.common.message.AlterRollRequestData;
+import io.barnabas.common.message.AlterRollResponseData;
 import io.barnabas.common.message.DescribeBalancerRequestData;
 import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.message.DescribeClientsRequestData;
@@ -14,6 +16,8 @@ import io.barnabas.common.message.DescribeEncryptionRequestData;
 import io.barnabas.common.message.DescribeEncryptionResponseData;
 import io.barnabas.common.message.DescribeErasuresRequestData;
 import io.barnabas.common.message.DescribeErasuresResponseData;
+import io.barnabas.common.message.DescribeRestartsRequestData;
+import io.barnabas.common.message.DescribeRestartsResponseData;
 import io.barnabas.common.message.EraseRecordsRequestData;
 import io.barnabas.common.message.EraseRecordsResponseData;
 import io.barnabas.common.message.PreviewErasureRequestData;
@@ -91,6 +95,29 @@ public final class PrivateCalls {
                     }
                     return response;
                 });
+    }
+
+    /** Describes the rolling restart, and checks whether each of these brokers may be stopped; null for all brokers. */
+    public CompletableFuture<DescribeRestartsResponseData> describeRestarts(
+            List<Integer> brokers, CallOptions options) {
+        ApiMessage request = new DescribeRestartsRequestData().setBrokers(brokers);
+        return new Search<DescribeRestartsResponseData>(
+                        "This check",
+                        new RequestSpec(
+                                ApiKeys.DESCRIBE_RESTARTS, version -> request, DescribeRestartsResponseData::new),
+                        response -> new Response(response.errorCode(), response.errorMessage()),
+                        options)
+                .start();
+    }
+
+    /** Stores the progress of a rolling restart. INVALID_UPDATE_VERSION may also mean that an earlier attempt of this call has succeeded. */
+    public CompletableFuture<AlterRollResponseData> alterRoll(AlterRollRequestData request, CallOptions options) {
+        return new Search<AlterRollResponseData>(
+                        "A rolling restart",
+                        new RequestSpec(ApiKeys.ALTER_ROLL, version -> request, AlterRollResponseData::new),
+                        response -> new Response(response.errorCode(), response.errorMessage()),
+                        options)
+                .start();
     }
 
     /** Stores or abandons a request to erase records. */

@@ -105,6 +105,8 @@ public enum ApiKeys {
     DESCRIBE_ERASURES(ApiMessageType.DESCRIBE_ERASURES),
     DESCRIBE_PROBLEMS(ApiMessageType.DESCRIBE_PROBLEMS),
     DESCRIBE_CLIENTS(ApiMessageType.DESCRIBE_CLIENTS),
+    DESCRIBE_RESTARTS(ApiMessageType.DESCRIBE_RESTARTS),
+    ALTER_ROLL(ApiMessageType.ALTER_ROLL),
     DESCRIBE_AUDIT_LOG(ApiMessageType.DESCRIBE_AUDIT_LOG);
 
     /** The name by which our own clients introduce themselves in ApiVersions (KIP-511). */

@@ -1,6 +1,8 @@
 package io.barnabas.feature.audit;
 
 import io.barnabas.common.message.ApiMessages;
+import io.barnabas.common.message.AlterRollRequestData;
+import io.barnabas.common.message.AlterRollResponseData;
 import io.barnabas.common.message.RewrapKeysResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
@@ -49,6 +51,7 @@ final class AuditedApis {
         add(ApiKeys.EXPIRE_DELEGATION_TOKEN, SecurityChanges::expireToken);
         add(ApiKeys.REWRAP_KEYS, AuditedApis::rewrapKeys);
         add(ApiKeys.ALTER_BALANCER, AuditedApis::wholeRequest);
+        add(ApiKeys.ALTER_ROLL, AuditedApis::alterRoll);
     }
 
     private AuditedApis() {}
@@ -66,6 +69,14 @@ final class AuditedApis {
 
     private static void rewrapKeys(ApiMessage request, RewrapKeysResponseData response, Changes changes) {
         changes.addOfCluster(response.errorCode(), Map.of("masterKey", response.masterKey()));
+    }
+
+    /** The lease is renewed every few seconds, with equal details. */
+    private static void alterRoll(AlterRollRequestData request, AlterRollResponseData response, Changes changes) {
+        var roll = request.roll();
+        changes.addFolded(
+                response.errorCode(),
+                Changes.details("step", roll.step(), "remaining", roll.remaining(), "released", roll.released()));
     }
 
     /** Adds the fields that the client has set. For private APIs without secrets, which have one version and one error. */

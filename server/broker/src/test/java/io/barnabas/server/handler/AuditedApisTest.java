@@ -92,6 +92,7 @@ class AuditedApisTest {
             ApiKeys.DESCRIBE_ERASURES,
             ApiKeys.DESCRIBE_PROBLEMS,
             ApiKeys.DESCRIBE_CLIENTS,
+            ApiKeys.DESCRIBE_RESTARTS,
             ApiKeys.DESCRIBE_AUDIT_LOG);
 
     private static final byte[] SECRET = "z".repeat(32).getBytes(UTF_8);

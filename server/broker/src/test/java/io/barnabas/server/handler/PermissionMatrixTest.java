@@ -163,6 +163,21 @@ class PermissionMatrixTest {
         assertEquals(expected, ((ApiException) context.failure).error());
     }
 
+    /** An empty roll is invalid, so that error shows that a request was allowed. */
+    @ParameterizedTest
+    @CsvSource({
+        "DESCRIBE_RESTARTS, topic_All, CLUSTER_AUTHORIZATION_FAILED",
+        "DESCRIBE_RESTARTS, cluster_Describe, NONE",
+        "ALTER_ROLL, cluster_Describe, CLUSTER_AUTHORIZATION_FAILED",
+        "ALTER_ROLL, cluster_AlterConfigs, CLUSTER_AUTHORIZATION_FAILED",
+        "ALTER_ROLL, cluster_Alter, INVALID_REQUEST"
+    })
+    void shouldGuardRestarts(ApiKeys api, String client, Errors expected) {
+        FakeContext context = sendAs(client, api, ApiMessages.newRequest(api));
+
+        assertEquals(expected, context.failure == null ? Errors.NONE : ((ApiException) context.failure).error());
+    }
+
     /** This broker has no master key, and the hashes are empty. So those errors show that a request was allowed. */
     @ParameterizedTest
     @CsvSource({

@@ -10,7 +10,11 @@ import io.barnabas.coordination.BalancerStore;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.broker.StoreErasureStore;
+import io.barnabas.coordination.broker.StoreRestartStore;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
+import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.coordination.store.StoreFutures;
+import io.barnabas.coordination.znode.PersistentZNodes;
 import io.barnabas.feature.Feature;
 import io.barnabas.feature.FeatureContext;
 import io.barnabas.feature.StorageContext;
@@ -288,12 +292,19 @@ public final class TestBroker implements AutoCloseable {
             case "addSessionListener", "encryptionRules" -> null;
             case "connectionProblem" -> Optional.empty();
             case "erasureStore" -> new StoreErasureStore(erasureServer.connect());
+            case "restartStore" -> new StoreRestartStore(restartStore(), cluster);
             case "consumerOffsets" -> new FakeConsumerOffsets();
             case "delegationTokenStore" -> new FakeDelegationTokenStore();
             default -> throw new UnsupportedOperationException("no fake for " + method.getName());
         };
         return (ClusterCoordination)
                 Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ClusterCoordination.class}, fakes);
+    }
+
+    private static MetadataStore restartStore() {
+        MetadataStore store = new InMemoryMetadataServer(Runnable::run, () -> 0).connect();
+        StoreFutures.createMissing(store, PersistentZNodes.paths()).join();
+        return store;
     }
 
     public int port() {

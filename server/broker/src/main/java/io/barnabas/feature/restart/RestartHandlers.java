@@ -1,0 +1,205 @@
+package io.barnabas.feature.restart;
+
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.concurrent.Futures;
+import io.barnabas.common.message.AlterRollRequestData;
+import io.barnabas.common.message.AlterRollRequestData.AlteredRoll;
+import io.barnabas.common.message.AlterRollResponseData;
+import io.barnabas.common.message.DescribeConfigsRequestData;
+import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import io.barnabas.common.message.DescribeConfigsResponseData;
+import io.barnabas.common.message.DescribeRestartsRequestData;
+import io.barnabas.common.message.DescribeRestartsResponseData;
+import io.barnabas.common.message.DescribeRestartsResponseData.RegisteredBroker;
+import io.barnabas.common.message.DescribeRestartsResponseData.StopCheck;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordination.RestartStore;
+import io.barnabas.coordination.RestartStore.Snapshot;
+import io.barnabas.coordination.RestartStore.StoredRoll;
+import io.barnabas.feature.FeatureContext;
+import io.barnabas.metadata.Roll;
+import io.barnabas.server.handler.Permissions;
+import io.barnabas.server.handler.PrivateHandler;
+import io.barnabas.server.handler.RequestContext;
+import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.link.BrokerClient;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.function.IntPredicate;
+
+/** Handles DescribeRestarts and AlterRoll. */
+final class RestartHandlers {
+    private static final String MIN_ISR = "min.insync.replicas";
+    private static final byte BROKER_RESOURCE = 4;
+    private static final int MAX_BROKERS = 10_000;
+    private static final int MAX_HOLDER_CHARS = 100;
+    private static final int MAX_CONCURRENT_CHECKS = 4;
+
+    private final FeatureContext broker;
+    private final RestartStore store;
+    private final BrokerClient brokers;
+    private final Executor slowWork;
+    /** A check reads all topics, and keeps their partitions in memory. */
+    private final Semaphore checks = new Semaphore(MAX_CONCURRENT_CHECKS);
+
+    RestartHandlers(FeatureContext broker, BrokerClient brokers, Executor slowWork) {
+        this.broker = broker;
+        this.store = broker.coordination().restartStore();
+        this.brokers = brokers;
+        this.slowWork = slowWork;
+    }
+
+    List<RequestHandler<?>> all() {
+        return List.of(
+                new PrivateHandler<>(
+                        ApiKeys.DESCRIBE_RESTARTS,
+                        this::describe,
+                        (error, message) -> new DescribeRestartsResponseData()
+                                .setErrorCode(error.code())
+                                .setErrorMessage(message)),
+                new PrivateHandler<>(ApiKeys.ALTER_ROLL, this::alter, (error, message) -> new AlterRollResponseData()
+                        .setErrorCode(error.code())
+                        .setErrorMessage(message)));
+    }
+
+    private CompletableFuture<DescribeRestartsResponseData> describe(
+            RequestContext context, DescribeRestartsRequestData request) {
+        Permissions.requireCluster(context, AclOperation.DESCRIBE);
+        throwIfDisconnected();
+        List<Integer> ids = request.brokers();
+        if (ids == null) {
+            return check(context, id -> true);
+        } else if (ids.size() > MAX_BROKERS) {
+            throw Errors.INVALID_REQUEST.exception("The request names more than " + MAX_BROKERS + " brokers.");
+        } else if (ids.isEmpty()) {
+            return stored(store.read(null)).thenApply(this::response);
+        }
+        Set<Integer> wanted = new HashSet<>(ids);
+        return check(context, wanted::contains);
+    }
+
+    private CompletableFuture<DescribeRestartsResponseData> check(RequestContext context, IntPredicate wanted) {
+        if (!checks.tryAcquire()) {
+            throw Errors.REQUEST_TIMED_OUT.exception("Broker " + broker.brokerId() + " is busy with other checks.");
+        }
+        return stored(store.read(replicas -> replicas.stream().anyMatch(wanted::test)))
+                .thenCompose(cluster -> probe(cluster.brokers().keySet())
+                        .thenApplyAsync(
+                                minIsrs -> response(cluster)
+                                        .setChecks(new StopChecks(
+                                                        cluster,
+                                                        minIsrs,
+                                                        broker.time().milliseconds())
+                                                .of(wanted)),
+                                slowWork))
+                .whenComplete((response, thrown) -> checks.release())
+                .thenApplyAsync(response -> withoutHiddenTopics(context, response), context::authorizing);
+    }
+
+    /** Returns the default min.insync.replicas of each broker that responds. A dead one stays registered until its session expires. */
+    private CompletableFuture<Map<Integer, Integer>> probe(Set<Integer> ids) {
+        int own = broker.config().minInsyncReplicas();
+        Map<Integer, Integer> minIsrs = new ConcurrentHashMap<>(Map.of(broker.brokerId(), own));
+        return Futures.allSettled(ids.stream()
+                        .filter(id -> id != broker.brokerId())
+                        .map(id -> brokers.send(
+                                id,
+                                minIsrRequest(id),
+                                1,
+                                (DescribeConfigsResponseData response) -> minIsrs.put(id, minIsr(response, own))))
+                        .toList())
+                .thenApply(nothing -> minIsrs);
+    }
+
+    private static DescribeConfigsRequestData minIsrRequest(int brokerId) {
+        return new DescribeConfigsRequestData()
+                .setResources(List.of(new DescribeConfigsResource()
+                        .setResourceType(BROKER_RESOURCE)
+                        .setResourceName(Integer.toString(brokerId))
+                        .setConfigurationKeys(List.of(MIN_ISR))));
+    }
+
+    /** @param fallback for brokers whose user may not read settings */
+    private static int minIsr(DescribeConfigsResponseData response, int fallback) {
+        return response.results().stream()
+                .flatMap(result -> result.configs().stream())
+                .mapToInt(config -> Integer.parseInt(config.value()))
+                .findFirst()
+                .orElse(fallback);
+    }
+
+    private DescribeRestartsResponseData response(Snapshot cluster) {
+        StoredRoll stored = cluster.roll();
+        return new DescribeRestartsResponseData()
+                .setControllerId(cluster.controllerId())
+                .setRegistered(cluster.brokers().values().stream()
+                        .map(each ->
+                                new RegisteredBroker().setBrokerId(each.id()).setEpoch(each.epoch()))
+                        .toList())
+                .setRollStatus(stored.roll()
+                        .status(broker.time().milliseconds() - stored.storedMs())
+                        .name())
+                .setRollVersion(cluster.rollVersion())
+                .setRollUser(stored.user())
+                .setRoll(stored.roll().toResponse());
+    }
+
+    private static DescribeRestartsResponseData withoutHiddenTopics(
+            RequestContext context, DescribeRestartsResponseData response) {
+        Map<String, Boolean> visible = new HashMap<>();
+        for (StopCheck check : response.checks()) {
+            check.setPartitions(check.partitions().stream()
+                    .filter(partition -> visible.computeIfAbsent(
+                            partition.topic(),
+                            topic -> context.isAllowed(AclOperation.DESCRIBE, ResourceType.TOPIC, topic)))
+                    .toList());
+        }
+        return response;
+    }
+
+    private CompletableFuture<AlterRollResponseData> alter(RequestContext context, AlterRollRequestData request) {
+        Permissions.requireCluster(context, AclOperation.ALTER);
+        AlteredRoll altered = request.roll();
+        if (altered.holder().length() > MAX_HOLDER_CHARS
+                || altered.done().size() + altered.remaining().size() > MAX_BROKERS
+                || Arrays.stream(Roll.Step.values())
+                        .noneMatch(step -> step.name().equals(altered.step()))) {
+            throw Errors.INVALID_REQUEST.exception("The roll is too large, or has an unknown step.");
+        }
+        throwIfDisconnected();
+        String user = context.principal() + " at " + context.clientAddress().getHostAddress();
+        StoredRoll roll = new StoredRoll(Roll.of(altered), user, broker.time().milliseconds());
+        return stored(store.write(roll, request.rollVersion()))
+                .thenApply(version -> new AlterRollResponseData().setRollVersion(version));
+    }
+
+    /** Without this check, requests would wait until ZooKeeper is back. */
+    private void throwIfDisconnected() {
+        broker.coordination().connectionProblem().ifPresent(problem -> {
+            throw unavailable(problem);
+        });
+    }
+
+    private <T> CompletableFuture<T> stored(CompletableFuture<T> operation) {
+        return operation.exceptionally(thrown -> {
+            Throwable cause = Futures.cause(thrown);
+            throw cause instanceof ApiException refusal ? refusal : unavailable(String.valueOf(cause.getMessage()));
+        });
+    }
+
+    private ApiException unavailable(String reason) {
+        return Errors.BROKER_NOT_AVAILABLE.exception(
+                "Broker " + broker.brokerId() + " cannot use ZooKeeper. " + reason);
+    }
+}
