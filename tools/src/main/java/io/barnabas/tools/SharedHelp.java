@@ -6,6 +6,9 @@ public final class SharedHelp {
             "Brokers to contact first, separated by commas. One that answers is enough. Required.";
     public static final String CLIENT_SETTINGS =
             "A properties file with client settings, such as those of TLS and SASL.";
+    public static final String ACCEPT_NEVER_SAFE =
+            "Accept the outage of partitions that need all their replicas: those with"
+                    + " one replica, or with no more than min.insync.replicas.";
 
     private SharedHelp() {}
 }

@@ -3,6 +3,7 @@ package io.barnabas.tools.doctor;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
+import io.barnabas.clients.ClientConfigs;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.Tool;
@@ -18,14 +19,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code kafka-doctor.sh}: explains why a client cannot use its cluster, or runs the {@link Preflight}. The
+ * {@code kafka-doctor.sh}: explains why a client cannot use its cluster, or runs {@link MayStop} or the {@link Preflight}. The
  * exit status is 0 if there is no problem.
  */
 @Command(
         name = "kafka-doctor.sh",
-        description = "Checks step by step whether a client can use a cluster, and says what to fix. With --preflight,"
-                + " checks whether Barnabas can replace a broker. Exits with 1 if a step fails, for example"
-                + " while a partition cannot be read or written.",
+        description = "Checks step by step whether a client can use a cluster, and says what to fix. Exits with 1 if a"
+                + " step fails, for example while a partition cannot be read or written. It can also check whether a"
+                + " broker may be stopped, or whether Barnabas can replace it.",
         footer = {
             "# Check the way to the cluster, and show how many broker failures the topics tolerate",
             "kafka-doctor.sh --bootstrap-server localhost:9092",
@@ -77,6 +78,21 @@ public final class DoctorCommand extends Tool {
                     + " brokers a partition without a leader waits for.")
     String zooKeeper;
 
+    @Heading("Before a broker is stopped")
+    @Option(
+            names = "--may-stop",
+            paramLabel = "BROKER",
+            description =
+                    "Check that no partition would go offline or refuse writes with acks=all without the broker with"
+                            + " this id. Exit codes: 0 yes, 1 unknown, 2 not yet, 3 never.")
+    Integer mayStop;
+
+    @Option(names = "--wait", paramLabel = "SECONDS", description = "Wait this long for a yes.")
+    int waitSeconds;
+
+    @Option(names = "--accept-never-safe", description = SharedHelp.ACCEPT_NEVER_SAFE)
+    boolean acceptNeverSafe;
+
     @Heading("Before a broker is replaced")
     @Option(
             names = "--preflight",
@@ -106,12 +122,16 @@ public final class DoctorCommand extends Tool {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         if (bootstrapServer == null && brokerList == null && preflight == null) {
             throw UsageException.missing("bootstrap-server");
         }
         if (timeoutMs < 1 || timeoutMs > MAX_TIMEOUT_MS) {
             throw new UsageException("--timeout-ms must be from 1 to " + MAX_TIMEOUT_MS);
+        }
+        given().exclude("may-stop", "preflight", "topic", "round-trip", "zookeeper", "timeout-ms");
+        if (mayStop == null && !given().among("wait", "accept-never-safe").isEmpty()) {
+            throw new UsageException("--wait and --accept-never-safe need --may-stop");
         }
         if (preflight != null) {
             if (bootstrapServer != null || commandConfig != null || topic != null || zooKeeper != null || roundTrip) {
@@ -126,12 +146,26 @@ public final class DoctorCommand extends Tool {
             err.println("Note: --broker-list is the old name of --bootstrap-server.");
             bootstrapServer = brokerList;
         }
+        if (mayStop != null) {
+            return mayStop();
+        }
         Examination examination = new Examination(
                 servers(bootstrapServer, "bootstrap-server", USUAL_BROKER_PORT),
                 commandConfig == null ? Map.of() : propertiesFrom(commandConfig),
                 timeoutMs);
         suitCommand(new HashMap<>());
         return examine(examination, steps(examination.security().protocol()));
+    }
+
+    private int mayStop() throws IOException, InterruptedException {
+        if (waitSeconds < 0) {
+            throw new UsageException("--wait must not be negative");
+        }
+        Map<String, String> settings = commandConfig == null ? new HashMap<>() : propertiesFrom(commandConfig);
+        settings.put(ClientConfigs.BOOTSTRAP_SERVERS, bootstrapServer);
+        settings.putIfAbsent(ClientConfigs.CLIENT_ID, Examination.CLIENT_ID);
+        suitCommand(settings);
+        return new MayStop(this, mayStop, acceptNeverSafe).run(settings, waitSeconds);
     }
 
     @Override

@@ -1,0 +1,102 @@
+package io.barnabas.tools.doctor;
+
+import io.barnabas.cli.BaseCommand;
+import io.barnabas.clients.admin.Admin;
+import io.barnabas.clients.admin.CallOptions;
+import io.barnabas.common.concurrent.Backoff;
+import io.barnabas.common.message.DescribeRestartsResponseData.StopCheck;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.RestartReport;
+import io.barnabas.metadata.RestartReport.Verdict;
+import io.barnabas.metadata.Roll;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** {@code kafka-doctor.sh --may-stop}: says whether a broker can be stopped without an outage. It changes nothing. */
+record MayStop(BaseCommand command, int brokerId, boolean acceptNeverSafe) {
+    /** Like every failure of a command, so that no mistake is taken for an answer. */
+    static final int UNKNOWN = BaseCommand.FAILURE;
+
+    static final int NOT_YET = 2;
+    static final int NEVER = 3;
+
+    private static final Backoff POLL = new Backoff(250, 2_000);
+
+    /** Returns the exit code. Until the time is over, it repeats the check after "not yet" and after errors that may pass. */
+    int run(Map<String, String> settings, int waitSeconds) throws InterruptedException {
+        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
+        for (int attempt = 1; ; attempt++) {
+            // A client that has found no bootstrap server does not try again.
+            try (Admin admin = Admin.create(settings)) {
+                RestartReport report = new RestartReport(admin.privateCalls()
+                        .describeRestarts(List.of(brokerId), CallOptions.DEFAULT)
+                        .get());
+                StopCheck check = report.check(brokerId).orElse(null);
+                if (check == null) {
+                    return unknown("It is not registered, and has no replicas. Is that the right id?");
+                } else if (report.verdict(check, acceptNeverSafe) != Verdict.NOT_YET || isOver(deadlineNs)) {
+                    return print(report, check);
+                }
+            } catch (ExecutionException e) {
+                Errors error = e.getCause() instanceof ApiException api ? api.error() : Errors.UNKNOWN_SERVER_ERROR;
+                if (error == Errors.CLUSTER_AUTHORIZATION_FAILED) {
+                    return unknown("The check needs the permission Describe on the cluster.");
+                } else if (error == Errors.SASL_AUTHENTICATION_FAILED || isOver(deadlineNs)) {
+                    return failed(error, e.getCause());
+                }
+            }
+            if (attempt == 1) {
+                command.err.println(
+                        "Waiting for up to " + waitSeconds + " s until broker " + brokerId + " may be stopped.");
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL.afterFailures(attempt)));
+        }
+    }
+
+    private static boolean isOver(long deadlineNs) {
+        return System.nanoTime() - deadlineNs >= 0;
+    }
+
+    private int failed(Errors error, Throwable failure) {
+        return unknown(failure.getMessage()
+                + (error == Errors.UNSUPPORTED_VERSION ? " For Apache Kafka alone, use --preflight." : ""));
+    }
+
+    private int unknown(String reason) {
+        command.out.println("unknown: broker " + brokerId + " could not be checked");
+        command.out.println("  " + reason);
+        return UNKNOWN;
+    }
+
+    private int print(RestartReport report, StopCheck check) {
+        PrintStream out = command.out;
+        Verdict verdict = report.verdict(check, acceptNeverSafe);
+        String broker = "broker " + brokerId;
+        out.println(
+                switch (verdict) {
+                    case YES ->
+                        "yes: " + broker + (report.isRegistered(brokerId) ? " may be stopped" : " is not running")
+                                + (check.affected() > 0 ? ", with these accepted outages" : "");
+                    case NOT_YET -> "not yet: " + broker + " is needed now";
+                    case NEVER -> "never: " + broker + " cannot be stopped without an outage";
+                });
+        report.reasons(check, topic -> true, Integer.MAX_VALUE).forEach(line -> out.println("  " + line));
+        if (report.rollStatus() != Roll.Status.NONE) {
+            out.println(report.rollText());
+        }
+        if (verdict == Verdict.NEVER) {
+            command.hint("add replicas with kafka-reassign-partitions.sh, or lower min.insync.replicas."
+                    + " --accept-never-safe accepts the outage.");
+        }
+        return switch (verdict) {
+            case YES -> BaseCommand.SUCCESS;
+            case NOT_YET -> NOT_YET;
+            case NEVER -> NEVER;
+        };
+    }
+}
