@@ -247,6 +247,12 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
         }
     }
 
+    byte[] data(String path) throws IOException, InterruptedException, KeeperException {
+        try (ZooKeeper client = new ZooKeeper(connect(), (int) LIMIT.toMillis(), event -> {})) {
+            return client.getData(path, false, null);
+        }
+    }
+
     public Path dataDir(int id) {
         return work.resolve("zookeeper-" + id);
     }

@@ -1,0 +1,104 @@
+package io.barnabas.tools.restart;
+
+import io.barnabas.common.Uuid;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.RestartReport;
+import io.barnabas.metadata.Roll;
+import io.barnabas.tools.TerseException;
+import java.util.List;
+
+/**
+ * This process's hold on the stored roll. Every write replaces a known version, so none succeeds after another process has taken over,
+ * however long this one was paused. Clocks decide only when a takeover is offered.
+ */
+final class Lease {
+    private static final long RENEWAL_MS = Roll.LEASE_MS / 6;
+
+    private final RollPorts ports;
+    private final String holder = Uuid.randomUuid().toString();
+    private Roll roll;
+    private int version;
+    private long storedMs;
+
+    private Lease(RollPorts ports, int version) {
+        this.ports = ports;
+        this.version = version;
+    }
+
+    /**
+     * Replaces the roll of the report with this one.
+     *
+     * @param force whether the operator has confirmed that the last holder has ended
+     * @throws TerseException if another process has the lease, or may still act on it
+     */
+    static Lease take(RollPorts ports, RestartReport report, Roll roll, boolean force) throws InterruptedException {
+        throwIfHeld(report, force);
+        Lease lease = new Lease(ports, report.response().rollVersion());
+        lease.store(roll.heldBy(lease.holder));
+        return lease;
+    }
+
+    /** @throws TerseException if another process has the lease, or may still act on it */
+    static void throwIfHeld(RestartReport report, boolean force) {
+        if (report.rollStatus() == Roll.Status.RUNNING) {
+            throw new TerseException(
+                    report.rollText(),
+                    "if its process has died, its lease expires within " + Roll.LEASE_MS / 1000 + " s.");
+        } else if (report.rollStatus() == Roll.Status.IN_DOUBT && !force) {
+            throw new TerseException(
+                    report.rollText(),
+                    "make sure that its process and its restart command have ended, and are not only paused. Then add"
+                            + " --force to --resume or --abort.");
+        }
+    }
+
+    /** The state that was stored last. */
+    Roll roll() {
+        return roll;
+    }
+
+    /**
+     * Stores the state, and so renews the lease.
+     *
+     * @throws TerseException if another process has taken over
+     * @throws ApiException if it is unknown whether the state is stored
+     */
+    void store(Roll next) throws InterruptedException {
+        try {
+            version = ports.store(next, version);
+        } catch (ApiException e) {
+            if (e.error() != Errors.INVALID_UPDATE_VERSION) {
+                throw e;
+            }
+            RestartReport report = ports.describe(List.of());
+            if (!report.roll().holder().equals(holder)) {
+                throw new TerseException("Another process has taken over. " + report.rollText());
+            }
+            // The response to an earlier write was lost.
+            version = ports.store(next, report.response().rollVersion());
+        }
+        roll = next;
+        storedMs = ports.nowMs();
+    }
+
+    void renewIfDue() throws InterruptedException {
+        if (ports.nowMs() - storedMs >= RENEWAL_MS) {
+            store(roll);
+        }
+    }
+
+    /** Gives the lease back, and returns whether that has succeeded. Otherwise it expires, or is lost already. */
+    boolean release() {
+        while (true) {
+            try {
+                store(roll.asReleased());
+                return true;
+            } catch (InterruptedException e) {
+                // Ctrl-C may end the restart command first, and then interrupts this thread once.
+            } catch (ApiException | TerseException e) {
+                return false;
+            }
+        }
+    }
+}

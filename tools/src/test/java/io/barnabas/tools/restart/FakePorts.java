@@ -1,0 +1,144 @@
+package io.barnabas.tools.restart;
+
+import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeRestartsResponseData;
+import io.barnabas.common.message.DescribeRestartsResponseData.RegisteredBroker;
+import io.barnabas.common.message.DescribeRestartsResponseData.StopCheck;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.RestartReport;
+import io.barnabas.metadata.Roll;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+
+/** A cluster of three brokers with a manual clock. A restarted broker needs ten seconds to catch up, and the command is its id. */
+final class FakePorts implements RollPorts {
+    static final long CATCH_UP_MS = 10_000;
+
+    final Map<Integer, Long> epochs = new TreeMap<>(Map.of(1, 1L, 2, 2L, 3, 3L));
+    final Map<Integer, String> hosts = new HashMap<>(Map.of(1, "a", 2, "b", 3, "c"));
+    final Set<Integer> demoted = new HashSet<>();
+    final Set<Integer> neverSafe = new HashSet<>();
+    final Set<Integer> needed = new HashSet<>();
+    /** The demotions and commands in their order. */
+    final List<String> events = new ArrayList<>();
+
+    final Map<Integer, Long> caughtUpMs = new HashMap<>();
+    int controller = 1;
+    long nowMs;
+    Roll roll = Roll.NONE;
+    boolean losesResponses;
+    long interruptMs = Long.MAX_VALUE;
+    IntFunction<CompletableFuture<Integer>> command = this::restart;
+    /** Runs once, after the next check of a single broker. */
+    Runnable afterCheck;
+
+    private int version = -1;
+    private long storedMs;
+    private CompletableFuture<Integer> running;
+
+    CompletableFuture<Integer> restart(int id) {
+        epochs.merge(id, 10L, Long::sum);
+        caughtUpMs.put(id, nowMs + CATCH_UP_MS);
+        return CompletableFuture.completedFuture(0);
+    }
+
+    private boolean lags(int id) {
+        return caughtUpMs.getOrDefault(id, 0L) > nowMs;
+    }
+
+    @Override
+    public RestartReport describe(List<Integer> brokers) {
+        RestartReport report = new RestartReport(new DescribeRestartsResponseData()
+                .setControllerId(controller)
+                .setRegistered(epochs.entrySet().stream()
+                        .map(each -> new RegisteredBroker()
+                                .setBrokerId(each.getKey())
+                                .setEpoch(each.getValue()))
+                        .toList())
+                .setChecks(brokers.stream()
+                        .map(id -> new StopCheck()
+                                .setBrokerId(id)
+                                .setResponding(true)
+                                .setLagging(lags(id) ? 1 : 0)
+                                .setNotYetSafe(needed.contains(id) ? 1 : 0)
+                                .setNeverSafe(neverSafe.contains(id) ? 1 : 0))
+                        .toList())
+                .setRollStatus(roll.status(nowMs - storedMs).name())
+                .setRollVersion(version)
+                .setRollUser("alice")
+                .setRoll(roll.toResponse()));
+        if (afterCheck != null && brokers.size() == 1) {
+            Runnable once = afterCheck;
+            afterCheck = null;
+            once.run();
+        }
+        return report;
+    }
+
+    @Override
+    public int store(Roll next, int expected) {
+        if (expected != version) {
+            throw Errors.INVALID_UPDATE_VERSION.exception("changed");
+        }
+        boolean loses = losesResponses && !next.equals(roll) && version >= 0;
+        roll = next;
+        storedMs = nowMs;
+        version++;
+        if (loses) {
+            throw Errors.REQUEST_TIMED_OUT.exception("lost");
+        }
+        return version;
+    }
+
+    @Override
+    public Map<Integer, String> hosts() {
+        return hosts;
+    }
+
+    @Override
+    public DescribeBalancerResponseData balancer() {
+        return new DescribeBalancerResponseData().setDemoted(List.copyOf(demoted));
+    }
+
+    @Override
+    public void setDemoted(int brokerId, boolean on) {
+        if (on ? demoted.add(brokerId) : demoted.remove(brokerId)) {
+            events.add((on ? "demote " : "undemote ") + brokerId + (lags(brokerId) ? " while it lags" : ""));
+        }
+    }
+
+    @Override
+    public CompletableFuture<Integer> start(String line) {
+        events.add("restart " + line);
+        running = command.apply(Integer.parseInt(line));
+        return running;
+    }
+
+    @Override
+    public void stopCommand() {
+        if (running.complete(143)) {
+            events.add("terminate");
+        }
+    }
+
+    @Override
+    public long nowMs() {
+        return nowMs;
+    }
+
+    @Override
+    public void sleep(long ms) throws InterruptedException {
+        nowMs += ms;
+        if (nowMs >= interruptMs) {
+            interruptMs = Long.MAX_VALUE;
+            throw new InterruptedException();
+        }
+    }
+}

@@ -1,0 +1,201 @@
+package io.barnabas.tools.restart;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.clients.admin.Admin;
+import io.barnabas.metadata.Roll;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class RollingRestartCommandTest {
+    private static final String WHOLE_ROLL =
+            "demote 2, restart 2, undemote 2, demote 3, restart 3, undemote 3, demote 1, restart 1, undemote 1";
+
+    private final FakePorts cluster = new FakePorts();
+
+    private void run(int exitCode, String text, String arguments) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+        RollingRestartCommand command = new RollingRestartCommand(out, out) {
+            @Override
+            RollPorts ports(Admin admin) {
+                return cluster;
+            }
+        };
+        int actual = command.run(("--bootstrap-server 127.0.0.1:1 --command {id} " + arguments)
+                .strip()
+                .split(" "));
+        String output = bytes.toString(StandardCharsets.UTF_8);
+        assertEquals(exitCode, actual, output);
+        assertTrue(output.contains(text), output);
+    }
+
+    private void assertEvents(String events) {
+        assertEquals(events, String.join(", ", cluster.events));
+    }
+
+    private void assertRestarts(Integer... ids) {
+        assertEquals(
+                List.of(ids),
+                cluster.events.stream()
+                        .filter(event -> event.startsWith("restart "))
+                        .map(event -> Integer.valueOf(event.substring("restart ".length())))
+                        .toList());
+    }
+
+    @Test
+    void shouldChangeNothingWithoutExecute() {
+        run(0, "1 (controller): 1", "");
+
+        assertEvents("");
+        assertEquals(Roll.NONE, cluster.roll);
+    }
+
+    @Test
+    void shouldRestartTheControllerLastAndLetEachBrokerCatchUp() {
+        run(0, "has finished. Restarted brokers: 2, 3, 1.", "--execute");
+
+        assertEvents(WHOLE_ROLL);
+        run(0, "No rolling restart", "--status");
+    }
+
+    @Test
+    void shouldFollowTheController() {
+        cluster.afterCheck = () -> cluster.controller = 3;
+
+        run(0, "2, 1, 3.", "--execute");
+    }
+
+    @Test
+    void shouldGoOnWhenResponsesAreLost() {
+        cluster.losesResponses = true;
+
+        run(0, "has finished", "--execute");
+
+        assertEvents(WHOLE_ROLL);
+    }
+
+    @Test
+    void shouldRefuseARollThatWouldGetStuckBeforeItBegins() {
+        cluster.neverSafe.add(1);
+        cluster.hosts.put(3, "b");
+
+        run(1, "Broker 1 cannot be stopped without an outage", "--execute");
+        run(1, "Brokers 2 and 3 would get the same command", "--execute --command {host}");
+        run(1, "Broker 7 is not running", "--execute --brokers 2,7");
+        cluster.hosts.put(2, "b;reboot");
+        run(1, "not safe in a command", "--execute --command {host}");
+
+        assertEvents("");
+        run(0, "has finished", "--execute --accept-never-safe");
+    }
+
+    @Test
+    void shouldCheckAgainAfterTheDemotion() {
+        cluster.afterCheck = () -> cluster.needed.add(2);
+
+        run(1, "Gave up after 30 min (--timeout): broker 2 is needed now", "--execute");
+
+        assertEvents("demote 2");
+        run(1, "--resume continues it", "--execute");
+        run(0, "was aborted", "--abort");
+        assertEvents("demote 2, undemote 2");
+    }
+
+    @Test
+    void shouldStopAfterAFailedCommandAndRepeatItWhenResumed() {
+        cluster.command = id -> cluster.restart(id).thenApply(code -> id == 3 ? 5 : 0);
+        run(1, "of broker 3 has failed with the exit code 5", "--execute");
+        run(2, "interrupted at broker 3. Done: 2. Remaining: 3, 1.", "--status");
+
+        cluster.command = cluster::restart;
+        run(0, "has finished", "--resume");
+
+        assertRestarts(2, 3, 3, 1);
+        assertEquals(Set.of(), cluster.demoted);
+    }
+
+    @Test
+    void shouldNotBelieveACommandThatRestartsNothing() {
+        cluster.command = id -> CompletableFuture.completedFuture(0);
+        run(1, "has succeeded, but broker 2 has not stopped", "--execute");
+
+        cluster.command = cluster::restart;
+        run(0, "has finished", "--resume");
+
+        assertRestarts(2, 2, 3, 1);
+    }
+
+    @Test
+    void shouldStopWhenTheWrongBrokerRestarts() {
+        cluster.command = id -> cluster.restart(3);
+
+        run(1, "Broker 3 has stopped or restarted during the turn of broker 2", "--execute");
+
+        assertRestarts(2);
+    }
+
+    @Test
+    void shouldKeepTheLeaseWhileACommandHangsAndThenTerminateIt() {
+        cluster.command = id -> new CompletableFuture<>() {
+            @Override
+            public boolean isDone() {
+                assertEquals(Roll.Status.RUNNING, cluster.describe(List.of()).rollStatus());
+                return super.isDone();
+            }
+        };
+
+        run(1, "has not ended within 5 min", "--execute --timeout 300");
+
+        assertEvents("demote 2, restart 2, terminate");
+    }
+
+    @Test
+    void shouldResumeAfterCtrlCAndKeepTheOperatorsDemotion() {
+        cluster.demoted.add(2);
+        cluster.interruptMs = FakePorts.CATCH_UP_MS / 2;
+        run(1, "stopped at broker 2.", "--execute");
+        cluster.interruptMs = FakePorts.CATCH_UP_MS * 3 / 2;
+        run(1, "stopped at broker 3, which stays demoted.", "--resume");
+
+        run(0, "has finished", "--resume");
+
+        assertRestarts(2, 3, 1);
+        assertEquals(Set.of(2), cluster.demoted);
+    }
+
+    @Test
+    void shouldNotActOnAYesFromBeforeATakeover() {
+        cluster.afterCheck = () -> cluster.afterCheck = () -> {
+            run(1, "is running", "--resume --force");
+            cluster.nowMs += Roll.LEASE_MS;
+            run(0, "has finished", "--resume");
+        };
+
+        run(1, "Another process has taken over", "--execute");
+
+        assertEvents(WHOLE_ROLL);
+    }
+
+    @Test
+    void shouldTakeOverFromAPausedCommandOnlyByForce() {
+        cluster.command = id -> {
+            cluster.nowMs += 100 * Roll.LEASE_MS;
+            for (String action : List.of("--execute", "--resume", "--abort")) {
+                run(1, "its command may still restart broker 2", action);
+            }
+            run(0, "was aborted", "--abort --force");
+            return cluster.restart(id);
+        };
+
+        run(1, "Another process has taken over", "--execute");
+
+        assertRestarts(2);
+    }
+}
