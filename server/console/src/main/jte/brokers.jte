@@ -78,6 +78,8 @@
       </tbody>
     </table>
 
+    @template.restarts(result = page.restarts(), user = frame.user(), commands = page.commands(), nowMs = page.nowMs())
+
     @template.zookeeper(servers = page.zooKeeper())
 
     <h2>Reassignments</h2>

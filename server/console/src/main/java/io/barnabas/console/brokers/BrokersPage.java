@@ -11,6 +11,7 @@ import io.barnabas.console.cluster.Disks.Disk;
 import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.cluster.ProblemsClient;
 import io.barnabas.console.cluster.ReplicaSizes;
+import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
@@ -29,6 +30,7 @@ import io.barnabas.server.request.SlowRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The brokers of the cluster with their disks, partitions that move between them, and the clients of this broker. */
@@ -42,6 +44,8 @@ public final class BrokersPage implements Page {
     private final Consoles consoles;
     private final Reassignments reassignments;
     private final ZooKeeperRoles zooKeeper;
+    private final RestartChecks restarts;
+    private final Supplier<Commands> commands;
     private final Templates templates;
 
     /**
@@ -85,6 +89,8 @@ public final class BrokersPage implements Page {
             List<RequestTimes> requests,
             List<SlowRequest> slowRequests,
             List<ZooKeeperRoles.Server> zooKeeper,
+            RestartChecks.Result restarts,
+            Commands commands,
             long nowMs) {}
 
     public BrokersPage(
@@ -93,6 +99,8 @@ public final class BrokersPage implements Page {
             BalancerClient balancer,
             Disks disks,
             ReplicaSizes sizes,
+            RestartChecks restarts,
+            Supplier<Commands> commands,
             Templates templates) {
         this.broker = broker;
         this.balancer = balancer;
@@ -101,6 +109,8 @@ public final class BrokersPage implements Page {
         this.consoles = new Consoles(brokers, broker.brokerId());
         this.reassignments = new Reassignments(brokers, sizes);
         this.zooKeeper = new ZooKeeperRoles(broker.config().zooKeeper(), ZOOKEEPER_TIMEOUT_MS);
+        this.restarts = restarts;
+        this.commands = commands;
         this.templates = templates;
     }
 
@@ -129,6 +139,8 @@ public final class BrokersPage implements Page {
                         RequestTimes.of(broker.metrics()),
                         broker.slowRequests().get(),
                         zooKeeper.read(),
+                        restarts.read(),
+                        commands.get(),
                         broker.time().milliseconds()));
     }
 

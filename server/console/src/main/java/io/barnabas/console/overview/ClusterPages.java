@@ -2,6 +2,7 @@ package io.barnabas.console.overview;
 
 import io.barnabas.console.balance.BalancePage;
 import io.barnabas.console.brokers.BrokersPage;
+import io.barnabas.console.brokers.RestartChecks;
 import io.barnabas.console.clients.ClientsPage;
 import io.barnabas.console.cluster.BalancerClient;
 import io.barnabas.console.cluster.Disks;
@@ -29,6 +30,7 @@ public final class ClusterPages implements AutoCloseable {
     /** Its requests wait for ZooKeeper. They must not delay those of the other pages. */
     private final BrokerClient forErasures;
 
+    private final RestartChecks restarts;
     private final Sampler sampler;
     private final Map<String, Page> pages;
 
@@ -46,6 +48,8 @@ public final class ClusterPages implements AutoCloseable {
         this.balancer =
                 new BalancerClient(timeoutMs -> broker.broker().newClient("console", timeoutMs), broker.brokerId());
         this.forErasures = broker.broker().newClient("console", BrokerClient.DEFAULT_TIMEOUT_MS);
+        this.restarts = new RestartChecks(
+                broker.broker().newClient("console", RestartChecks.TIMEOUT_MS), broker.brokerId(), broker.time());
         Supplier<Commands> commands = () -> Commands.of(
                 broker.config().listeners(),
                 broker.broker().metadataCache().image().brokers().get(broker.brokerId()));
@@ -64,7 +68,8 @@ public final class ClusterPages implements AutoCloseable {
                 Section.CLIENTS.path(),
                         new ClientsPage(brokers, broker.broker().metadataCache()::image, broker.brokerId(), templates),
                 Section.GRAPHS.path(), new GraphsPage(broker.brokerId(), history, templates),
-                Section.BROKERS.path(), new BrokersPage(broker, brokers, balancer, disks, sizes, templates));
+                Section.BROKERS.path(),
+                        new BrokersPage(broker, brokers, balancer, disks, sizes, restarts, commands, templates));
         this.sampler = new Sampler(broker, brokers, offsets, groups, history);
         sampler.start();
     }
@@ -85,5 +90,6 @@ public final class ClusterPages implements AutoCloseable {
         sampler.close();
         balancer.close();
         forErasures.close();
+        restarts.close();
     }
 }
