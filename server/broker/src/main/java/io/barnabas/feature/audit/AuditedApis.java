@@ -1,8 +1,8 @@
 package io.barnabas.feature.audit;
 
-import io.barnabas.common.message.ApiMessages;
 import io.barnabas.common.message.AlterRollRequestData;
 import io.barnabas.common.message.AlterRollResponseData;
+import io.barnabas.common.message.ApiMessages;
 import io.barnabas.common.message.RewrapKeysResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
