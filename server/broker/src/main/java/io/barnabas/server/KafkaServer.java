@@ -195,6 +195,7 @@ public final class KafkaServer {
         }));
         TieredTopics.throwIfStoredIn(config.logDirs(), overrides);
         logManager.lockLogDirs();
+        overrides.holdUnknownTopics(config.logDirs());
         identity.remember(brokerId, clusterId, logManager.logDirs());
         logManager.register(monitoring.metrics());
         logManager.setLogDirFailureListener(this::onLogDirFailure);
