@@ -77,10 +77,12 @@ public final class StartZNodes {
         for (BrokerStart.LogDir dir : start.logDirs()) {
             // The broker has run without this directory since: it is a backup, or a disk that was not mounted.
             boolean outdated = dir.brokerEpoch() >= 0 && dir.brokerEpoch() < lastEpoch;
-            if (outdated || dir.mayHaveLost()) {
+            // An epoch above the last one was issued before ZooKeeper lost data, so the directory's age is unknown.
+            boolean doubtful = outdated || (lastProfile.isPresent() && dir.brokerEpoch() > lastEpoch);
+            if (doubtful || dir.mayHaveLost()) {
                 suspect.add(dir.path());
             }
-            intact.addAll(outdated ? Set.of() : dir.intact());
+            intact.addAll(doubtful ? Set.of() : dir.intact());
             anyOffline |= dir.found() == null;
             Set<TopicPartition> current = outdated || dir.found() == null ? Set.of() : dir.found();
             found.addAll(current);

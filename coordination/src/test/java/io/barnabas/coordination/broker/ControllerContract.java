@@ -449,6 +449,19 @@ abstract class ControllerContract extends ControllerFixture {
         assertEquals(List.of(false, true), lackT0(store));
     }
 
+    @Test
+    void shouldNotTrustADiskThatWasStoppedBeforeBrokerEpochsBeganAgain() {
+        // Given
+        MetadataStore store = connect();
+        join(0).close();
+
+        // When
+        join(0, new BrokerStart(2, List.of(clean("/a", Long.MAX_VALUE), clean("/b", Long.MAX_VALUE)), List.of()));
+
+        // Then
+        assertEquals(List.of(false), lackT0(store));
+    }
+
     private static List<Boolean> lackT0(MetadataStore store) {
         return Await.value(store.children(UncleanStartZNode.PARENT)).stream()
                 .sorted()
