@@ -1,5 +1,6 @@
 package io.barnabas.server.replica;
 
+import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeProblemsResponseData;
 import io.barnabas.common.message.DescribeProblemsResponseData.DescribedProblem;
@@ -10,6 +11,7 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.TopicHold;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.Offline;
 import io.barnabas.server.metadata.MetadataCache;
@@ -18,6 +20,7 @@ import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.StrayDir;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.manager.LogManager;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -70,6 +73,8 @@ public final class BrokerProblems {
         metrics.gauge(
                 MetricName.of("kafka.log", "LogManager", "StrayLogCount"),
                 () -> logs.strays().all().size());
+        metrics.gauge(MetricName.of("kafka.log", "LogManager", "UnconfirmedLogCount"), () -> unconfirmedLogs()
+                .size());
     }
 
     /** The problems now, the causes of others first. */
@@ -79,7 +84,8 @@ public final class BrokerProblems {
                                 List.of(noZooKeeper(), failedDirectories(), hangingDirectories(), fullDirectories()),
                                 List.of(remainingLogs(), gaps(), withheldLogs(), failedKeyCheck()),
                                 offlineReplicas(),
-                                List.of(blockedDeletions(), lateTransactions(), unknownTopics(), strayLogs()))
+                                List.of(blockedDeletions(), lateTransactions(), unknownTopics(), strayLogs()),
+                                List.of(unconfirmedSettings()))
                         .flatMap(List::stream)
                         .filter(problem -> problem.count() > 0)
                         .toList());
@@ -305,6 +311,31 @@ public final class BrokerProblems {
             add(problem, stray.partition().topic(), stray.path() + " has " + stray.bytes() + " bytes.");
         }
         return problem;
+    }
+
+    private DescribedProblem unconfirmedSettings() {
+        DescribedProblem problem = problem(
+                "Logs with unconfirmed settings",
+                "ZooKeeper's data was restored or rebuilt. Retention and compaction are off in these topics until you"
+                        + " confirm their settings, so the disks fill up. See docs/backup.md. To list the topics:",
+                "bin/zookeeper-backup.sh --zookeeper ZOOKEEPER --confirm");
+        List<TopicPartition> partitions = unconfirmedLogs();
+        partitions.stream()
+                .map(TopicPartition::topic)
+                .distinct()
+                .sorted(Comparator.comparing(InternalTopics::contains).thenComparing(Comparator.naturalOrder()))
+                .forEach(topic -> add(problem, topic, topic + " waits."));
+        return problem.setCount(partitions.size());
+    }
+
+    /** The partitions whose logs have the {@link TopicHold}, without those of unknown topics. */
+    private List<TopicPartition> unconfirmedLogs() {
+        MetadataImage image = metadata.image();
+        return logs.allLogs().stream()
+                .filter(log -> TopicHold.isIn(log.config().overrides()))
+                .map(UnifiedLog::topicPartition)
+                .filter(tp -> image.partition(tp) != null)
+                .toList();
     }
 
     private int gauge(String group, String type, String name) {

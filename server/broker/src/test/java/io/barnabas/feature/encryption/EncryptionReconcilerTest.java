@@ -7,10 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.Uuid;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.metadata.MetadataDelta;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.TopicHold;
 import io.barnabas.storage.log.DiskFullException;
 import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.RewrittenLogs;
@@ -65,6 +69,26 @@ class EncryptionReconcilerTest {
         logs.manager.createFutureLog(logs.log(), logs.log().logDir());
         logs.encrypt(true);
         assertTrue(settles());
+    }
+
+    @Test
+    void shouldNotDecryptALogWhoseSettingsAreNotConfirmed() throws IOException {
+        // Given
+        MetadataDelta delta = new MetadataDelta(MetadataImage.EMPTY);
+        delta.setTopicId(TP.topic(), Uuid.ZERO_UUID);
+        MetadataImage image = delta.apply();
+        encryption.follow(() -> image);
+        logs.encrypt(true);
+        assertTrue(settles());
+
+        // When / Then
+        logs.manager.updateTopicConfig(TP.topic(), TopicHold.SETTINGS);
+        assertFalse(settles());
+        assertFalse(logs.isOnDisk("MARK"));
+
+        logs.encrypt(false);
+        assertTrue(settles());
+        assertTrue(logs.isOnDisk("MARK"));
     }
 
     private static void copy(UnifiedLog to, String value) {

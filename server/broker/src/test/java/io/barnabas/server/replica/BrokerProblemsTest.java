@@ -10,6 +10,7 @@ import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartit
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicState;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
+import io.barnabas.metadata.TopicHold;
 import io.barnabas.partition.Batches;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.ManualScheduler;
@@ -82,6 +83,20 @@ class BrokerProblemsTest {
         broker.metrics.gauge(MetricName.of("kafka.server", "Encryption", "KeyCheckFailed"), () -> 1);
 
         assertEquals(List.of("Failed check of the master key"), titles());
+    }
+
+    @Test
+    void shouldReportAndCountALogUntilItsSettingsAreConfirmed() {
+        Gauge gauge = (Gauge) broker.metrics.get(MetricName.of("kafka.log", "LogManager", "UnconfirmedLogCount"));
+        update("orders");
+
+        logs.updateTopicConfig("orders", TopicHold.SETTINGS);
+        assertEquals(List.of("Logs with unconfirmed settings"), titles());
+        assertEquals(1, gauge.value());
+
+        logs.updateTopicConfig("orders", Map.of("retention.ms", "-1"));
+        assertEquals(List.of(), titles());
+        assertEquals(0, gauge.value());
     }
 
     private List<String> titles() {

@@ -1,5 +1,6 @@
 package io.barnabas.console.page;
 
+import io.barnabas.metadata.TopicHold;
 import java.time.Duration;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -9,6 +10,8 @@ public final class SettingText {
     private static final int UNLIMITED = -1;
     /** The local retention of tiered storage is then the retention of the topic. */
     private static final int INHERITED = -2;
+
+    private static final String UNCONFIRMED = "no limit until confirmed";
 
     private SettingText() {}
 
@@ -31,7 +34,9 @@ public final class SettingText {
         } catch (NumberFormatException e) {
             return value;
         }
-        if (number == INHERITED && name.startsWith("local.")) {
+        if (number == TopicHold.NO_LIMIT) {
+            return UNCONFIRMED;
+        } else if (number == INHERITED && name.startsWith("local.")) {
             return "as " + name.substring("local.".length());
         } else if (number <= UNLIMITED || number == Long.MAX_VALUE) {
             return name.endsWith("retention.ms") ? "for ever" : "no limit";
@@ -51,6 +56,9 @@ public final class SettingText {
         String retentionBytes = settings.get("retention.bytes");
         if (policy == null || retentionMs == null || retentionBytes == null) {
             return null;
+        }
+        if (Long.parseLong(retentionMs) == TopicHold.NO_LIMIT && Long.parseLong(retentionBytes) == TopicHold.NO_LIMIT) {
+            return UNCONFIRMED;
         }
         boolean isCompacted = policy.contains("compact");
         if (!policy.contains("delete")) {
