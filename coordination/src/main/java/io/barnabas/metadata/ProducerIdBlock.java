@@ -18,6 +18,17 @@ public record ProducerIdBlock(int brokerId, long firstProducerId, long lastProdu
         }
     }
 
+    /**
+     * Returns a block above all ids that were issued before ZooKeeper lost data, also those that no log shows. The clock keeps apart two
+     * restores of the same backup.
+     *
+     * @param lastKnownId -1 for none
+     */
+    public static ProducerIdBlock afterRestore(int brokerId, long lastKnownId, long nowMs) {
+        long first = Math.max(lastKnownId + 1 + 1_000_000_000_000L, nowMs * 1_000);
+        return new ProducerIdBlock(brokerId, first, first + BLOCK_SIZE - 1);
+    }
+
     public long size() {
         return lastProducerId - firstProducerId + 1;
     }

@@ -97,16 +97,11 @@ final class BrokerProgress {
         });
     }
 
-    /**
-     * A block above all ids that were issued, also those in logs that are offline. The clock keeps apart two restores of the
-     * same backup.
-     */
     private ProducerIdBlock skippedIds(Optional<Node> node) {
         long last = node.flatMap(found -> ProducerIdBlockZNode.decode(found.data()))
                 .map(ProducerIdBlock::lastProducerId)
                 .orElse(-1L);
-        long first = Math.max(last + 1 + 1_000_000_000_000L, environment.time().milliseconds() * 1_000);
-        return new ProducerIdBlock(brokerId, first, first + ProducerIdBlock.BLOCK_SIZE - 1);
+        return ProducerIdBlock.afterRestore(brokerId, last, environment.time().milliseconds());
     }
 
     private static Write put(String path, Optional<Node> present, byte[] data) {

@@ -67,6 +67,19 @@ public final class BalancerZNode {
         return Json.bytes(json);
     }
 
+    /**
+     * Returns a stored state without its task and its moves, and paused. The throttles stay in it, so that the balancer removes them.
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
+    public static byte[] paused(byte @Nullable [] data) {
+        Map<String, Object> json = Json.object(data, STATE);
+        json.put("paused", true);
+        json.put("task", BalancerState.nameOf(Task.NONE));
+        json.put("moves", List.of());
+        return Json.bytes(json);
+    }
+
     private static Map<String, Object> encode(Move move) {
         Map<String, Object> json = encode(move.partition());
         json.put("from", move.from());

@@ -52,7 +52,8 @@ final class RequestLimit {
                         + ". Make it smaller, or raise -Djute.maxbuffer on all ZooKeeper servers and brokers."));
     }
 
-    private long bytes(Write write) {
+    /** The size of a write in a request, at most. */
+    long bytes(Write write) {
         byte[] data = null;
         if (write instanceof Write.Create create) {
             data = create.data();

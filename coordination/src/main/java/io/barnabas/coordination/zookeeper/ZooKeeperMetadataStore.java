@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.apache.curator.framework.api.CuratorEvent;
 import org.apache.curator.framework.api.transaction.CuratorOp;
 import org.apache.curator.framework.api.transaction.CuratorTransactionResult;
@@ -26,6 +27,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -247,6 +249,15 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
 
     @Override
     public CompletableFuture<List<WriteResult>> multi(List<Write> writes) {
+        return multi(writes, path -> null);
+    }
+
+    /**
+     * Runs a transaction whose new znodes can have their own ACLs.
+     *
+     * @param acls the ACL for a path, or null for that of {@link ZnodeAcls}
+     */
+    CompletableFuture<List<WriteResult>> multi(List<Write> writes, Function<String, @Nullable List<ACL>> acls) {
         if (writes.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
@@ -262,7 +273,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
                 (curator, callback) -> {
                     List<CuratorOp> operations = new ArrayList<>(fixed.size());
                     for (Write write : fixed) {
-                        operations.add(operation(curator.transactionOp(), write));
+                        operations.add(operation(curator.transactionOp(), write, acls));
                     }
                     curator.transaction().inBackground(callback).forOperations(operations);
                 },
@@ -281,6 +292,22 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
                         .inBackground(callback)
                         .forPath(absolute(path)),
                 event -> checked(event, path));
+    }
+
+    /** The ACL of a znode, with its size and the number of its children. */
+    record Description(List<ACL> acl, org.apache.zookeeper.data.Stat stat) {}
+
+    /** Reads the ACL of a znode. Fails with NO_NODE. */
+    CompletableFuture<Description> describe(String path) {
+        return session.send(
+                path,
+                Delivery.REPEATED,
+                (curator, callback) -> curator.getACL().inBackground(callback).forPath(absolute(path)),
+                event -> new Description(checked(event, path).getACLList(), event.getStat()));
+    }
+
+    RequestLimit limit() {
+        return limit;
     }
 
     @Override
@@ -358,10 +385,14 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
         return watch == null ? null : session.watcher(() -> watch.onChange(path));
     }
 
-    private CuratorOp operation(TransactionOp builder, Write write) throws Exception {
+    private CuratorOp operation(TransactionOp builder, Write write, Function<String, @Nullable List<ACL>> acls)
+            throws Exception {
         String path = absolute(write.path());
         if (write instanceof Write.Create create) {
-            return builder.create().withMode(mode(create)).forPath(path, create.data());
+            return builder.create()
+                    .withMode(mode(create))
+                    .withACL(acls.apply(write.path()))
+                    .forPath(path, create.data());
         }
         if (write instanceof Write.SetData set) {
             return builder.setData().withVersion(set.version()).forPath(path, set.data());

@@ -1,0 +1,42 @@
+package io.barnabas.coordination.znode;
+
+import io.barnabas.common.Json;
+import io.barnabas.metadata.TopicHold;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code /barnabas/unconfirmed/TOPIC}: the overrides that a {@link TopicHold} has replaced. A topic whose settings were lost has no such
+ * znode.
+ */
+public final class UnconfirmedZNode {
+
+    public static final String PARENT = "/barnabas/unconfirmed";
+
+    private UnconfirmedZNode() {}
+
+    public static String path(String topic) {
+        return PARENT + "/" + topic;
+    }
+
+    /** Encodes those of a topic's overrides that the hold replaces. */
+    public static byte[] encode(Map<String, String> overrides) {
+        Map<String, String> replaced = new TreeMap<>(overrides);
+        replaced.keySet().retainAll(TopicHold.SETTINGS.keySet());
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("version", 1);
+        json.put("config", replaced);
+        return Json.bytes(json);
+    }
+
+    /**
+     * Decodes the replaced overrides.
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
+    public static Map<String, String> decode(String topic, byte @Nullable [] data) {
+        return Fields.of(path(topic), data).textMap("config");
+    }
+}
