@@ -35,7 +35,7 @@ _barnabas_complete_zsh() {
 if [ -n "${ZSH_VERSION-}" ] && ! type compdef > /dev/null; then
   autoload -U compinit && compinit
 fi
-for _barnabas_name in "$_barnabas_bin"/kafka-*.sh "$_barnabas_bin"/zookeeper-security-migration.sh; do
+for _barnabas_name in "$_barnabas_bin"/kafka-*.sh "$_barnabas_bin"/zookeeper-{backup,security-migration}.sh; do
   _barnabas_name=${_barnabas_name##*/}
   case $_barnabas_name in kafka-run-class.sh | kafka-server-*) continue ;; esac
   if [ -n "${ZSH_VERSION-}" ]; then

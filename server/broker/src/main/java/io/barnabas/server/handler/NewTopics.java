@@ -16,7 +16,7 @@ public final class NewTopics {
     private NewTopics() {}
 
     /** The configuration of a topic that is created automatically (auto.create.topics.enable). */
-    static NewTopic creation(String topic, KafkaConfig config) {
+    public static NewTopic creation(String topic, KafkaConfig config) {
         return switch (topic) {
             case InternalTopics.GROUP_METADATA ->
                 new NewTopic(

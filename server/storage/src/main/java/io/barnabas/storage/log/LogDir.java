@@ -35,7 +35,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogDir implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
-    private static final String LOCK_FILE = ".lock";
+    /** The file that a running broker has locked. */
+    public static final String LOCK_FILE = ".lock";
+
     private static final int MAX_GAP_BACKOFF_TICKS = 256;
 
     /** Thrown when another broker uses the directory. */

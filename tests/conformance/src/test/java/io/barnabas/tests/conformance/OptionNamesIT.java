@@ -37,6 +37,7 @@ class OptionNamesIT {
             "kafka-groups.sh",
             "kafka-rolling-restart.sh",
             "kafka-share-groups.sh",
+            "zookeeper-backup.sh",
             Help.SQL);
 
     /** Our additions to Apache's commands, apart from {@code -h}, which all of ours have. */

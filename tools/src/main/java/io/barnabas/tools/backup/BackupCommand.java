@@ -1,0 +1,204 @@
+package io.barnabas.tools.backup;
+
+import static io.barnabas.common.Quantities.count;
+
+import io.barnabas.cli.Syntax;
+import io.barnabas.common.config.ConfigException;
+import io.barnabas.coordination.CoordinationException;
+import io.barnabas.coordination.store.MetadataStoreException;
+import io.barnabas.coordination.znode.TopicPartitionZNode;
+import io.barnabas.coordination.znode.TopicZNode;
+import io.barnabas.coordination.zookeeper.ClusterZnodes;
+import io.barnabas.coordination.zookeeper.ZnodeAclMigration;
+import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.PropertiesFile;
+import io.barnabas.tools.CommandFailure;
+import io.barnabas.tools.Report;
+import io.barnabas.tools.TerseException;
+import io.barnabas.tools.Tool;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code zookeeper-backup.sh}: saves a cluster's znodes, and brings them back after ZooKeeper has lost its data. */
+@Command(
+        name = "zookeeper-backup.sh",
+        description = "Saves a cluster's znodes, and restores or rebuilds them after ZooKeeper has lost its data."
+                + " docs/backup.md has the steps.",
+        footer = {
+            "# Save the znodes of a running cluster",
+            "zookeeper-backup.sh --zookeeper localhost:2181 --backup cluster.backup",
+            "# List the topics that wait for a confirmation after a restore or a rebuild",
+            "zookeeper-backup.sh --zookeeper localhost:2181 --confirm"
+        })
+public final class BackupCommand extends Tool {
+
+    private static final int TIMEOUT_MS = 30_000;
+
+    /** The most findings of one kind that are printed without --verbose. */
+    private static final int MAX_LINES = 20;
+
+    @Mixin
+    final BackupOptions options = new BackupOptions();
+
+    BackupCommand(PrintStream out, PrintStream err) {
+        super(Syntax.STANDARD, out, err);
+    }
+
+    public static void main(String[] args) {
+        exit(new BackupCommand(System.out, System.err), args);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        options.check(given());
+        if (options.backup != null) {
+            backup();
+        } else if (options.inventory != null) {
+            inventory();
+        } else if (options.confirm) {
+            // As with kafka-configs.sh, new znodes belong to the client if ZooKeeper knows who it is.
+            try (ClusterZnodes zooKeeper = new ClusterZnodes(config(ZnodeAclMigration.isIdentified(config(false))))) {
+                new Confirmation(zooKeeper, out).run(options.topics, options.acceptDefaults, options.execute);
+            }
+        } else {
+            restore(options.rebuild ? Backup.NONE : Backup.read(Path.of(options.restore)));
+        }
+        return SUCCESS;
+    }
+
+    private ZooKeeperConfig config(boolean setAcl) throws IOException {
+        Map<String, String> tls = options.tlsFile == null ? Map.of() : propertiesFrom(options.tlsFile);
+        return new ZooKeeperConfig(options.zooKeeper, TIMEOUT_MS, TIMEOUT_MS, setAcl, tls);
+    }
+
+    private void backup() throws IOException {
+        long startMs = System.currentTimeMillis();
+        ClusterZnodes.Tree tree;
+        try (ClusterZnodes zooKeeper = new ClusterZnodes(config(false))) {
+            tree = zooKeeper.read();
+        }
+        Backup backup = new Backup(new Backup.Header(tree.clusterId(), startMs, tree.liveBrokers()), tree.znodes());
+        backup.write(Path.of(options.backup));
+        out.println("Saved " + count(tree.znodes().size(), "znode") + " of the cluster " + tree.clusterId() + ", with "
+                + count(backup.children(TopicZNode.PARENT).size(), "topic") + ", in " + options.backup + ".");
+        if (!tree.isConsistent()) {
+            err.println(
+                    "Warning: topics, settings or ACLs kept changing. The backup is usable, but may have only a part"
+                            + " of the changes of these seconds.");
+        }
+    }
+
+    private void inventory() throws IOException {
+        KafkaConfig config = KafkaConfig.of(PropertiesFile.read(Path.of(options.inventory), options.overrides));
+        Inventory inventory = DiskScan.of(config, System.currentTimeMillis());
+        inventory.write(new BufferedOutputStream(out));
+        if (out.checkError()) {
+            throw new TerseException("Could not write the inventory to standard output.");
+        }
+        Inventory.Broker broker = inventory.broker();
+        err.println("Broker " + broker.id() + " of the cluster " + broker.clusterId() + " has "
+                + count(inventory.logs().size(), "log") + " in " + String.join(", ", broker.logDirs()) + ".");
+    }
+
+    private void restore(Backup backup) throws IOException {
+        List<Inventory> inventories = new ArrayList<>();
+        for (String file : options.inventories) {
+            inventories.add(Inventory.read(Path.of(file)));
+        }
+        Evidence evidence = Evidence.of(backup, inventories, options.brokers, options.lost, System.currentTimeMillis());
+        Plan plan = Reconciliation.plan(evidence);
+        print(evidence, plan);
+        List<String> empty = plan.findings(Plan.Finding.EMPTY);
+        if (!empty.isEmpty() && !options.acceptEmpty) {
+            throw new TerseException(
+                    "No disk holds " + Report.some(empty) + ". Nothing was changed.",
+                    "look for a broker or a log directory that the inventories lack. Move the folders of a deleted topic"
+                            + " away, and take that inventory again. Or add --accept-empty.");
+        }
+        boolean setAcl =
+                evidence.brokers().stream().anyMatch(broker -> broker.settings().setAcl());
+        try (ClusterZnodes zooKeeper = new ClusterZnodes(config(setAcl))) {
+            zooKeeper.throwIfNotEmpty();
+            if (options.execute) {
+                write(zooKeeper, plan, evidence);
+            } else {
+                out.println("Nothing was changed. --execute writes these znodes to " + options.zooKeeper + ".");
+            }
+        }
+    }
+
+    private void write(ClusterZnodes zooKeeper, Plan plan, Evidence evidence) {
+        try {
+            zooKeeper.write(plan.znodes());
+        } catch (CoordinationException e) {
+            err.println("Could not write all znodes. No broker starts with a part of them. Run this command again.");
+            throw e;
+        }
+        out.println("Wrote " + count(plan.znodes().size(), "znode") + ". Next steps:");
+        out.println("  1. Repair users and ACLs, if the cluster has them.");
+        out.println("  2. Start the brokers " + Plan.ids(evidence.inventories().keySet())
+                + ", and run kafka-doctor.sh. A partition waits for all brokers that have its log.");
+        out.println(
+                "  3. Check the topics' settings: zookeeper-backup.sh --zookeeper " + options.zooKeeper + " --confirm");
+    }
+
+    private void print(Evidence evidence, Plan plan) {
+        Set<String> paths = plan.znodes().keySet();
+        long topics =
+                paths.stream().flatMap(path -> TopicZNode.ofPath(path).stream()).count();
+        long partitions = paths.stream()
+                .flatMap(path -> TopicPartitionZNode.ofStatePath(path).stream())
+                .count();
+        out.println("Cluster:     " + evidence.clusterId());
+        out.println("Backup:      "
+                + (evidence.backup().exists()
+                        ? Evidence.time(evidence.backup().header().takenMs())
+                        : "none"));
+        out.println("Inventories: brokers " + Plan.ids(evidence.inventories().keySet())
+                + (evidence.lost().isEmpty() ? "" : " (lost: " + Plan.ids(evidence.lost()) + ")"));
+        out.println("Plan:        " + count(topics, "topic") + " with " + count(partitions, "partition")
+                + ". Leader epochs and producer ids jump far ahead.");
+        for (Plan.Finding kind : Plan.Finding.values()) {
+            List<String> lines = plan.findings(kind);
+            if (!lines.isEmpty()) {
+                int shown = options.verbose || kind == Plan.Finding.WARNING ? lines.size() : MAX_LINES;
+                out.println();
+                out.println(kind.heading + ":");
+                lines.stream().limit(shown).forEach(line -> out.println("  " + line));
+                if (lines.size() > shown) {
+                    out.println("  and " + count(lines.size() - shown) + " more, which --verbose prints");
+                }
+            }
+        }
+        out.println();
+        out.println("Retention and compaction stay off in each topic until you confirm its settings with --confirm.");
+    }
+
+    @Override
+    protected int failed(Exception failure) {
+        if (failure instanceof ConfigException invalid) {
+            err.println(invalid.explanation());
+        } else if (failure instanceof NoSuchFileException missing) {
+            err.println(missing.getFile() + " does not exist.");
+        } else {
+            boolean hasSentence = failure.getMessage() != null && !(failure instanceof IOException);
+            err.println(hasSentence ? failure.getMessage() : failure);
+        }
+        if (failure instanceof CommandFailure known) {
+            hint(known.hint());
+        } else if (MetadataStoreException.codeOf(failure) == MetadataStoreException.Code.NO_AUTH) {
+            hint("log in to ZooKeeper as the brokers do: see --zookeeper and --zk-tls-config-file in --help.");
+        }
+        return FAILURE;
+    }
+}

@@ -1,0 +1,83 @@
+package io.barnabas.tools.backup;
+
+import io.barnabas.common.TopicPartition;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** The content of a stopped broker's log directories. Times are in milliseconds since 1970. */
+record Inventory(Broker broker, List<Log> logs) {
+
+    private static final JsonLines<Broker, Log> FORMAT = new JsonLines<>("inventory", Broker.class, Log.class);
+
+    /**
+     * The broker whose disks these are.
+     *
+     * @param lastRanMs the last change of a checkpoint file, or 0
+     * @param progress the counter of the changes that it has seen, or 0 if it has never run as a Barnabas broker
+     */
+    record Broker(
+            int id,
+            String clusterId,
+            long takenMs,
+            long lastRanMs,
+            long progress,
+            List<String> logDirs,
+            Settings settings) {}
+
+    /**
+     * The parts of server.properties that a plan needs.
+     *
+     * @param reservedMaxId the id above which broker ids are generated; the largest int if none are
+     * @param internalTopics the topics that the broker creates for its coordinators, by name
+     */
+    record Settings(
+            int minIsr,
+            int reservedMaxId,
+            boolean setAcl,
+            boolean hasAuthorizer,
+            boolean allowEveryone,
+            Map<String, InternalTopic> internalTopics) {}
+
+    /** An internal topic as the broker would create it. */
+    record InternalTopic(int partitions, Map<String, String> configs) {}
+
+    /**
+     * The log of one replica.
+     *
+     * @param topicId null if the log has none
+     * @param compacted whether the log cleaner has a checkpoint for it
+     * @param writtenMs the last change of its records, or else its creation
+     */
+    record Log(
+            String topic,
+            int partition,
+            String topicId,
+            End end,
+            boolean encrypted,
+            boolean compacted,
+            long writtenMs) {
+
+        TopicPartition name() {
+            return new TopicPartition(topic, partition);
+        }
+    }
+
+    /**
+     * The end of a log. A missing value is -1.
+     *
+     * @param lastEpoch the leader epoch of the last batch
+     * @param highestEpoch also counts epochs without records
+     */
+    record End(long offset, int lastEpoch, int highestEpoch, long highestProducerId) {}
+
+    static Inventory read(Path file) throws IOException {
+        return FORMAT.read(file, Inventory::new);
+    }
+
+    void write(OutputStream out) throws IOException {
+        FORMAT.write(out, broker, logs);
+    }
+}

@@ -1,0 +1,79 @@
+package io.barnabas.tools.backup;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.barnabas.tools.TerseException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
+
+/**
+ * The format of backups and inventories: one JSON object per line, in ASCII. The first line names the format, and the second is a header.
+ * The last has the checksum of the others, so a file that is cut off or damaged is never used.
+ *
+ * @param kind the content, in one word
+ * @param <H> the type of the header
+ * @param <E> the type of the further lines
+ */
+record JsonLines<H, E>(String kind, Class<H> headerType, Class<E> entryType) {
+
+    private static final ObjectMapper JSON =
+            JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+
+    void write(OutputStream out, H header, Collection<E> entries) throws IOException {
+        CheckedOutputStream checked = new CheckedOutputStream(out, new CRC32C());
+        checked.write(line(format()));
+        checked.write(line(JSON.writeValueAsString(header)));
+        for (E entry : entries) {
+            checked.write(line(JSON.writeValueAsString(entry)));
+        }
+        out.write(line(trailer(checked.getChecksum().getValue())));
+        out.flush();
+    }
+
+    /**
+     * Reads a file, and combines its header and its entries.
+     *
+     * @throws TerseException if the file has another format, or is damaged
+     */
+    <T> T read(Path file, BiFunction<H, List<E>, T> content) throws IOException {
+        List<String> lines = Files.readAllLines(file, ISO_8859_1);
+        if (lines.isEmpty() || !lines.get(0).equals(format())) {
+            throw new TerseException(file + " is no " + kind + " of this version of zookeeper-backup.sh.");
+        }
+        int last = lines.size() - 1;
+        CRC32C checksum = new CRC32C();
+        lines.subList(0, last).forEach(text -> checksum.update((text + "\n").getBytes(ISO_8859_1)));
+        if (!lines.get(last).equals(trailer(checksum.getValue()))) {
+            throw new TerseException(file + " is cut off or damaged: its checksum is wrong. Use another " + kind + ".");
+        }
+        List<E> entries = new ArrayList<>();
+        for (String text : lines.subList(2, last)) {
+            entries.add(JSON.readValue(text, entryType));
+        }
+        return content.apply(JSON.readValue(lines.get(1), headerType), entries);
+    }
+
+    private String format() {
+        return "{\"format\":\"barnabas-" + kind + "\",\"version\":1}";
+    }
+
+    private static String trailer(long checksum) {
+        return "{\"crc32c\":" + checksum + "}";
+    }
+
+    private static byte[] line(String text) {
+        return (text + "\n").getBytes(US_ASCII);
+    }
+}

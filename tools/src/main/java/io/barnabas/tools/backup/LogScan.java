@@ -1,0 +1,197 @@
+package io.barnabas.tools.backup;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.record.CorruptRecordException;
+import io.barnabas.common.record.FileBatchCursor;
+import io.barnabas.common.record.FileRecords;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.storage.encryption.TopicKeyFile;
+import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint;
+import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpointFile;
+import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
+import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.producer.CorruptSnapshotException;
+import io.barnabas.storage.producer.ProducerSnapshotFile;
+import io.barnabas.tools.TerseException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Finds the end that a log will have after its recovery. Like the recovery, it reads only the batches from the recovery point on, and ends
+ * at the first damaged one. It needs no master key: the end of an encrypted log is estimated from its checkpoints. An instance runs once.
+ */
+final class LogScan {
+
+    private static final int MAX_BATCH_BYTES = 256 * 1024 * 1024;
+    private static final int INDEX_ENTRY_BYTES = 8;
+
+    /** The limit of the producer ids that count. A client can write any id, and must not use up the rest. */
+    private static final long MAX_PRODUCER_ID = 1L << 62;
+
+    private final Path folder;
+    private final long recoveryPoint;
+    private final boolean isClean;
+    private long endOffset;
+    private int lastEpoch = -1;
+    private long highestProducerId = -1;
+
+    /** @param isClean whether the broker has stopped cleanly, so that all batches are flushed */
+    LogScan(Path folder, long recoveryPoint, boolean isClean) {
+        this.folder = folder;
+        this.recoveryPoint = recoveryPoint;
+        this.isClean = isClean;
+    }
+
+    /** Reads the log. Returns empty for a folder that has none of a log's files. */
+    Optional<Inventory.Log> read(TopicPartition partition, boolean compacted) throws IOException {
+        List<String> names = LogFileNames.list(folder);
+        NavigableSet<Long> segments = offsets(names, LogFileNames.LOG);
+        if (segments.isEmpty() && !names.contains(PartitionMetadataFile.NAME)) {
+            return Optional.empty();
+        }
+        NavigableSet<Long> filled = new TreeSet<>();
+        for (long base : segments) {
+            if (Files.size(segment(base)) > 0) {
+                filled.add(base);
+            }
+        }
+        List<LeaderEpochCheckpoint.Line> epochs = new LeaderEpochCheckpointFile(folder).read();
+        boolean encrypted = names.contains(TopicKeyFile.NAME);
+        long lastBase = segments.isEmpty() ? 0 : segments.last();
+        if (encrypted) {
+            endOffset = Math.max(recoveryPoint, lastBase);
+            lastEpoch = highest(epochs.stream()
+                    .filter(each -> each.startOffset() < endOffset)
+                    .toList());
+        } else if (readBatches(filled)) {
+            endOffset = Math.max(endOffset, lastBase);
+        }
+        readProducers(offsets(names, LogFileNames.SNAPSHOT));
+        Path written = filled.isEmpty() ? folder : segment(filled.last());
+        return Optional.of(new Inventory.Log(
+                partition.topic(),
+                partition.partition(),
+                topicId(),
+                new Inventory.End(endOffset, lastEpoch, Math.max(lastEpoch, highest(epochs)), highestProducerId),
+                encrypted,
+                compacted,
+                Files.getLastModifiedTime(written).toMillis()));
+    }
+
+    private static NavigableSet<Long> offsets(List<String> names, String suffix) {
+        return new TreeSet<>(names.stream()
+                .filter(name -> name.endsWith(suffix))
+                .map(LogFileNames::offset)
+                .filter(offset -> offset >= 0)
+                .toList());
+    }
+
+    private static int highest(List<LeaderEpochCheckpoint.Line> epochs) {
+        return epochs.stream().mapToInt(LeaderEpochCheckpoint.Line::epoch).reduce(-1, Math::max);
+    }
+
+    private Path segment(long base) {
+        return LogFileNames.file(folder, base, LogFileNames.LOG);
+    }
+
+    private String topicId() throws IOException {
+        try {
+            return new PartitionMetadataFile(folder).read().map(Uuid::toString).orElse(null);
+        } catch (IllegalStateException e) {
+            throw new TerseException(
+                    folder.resolve(PartitionMetadataFile.NAME) + " is damaged.",
+                    "delete that file. The log then counts as one of the topic with its name.");
+        }
+    }
+
+    /** Reads the segments from the one with the last flushed record on. Returns false if a damaged batch ends the log. */
+    private boolean readBatches(NavigableSet<Long> segments) throws IOException {
+        long flushedEnd = isClean ? Long.MAX_VALUE : recoveryPoint;
+        Long first = segments.lower(flushedEnd);
+        for (long base : first == null ? segments : segments.tailSet(first)) {
+            endOffset = base;
+            int position = positionBelow(base, flushedEnd);
+            boolean isIntact = readSegment(base, position);
+            if (position > 0 && endOffset == base) {
+                // The index has no checksum, and has led to no batch.
+                isIntact = readSegment(base, 0);
+            }
+            if (!isIntact) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns the position of the last indexed batch below an offset, or 0. */
+    private int positionBelow(long base, long offset) throws IOException {
+        Path file = LogFileNames.file(folder, base, LogFileNames.INDEX);
+        if (!Files.exists(file)) {
+            return 0;
+        }
+        int position = 0;
+        try (FileChannel index = FileChannel.open(file, StandardOpenOption.READ)) {
+            long low = 0;
+            long high = index.size() / INDEX_ENTRY_BYTES - 1;
+            while (low <= high) {
+                long middle = (low + high) / 2;
+                ByteBuffer entry = ByteBuffer.allocate(INDEX_ENTRY_BYTES);
+                index.read(entry, middle * INDEX_ENTRY_BYTES);
+                // A preallocated index ends with zeros.
+                if (entry.getInt(Integer.BYTES) > 0 && base + entry.getInt(0) < offset) {
+                    position = entry.getInt(Integer.BYTES);
+                    low = middle + 1;
+                } else {
+                    high = middle - 1;
+                }
+            }
+        }
+        return position;
+    }
+
+    /** Reads the batches from a position on. Returns whether they are all intact. */
+    private boolean readSegment(long base, int position) throws IOException {
+        try (FileChannel channel = FileChannel.open(segment(base), StandardOpenOption.READ)) {
+            int size = (int) Math.min(Integer.MAX_VALUE, channel.size());
+            FileBatchCursor batches = new FileRecords(channel, 0, size).batches(position);
+            while (batches.next()) {
+                RecordBatch batch = batches.load(MAX_BATCH_BYTES);
+                batch.ensureValid();
+                endOffset = batch.nextOffset();
+                lastEpoch = batch.partitionLeaderEpoch();
+                onProducer(batch.producerId());
+            }
+            return batches.nextPosition() == size;
+        } catch (CorruptRecordException e) {
+            return false;
+        }
+    }
+
+    /** Reads the newest producer snapshot that is intact. */
+    private void readProducers(NavigableSet<Long> snapshots) throws IOException {
+        for (long offset : snapshots.descendingSet()) {
+            try {
+                ProducerSnapshotFile.read(LogFileNames.file(folder, offset, LogFileNames.SNAPSHOT))
+                        .forEach(producer -> onProducer(producer.producerId()));
+                return;
+            } catch (CorruptSnapshotException e) {
+                // An older one will do, because the plan leaves a wide margin.
+            }
+        }
+    }
+
+    private void onProducer(long id) {
+        if (id < MAX_PRODUCER_ID) {
+            highestProducerId = Math.max(highestProducerId, id);
+        }
+    }
+}

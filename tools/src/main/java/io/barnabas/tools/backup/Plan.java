@@ -1,0 +1,87 @@
+package io.barnabas.tools.backup;
+
+import io.barnabas.coordination.zookeeper.Znode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The znodes that a restore or a rebuild writes, and the findings that the operator reads before. */
+final class Plan {
+
+    /** A kind of finding, in the order of the output. */
+    enum Finding {
+        NEW_TOPIC("Topics whose settings are not known"),
+        REPLACED_TOPIC("Topics that were deleted and created again, so the backup's settings do not apply"),
+        DELETED_TOPIC("Topics of the backup that no disk holds. They count as deleted, and are left out"),
+        ADDED_PARTITIONS("Topics with more partitions than in the backup"),
+        MOVED("Partitions with other replicas than in the backup"),
+        BEHIND("Replicas that are behind. They copy the most complete log, and set aside what differs from it"),
+        WAITING("Partitions that no disk holds. They stay offline until a lost broker returns, even an empty one"),
+        EMPTY("Partitions that no disk holds. THEY START EMPTY, at offset 0"),
+        ENCRYPTED("Topics that get barnabas.encryption=true, because their logs are encrypted"),
+        NOT_REPEATED("Work that was pending in the backup, and is not repeated"),
+        WARNING("Warnings");
+
+        final String heading;
+
+        Finding(String heading) {
+            this.heading = heading;
+        }
+    }
+
+    private final SortedMap<String, Znode> znodes;
+    private final Map<Finding, List<String>> findings = new EnumMap<>(Finding.class);
+
+    /** Creates a plan that writes the znodes of the backup unchanged. */
+    Plan(Backup backup) {
+        this.znodes = new TreeMap<>(backup.znodes());
+    }
+
+    /** The znodes by path, so parents come before their children. */
+    SortedMap<String, Znode> znodes() {
+        return znodes;
+    }
+
+    List<String> findings(Finding kind) {
+        return findings.getOrDefault(kind, List.of());
+    }
+
+    void note(Finding kind, String text) {
+        findings.computeIfAbsent(kind, first -> new ArrayList<>()).add(text);
+    }
+
+    /** Sets the data of a znode, which keeps its ACL. Adds the znode and its parents if they are missing. */
+    void put(String path, byte[] data) {
+        Znode saved = znodes.get(path);
+        put(saved == null ? Znode.of(path, data) : new Znode(path, data, saved.acl(), 0));
+    }
+
+    /** Adds or replaces a znode, and adds its missing parents. */
+    void put(Znode znode) {
+        znodes.put(znode.path(), znode);
+        String parent = Znode.parentOf(znode.path());
+        if (!parent.isEmpty() && !znodes.containsKey(parent)) {
+            put(Znode.of(parent, null));
+        }
+    }
+
+    /** Removes a znode with its descendants. */
+    void remove(String path) {
+        znodes.remove(path);
+        removeBelow(path);
+    }
+
+    void removeBelow(String path) {
+        Backup.below(znodes, path).clear();
+    }
+
+    /** Formats broker ids as the options take them. */
+    static String ids(Collection<Integer> brokers) {
+        return brokers.stream().map(String::valueOf).collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,328 @@
+package io.barnabas.tools.backup;
+
+import static io.barnabas.tools.backup.Plan.Finding.ADDED_PARTITIONS;
+import static io.barnabas.tools.backup.Plan.Finding.BEHIND;
+import static io.barnabas.tools.backup.Plan.Finding.DELETED_TOPIC;
+import static io.barnabas.tools.backup.Plan.Finding.EMPTY;
+import static io.barnabas.tools.backup.Plan.Finding.ENCRYPTED;
+import static io.barnabas.tools.backup.Plan.Finding.MOVED;
+import static io.barnabas.tools.backup.Plan.Finding.NEW_TOPIC;
+import static io.barnabas.tools.backup.Plan.Finding.NOT_REPEATED;
+import static io.barnabas.tools.backup.Plan.Finding.REPLACED_TOPIC;
+import static io.barnabas.tools.backup.Plan.Finding.WAITING;
+import static io.barnabas.tools.backup.Plan.Finding.WARNING;
+
+import io.barnabas.common.Quantities;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.coordination.EncryptionRules;
+import io.barnabas.coordination.znode.ConfigZNode;
+import io.barnabas.coordination.znode.EligibleReplicasZNode;
+import io.barnabas.coordination.znode.ExtraTopicConfigZNode;
+import io.barnabas.coordination.znode.TopicPartitionZNode;
+import io.barnabas.coordination.znode.TopicZNode;
+import io.barnabas.coordination.znode.UnconfirmedZNode;
+import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.EligibleReplicas;
+import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.LogEnd;
+import io.barnabas.metadata.PartitionRegistration;
+import io.barnabas.metadata.ReplicaAssignment;
+import io.barnabas.metadata.TopicAssignment;
+import io.barnabas.metadata.TopicHold;
+import io.barnabas.storage.log.LogConfigKeys;
+import io.barnabas.tools.Report;
+import io.barnabas.tools.TerseException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Adds one topic to a {@link Plan}. Every broker that has a log of a partition becomes its replica, so no broker has a reason to delete one.
+ * No partition gets a leader: the controller elects the most complete log when those brokers have recovered theirs.
+ */
+final class TopicReconciliation {
+
+    private final Evidence evidence;
+    private final Plan plan;
+    private final String topic;
+    private final List<Replica> replicas;
+    private final SortedMap<Integer, List<Replica>> byPartition = new TreeMap<>();
+    private final Optional<Uuid> idOnDisk;
+    private final boolean isEncrypted;
+
+    /** The topic in the backup. It is null if that has none with this name and id. */
+    private final TopicAssignment saved;
+
+    /** The topic as the brokers would create it. It is null unless it is internal. */
+    private final Inventory.InternalTopic internal;
+
+    /** A log on a broker. */
+    record Replica(int broker, Inventory.Log log) {
+
+        LogEnd end() {
+            return new LogEnd(broker, log.end().lastEpoch(), log.end().offset());
+        }
+    }
+
+    /**
+     * The brokers of a partition.
+     *
+     * @param candidates those whose logs the election compares
+     * @param isr those that a controller may elect without a comparison, as Apache's does
+     */
+    private record Placement(List<Integer> replicas, List<Integer> candidates, List<Integer> isr) {}
+
+    /** @throws TerseException if the logs belong to different topics */
+    TopicReconciliation(Evidence evidence, Plan plan, String topic, List<Replica> replicas) {
+        this.evidence = evidence;
+        this.plan = plan;
+        this.topic = topic;
+        this.replicas = replicas;
+        replicas.forEach(replica -> byPartition
+                .computeIfAbsent(replica.log().partition(), first -> new ArrayList<>())
+                .add(replica));
+        this.isEncrypted = replicas.stream().anyMatch(replica -> replica.log().encrypted());
+        this.idOnDisk = idOf(topic, replicas);
+        TopicAssignment named = evidence.savedTopics().get(topic);
+        boolean isOther = named != null
+                && named.topicId().isPresent()
+                && idOnDisk.isPresent()
+                && !named.topicId().equals(idOnDisk);
+        this.saved = isOther ? null : named;
+        this.internal = evidence.brokers().get(0).settings().internalTopics().get(topic);
+    }
+
+    /** Returns the topic id of the logs. Two ids are refused, because only the times of files would tell which topic is the newer one. */
+    private static Optional<Uuid> idOf(String topic, List<Replica> replicas) {
+        Map<String, List<Replica>> byId = replicas.stream()
+                .filter(replica -> replica.log().topicId() != null)
+                .collect(Collectors.groupingBy(replica -> replica.log().topicId(), TreeMap::new, Collectors.toList()));
+        if (byId.size() > 1) {
+            StringBuilder text =
+                    new StringBuilder("The disks have logs of different topics with the name " + topic + ":");
+            byId.forEach((id, logs) -> text.append("\n  topic_id " + id + ", last written "
+                    + Evidence.time(logs.stream()
+                            .mapToLong(each -> each.log().writtenMs())
+                            .reduce(0, Math::max))
+                    + ": "
+                    + Report.some(logs.stream()
+                            .map(each -> each.log().name() + " on broker " + each.broker())
+                            .toList())));
+            throw new TerseException(
+                    text.toString(),
+                    "move the folders of the deleted topic out of the log directories, and take those inventories"
+                            + " again. The inventories list all folders with their topic ids.");
+        }
+        return byId.keySet().stream().findFirst().map(Uuid::fromString);
+    }
+
+    void run(int leaderEpoch, int controllerEpoch) {
+        if (saved == null || isDeleted()) {
+            Stream.of(
+                            TopicZNode.path(topic),
+                            configPath(),
+                            ExtraTopicConfigZNode.path(topic),
+                            UnconfirmedZNode.path(topic))
+                    .forEach(plan::remove);
+        }
+        if (isDeleted()) {
+            plan.note(DELETED_TOPIC, topic);
+            return;
+        }
+        Map<Integer, ReplicaAssignment> assignments = new HashMap<>();
+        int count = partitionCount();
+        for (int index = 0; index < count; index++) {
+            TopicPartition partition = new TopicPartition(topic, index);
+            Placement placement = byPartition.containsKey(index) ? withLogs(partition) : withoutLogs(partition);
+            assignments.put(index, ReplicaAssignment.of(placement.replicas()));
+            putState(partition, placement, leaderEpoch, controllerEpoch);
+        }
+        Optional<Uuid> id = idOnDisk.or(() -> Optional.ofNullable(saved).flatMap(TopicAssignment::topicId));
+        if (isEncrypted) {
+            // The setting is stored with a topic id. Logs without one accept any.
+            id = id.or(() -> Optional.of(new Uuid(evidence.nowMs(), topic.hashCode())));
+            keepEncrypted(id.orElseThrow());
+        }
+        plan.put(TopicZNode.path(topic), TopicZNode.encode(new TopicAssignment(topic, id, assignments)));
+        hold(count);
+    }
+
+    /** Whether no disk has the topic, although a broker with an inventory had a replica of it. */
+    private boolean isDeleted() {
+        return replicas.isEmpty()
+                && saved.partitions().values().stream()
+                        .anyMatch(partition -> !evidence.lost().containsAll(partition.replicas()));
+    }
+
+    private int partitionCount() {
+        int onDisk = byPartition.isEmpty() ? 0 : byPartition.lastKey() + 1;
+        if (saved != null) {
+            int before = saved.partitions().keySet().stream().reduce(-1, Math::max) + 1;
+            if (onDisk > before) {
+                plan.note(ADDED_PARTITIONS, topic + ": " + onDisk + " instead of " + before);
+            }
+            return Math.max(onDisk, before);
+        }
+        if (internal == null || internal.partitions() == onDisk) {
+            return onDisk;
+        }
+        // The count decides which partition has a group. If partitions in the middle are missing, the last can be too.
+        int count = byPartition.size() < onDisk ? Math.max(onDisk, internal.partitions()) : onDisk;
+        plan.note(
+                WARNING,
+                topic + " gets " + Quantities.count(count, "partition") + ". The disks show " + onDisk
+                        + ", and server.properties has " + internal.partitions()
+                        + ". With a wrong number, the coordinators do not find their state.");
+        return count;
+    }
+
+    private ReplicaAssignment savedAssignment(TopicPartition partition) {
+        ReplicaAssignment none = ReplicaAssignment.of(List.of());
+        return saved == null ? none : saved.partitions().getOrDefault(partition.partition(), none);
+    }
+
+    private Placement withLogs(TopicPartition partition) {
+        List<LogEnd> ends = byPartition.get(partition.partition()).stream()
+                .map(Replica::end)
+                .toList();
+        ReplicaAssignment before = savedAssignment(partition);
+        List<Integer> holders =
+                new ArrayList<>(ends.stream().map(LogEnd::brokerId).distinct().toList());
+        // The first replica is the preferred leader, and should not always be the broker with the lowest id.
+        Collections.rotate(holders, -Math.floorMod(topic.hashCode() + partition.partition(), holders.size()));
+        // Replicas of the backup without a log only keep the replication factor from falling.
+        List<Integer> empty = before.targetReplicas().stream()
+                .filter(broker -> !holders.contains(broker))
+                .limit(Math.max(0, before.targetReplicas().size() - holders.size()))
+                .toList();
+        List<Integer> brokers = Stream.concat(before.replicas().stream(), holders.stream())
+                .filter(broker -> holders.contains(broker) || empty.contains(broker))
+                .distinct()
+                .toList();
+        if (before.isBeingReassigned()) {
+            plan.note(NOT_REPEATED, "The move of " + partition + " to " + Plan.ids(before.targetReplicas()) + ".");
+        }
+        if (!before.replicas().isEmpty() && !Set.copyOf(brokers).equals(Set.copyOf(before.replicas()))) {
+            plan.note(MOVED, partition + ": " + Plan.ids(brokers) + " instead of " + Plan.ids(before.replicas()));
+        }
+        LogEnd best = LogEnd.mostComplete(ends).orElseThrow();
+        List<Integer> candidates = brokers.stream().filter(holders::contains).toList();
+        List<Integer> isr = candidates.stream()
+                .filter(broker -> ends.contains(new LogEnd(broker, best.lastEpoch(), best.endOffset())))
+                .toList();
+        String accuracy = isEncrypted ? " (estimated, because the topic is encrypted)" : "";
+        ends.stream()
+                .filter(end -> !isr.contains(end.brokerId()))
+                .forEach(end -> plan.note(BEHIND, partition + ": " + describe(end) + "; " + describe(best) + accuracy));
+        return new Placement(brokers, candidates, isr);
+    }
+
+    private static String describe(LogEnd end) {
+        return "broker " + end.brokerId() + " ends at offset " + end.endOffset()
+                + (end.lastEpoch() < 0 ? "" : " in epoch " + end.lastEpoch());
+    }
+
+    /** Places a partition that no inventory has. If a lost broker may have it, an empty replica must not lead. */
+    private Placement withoutLogs(TopicPartition partition) {
+        List<Integer> before = savedAssignment(partition).replicas();
+        List<Integer> awaited =
+                before.stream().filter(evidence.lost()::contains).toList();
+        if (awaited.isEmpty()) {
+            awaited = List.copyOf(evidence.lost());
+        }
+        if (!awaited.isEmpty()) {
+            plan.note(WAITING, partition + " waits for " + Plan.ids(awaited));
+            List<Integer> brokers =
+                    Stream.concat(before.stream(), awaited.stream()).distinct().toList();
+            return new Placement(brokers, awaited, awaited);
+        }
+        List<Integer> brokers = before.isEmpty()
+                ? byPartition.get(byPartition.firstKey()).stream()
+                        .map(Replica::broker)
+                        .distinct()
+                        .toList()
+                : before;
+        plan.note(EMPTY, partition.toString());
+        return new Placement(brokers, brokers, brokers);
+    }
+
+    /** Writes the state that a partition has after a power cut of all its replicas, but in which the election waits for all of them. */
+    private void putState(TopicPartition partition, Placement placement, int leaderEpoch, int controllerEpoch) {
+        LeaderAndIsr state = new LeaderAndIsr(LeaderAndIsr.NO_LEADER, placement.isr()).withLeaderEpoch(leaderEpoch);
+        plan.put(
+                TopicPartitionZNode.statePath(partition),
+                TopicPartitionZNode.encode(new PartitionRegistration(state, controllerEpoch)));
+        List<Integer> candidates = placement.candidates();
+        if (candidates.size() > 1 && candidates.stream().allMatch(evidence::isOurs)) {
+            plan.put(
+                    EligibleReplicasZNode.path(partition),
+                    EligibleReplicasZNode.encode(
+                            new EligibleReplicas(placement.isr().get(0), candidates.size(), 0, List.of(), candidates)));
+        }
+    }
+
+    /** Turns encryption on unless it is. Brokers would decrypt the logs otherwise. */
+    private void keepEncrypted(Uuid id) {
+        Map<String, String> extras = new TreeMap<>(savedExtras(topic, id));
+        String byDefault =
+                savedExtras(ConfigEntity.DEFAULT, Uuid.ZERO_UUID).getOrDefault(EncryptionRules.SETTING, "false");
+        if (!Boolean.parseBoolean(
+                extras.getOrDefault(EncryptionRules.SETTING, byDefault).strip())) {
+            extras.put(EncryptionRules.SETTING, "true");
+            plan.put(ExtraTopicConfigZNode.path(topic), ExtraTopicConfigZNode.encode(id, extras));
+            plan.note(ENCRYPTED, topic);
+        }
+    }
+
+    private Map<String, String> savedExtras(String name, Uuid id) {
+        return evidence.backup()
+                .data(ExtraTopicConfigZNode.path(name))
+                .map(data -> ExtraTopicConfigZNode.decode(name, id, data))
+                .orElse(Map.of());
+    }
+
+    private String configPath() {
+        return ConfigZNode.path(ConfigEntity.topic(topic));
+    }
+
+    /** Replaces the settings that delete records with the hold, and keeps them aside if they are known. */
+    private void hold(int partitions) {
+        Optional<Map<String, String>> known = evidence.backup()
+                .data(configPath())
+                .filter(data -> saved != null)
+                .map(data -> ConfigZNode.decode(ConfigEntity.topic(topic), data))
+                .or(() -> Optional.ofNullable(internal).map(Inventory.InternalTopic::configs));
+        Map<String, String> overrides = new TreeMap<>(known.orElse(Map.of()));
+        if (known.isEmpty()) {
+            boolean compacted =
+                    replicas.stream().anyMatch(replica -> replica.log().compacted());
+            if (compacted) {
+                overrides.put(LogConfigKeys.CLEANUP_POLICY, "compact");
+            }
+            plan.note(
+                    saved == null && evidence.savedTopics().containsKey(topic) ? REPLACED_TOPIC : NEW_TOPIC,
+                    topic + ": " + Quantities.count(partitions, "partition")
+                            + (compacted ? ", was compacted, and gets cleanup.policy=compact" : ""));
+        }
+        if (TopicHold.isIn(overrides)) {
+            // The backup was taken during an earlier hold, so it has the replaced settings aside already.
+            Optional<Map<String, String>> replaced = evidence.backup()
+                    .data(UnconfirmedZNode.path(topic))
+                    .map(data -> UnconfirmedZNode.decode(topic, data));
+            known = replaced.map(each -> TopicHold.release(overrides, each));
+        }
+        plan.remove(UnconfirmedZNode.path(topic));
+        known.ifPresent(own -> plan.put(UnconfirmedZNode.path(topic), UnconfirmedZNode.encode(own)));
+        overrides.putAll(TopicHold.SETTINGS);
+        plan.put(configPath(), ConfigZNode.encode(overrides));
+    }
+}

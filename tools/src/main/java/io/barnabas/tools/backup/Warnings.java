@@ -1,0 +1,62 @@
+package io.barnabas.tools.backup;
+
+import io.barnabas.coordination.znode.BrokerProfileZNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The warnings of a plan: the losses that neither the backup nor the disks can make up for. */
+final class Warnings {
+
+    private static final List<String> OF_RESTORE = List.of(
+            "Users, passwords, delegation tokens and ACLs that were revoked since the backup are valid again.",
+            "Newer users, ACLs, quotas and settings are lost, also newer DENY rules.",
+            "Erasures since the backup are forgotten, and open ones do not finish. Request them again.");
+
+    private static final List<String> OF_REBUILD = List.of(
+            "All ACLs are lost, also DENY rules. So are SCRAM users, delegation tokens and quotas.",
+            "The settings of topics are lost, such as retention, cleanup.policy and min.insync.replicas.",
+            "The dynamic settings of brokers and groups are lost, also the default of barnabas.encryption.",
+            "The preferred leaders, the levels of features and the balancer's orders are lost.",
+            "All erasures are forgotten, and open ones do not finish. Request them again.");
+
+    private Warnings() {}
+
+    static List<String> of(Evidence evidence) {
+        boolean isRestore = evidence.backup().exists();
+        List<String> warnings = new ArrayList<>(isRestore ? OF_RESTORE : OF_REBUILD);
+        List<Integer> open = brokers(evidence, settings -> settings.hasAuthorizer() && settings.allowEveryone());
+        if (!open.isEmpty()) {
+            warnings.add("allow.everyone.if.no.acl.found=true on brokers " + Plan.ids(open) + ": EVERY USER MAY READ,"
+                    + " WRITE AND DELETE "
+                    + (isRestore ? "each topic and group that has no ACL in the backup." : "everything.")
+                    + " Add the ACLs before clients can connect.");
+        } else if (!isRestore
+                && !brokers(evidence, Inventory.Settings::hasAuthorizer).isEmpty()) {
+            warnings.add(
+                    "Without ACLs, only super.users have access. Brokers that are not among them cannot replicate.");
+        }
+        if (!evidence.lost().isEmpty()) {
+            warnings.add("Records that only the lost brokers " + Plan.ids(evidence.lost()) + " had are missing."
+                    + (isRestore ? " Newer topics" : " Topics")
+                    + " lack their replicas on those brokers, and can lack their last partitions.");
+        }
+        evidence.brokers().forEach(broker -> evidence
+                .backup()
+                .data(BrokerProfileZNode.path(broker.id()))
+                .map(data -> BrokerProfileZNode.logDirs(broker.id(), data))
+                .orElse(List.of())
+                .stream()
+                .filter(dir -> !broker.logDirs().contains(dir))
+                .forEach(dir -> warnings.add(
+                        "Broker " + broker.id() + " had the log directory " + dir + ", which its inventory lacks.")));
+        return warnings;
+    }
+
+    private static List<Integer> brokers(Evidence evidence, Predicate<Inventory.Settings> filter) {
+        return evidence.brokers().stream()
+                .filter(broker -> filter.test(broker.settings()))
+                .map(Inventory.Broker::id)
+                .toList();
+    }
+}

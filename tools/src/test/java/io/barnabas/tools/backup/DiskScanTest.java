@@ -1,0 +1,166 @@
+package io.barnabas.tools.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
+import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.tools.TerseException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DiskScanTest {
+
+    @TempDir
+    Path dir;
+
+    private Path folder;
+
+    @BeforeEach
+    void createLog() throws IOException {
+        Files.writeString(dir.resolve("meta.properties"), "version=0\nbroker.id=4\ncluster.id=c\n");
+        folder = Files.createDirectory(dir.resolve("t-0"));
+        new PartitionMetadataFile(folder).write(Fixtures.ID);
+        Files.writeString(folder.resolve("leader-epoch-checkpoint"), "0\n2\n3 0\n8 2\n");
+    }
+
+    @Test
+    void shouldListALogButNoDeletedOrStrayOne() throws IOException {
+        write(0, LogFileNames.LOG, batch(0, 3), batch(1, 3));
+        write(2, LogFileNames.LOG);
+        for (String name : List.of("u-0.1-delete", "u-0.1-stray", "t-0.1-future")) {
+            new PartitionMetadataFile(Files.createDirectory(dir.resolve(name))).write(Fixtures.ID);
+        }
+        Files.createDirectory(dir.resolve("notes-2024"));
+
+        Inventory inventory = scan();
+
+        assertEquals(4, inventory.broker().id());
+        assertEquals(1, inventory.logs().size());
+        assertEquals(Fixtures.ID.toString(), inventory.logs().get(0).topicId());
+        assertEquals(new Inventory.End(2, 3, 8, 41), inventory.logs().get(0).end());
+    }
+
+    @Test
+    void shouldEndAtTheFirstDamagedBatchAfterACrash() throws IOException {
+        write(0, LogFileNames.LOG, batch(0, 3), damaged(batch(1, 3)));
+        write(2, LogFileNames.LOG, batch(2, 8));
+
+        assertEquals(new Inventory.End(1, 3, 8, 40), scan().logs().get(0).end());
+    }
+
+    @Test
+    void shouldNotReadBelowTheRecoveryPoint() throws IOException {
+        write(0, LogFileNames.LOG, damaged(batch(0, 3)));
+        write(1, LogFileNames.LOG, damaged(batch(1, 3)), batch(2, 8), batch(3, 8));
+        write(
+                1,
+                LogFileNames.INDEX,
+                ByteBuffer.allocate(64).putInt(1).putInt(batch(1, 3).length).array());
+        Files.writeString(dir.resolve("recovery-point-offset-checkpoint"), "0\n1\nt 0 3\n");
+
+        assertEquals(new Inventory.End(4, 8, 8, 43), scan().logs().get(0).end());
+    }
+
+    @Test
+    void shouldReadTheSegmentIfItsIndexIsDamaged() throws IOException {
+        write(0, LogFileNames.LOG, batch(0, 3), batch(1, 3));
+        write(
+                0,
+                LogFileNames.INDEX,
+                ByteBuffer.allocate(8).putInt(1).putInt(9_999).array());
+        Files.createFile(dir.resolve(".kafka_cleanshutdown"));
+
+        assertEquals(2, scan().logs().get(0).end().offset());
+    }
+
+    @Test
+    void shouldEstimateAnEncryptedLogAndLeaveItsComparisonToTheBroker() throws IOException {
+        write(0, LogFileNames.LOG, new byte[100]);
+        Files.createFile(folder.resolve("encryption.key"));
+        Files.writeString(dir.resolve("recovery-point-offset-checkpoint"), "0\n1\nt 0 2\n");
+
+        Inventory inventory = scan();
+
+        assertEquals(new Inventory.End(2, 3, 8, -1), inventory.logs().get(0).end());
+        assertTrue(inventory.logs().get(0).encrypted() && inventory.broker().progress() > 0);
+    }
+
+    @Test
+    void shouldRefuseARunningBroker() throws IOException {
+        try (FileChannel lock =
+                FileChannel.open(dir.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            assertTrue(lock.lock().isValid());
+
+            assertRefused("A broker is using");
+        }
+    }
+
+    @Test
+    void shouldRefuseADirectoryWithoutItsVolume() throws IOException {
+        Files.delete(dir.resolve("meta.properties"));
+
+        assertRefused("has no meta.properties");
+    }
+
+    @Test
+    void shouldRefuseALogThatCannotBeRead() throws IOException {
+        Files.createSymbolicLink(dir.resolve("u-0"), dir.resolve("missing"));
+
+        assertRefused("Could not read the log directory");
+    }
+
+    @Test
+    void shouldRefuseTheCopyOfAMoveWithoutItsOriginal() throws IOException {
+        Files.move(folder, dir.resolve("t-0.1-future"));
+
+        assertRefused("the original is missing");
+    }
+
+    private void assertRefused(String text) {
+        String message = assertThrows(TerseException.class, this::scan).getMessage();
+        assertTrue(message.contains(text), message);
+    }
+
+    private Inventory scan() {
+        return DiskScan.of(KafkaConfig.of(Map.of("zookeeper.connect", "localhost:1", "log.dirs", dir.toString())), 1);
+    }
+
+    private void write(long base, String suffix, byte[]... parts) throws IOException {
+        Path file = Files.createFile(LogFileNames.file(folder, base, suffix));
+        for (byte[] part : parts) {
+            Files.write(file, part, StandardOpenOption.APPEND);
+        }
+    }
+
+    private static byte[] batch(long offset, int epoch) {
+        ByteBuffer buffer = new RecordBatchBuilder(Compression.NONE)
+                .baseOffset(offset)
+                .partitionLeaderEpoch(epoch)
+                .producerState(40 + offset, (short) 0, 0)
+                .append(1, null, new byte[10])
+                .build()
+                .buffer();
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(bytes);
+        return bytes;
+    }
+
+    private static byte[] damaged(byte[] batch) {
+        batch[batch.length - 2] ^= 1;
+        return batch;
+    }
+}

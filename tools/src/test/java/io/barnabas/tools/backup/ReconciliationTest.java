@@ -1,0 +1,359 @@
+package io.barnabas.tools.backup;
+
+import static io.barnabas.tools.backup.Fixtures.CLUSTER;
+import static io.barnabas.tools.backup.Fixtures.ID;
+import static io.barnabas.tools.backup.Fixtures.INTERNAL;
+import static io.barnabas.tools.backup.Fixtures.SETTINGS;
+import static io.barnabas.tools.backup.Fixtures.log;
+import static io.barnabas.tools.backup.Fixtures.on;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.balancer.BalancerState;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.coordination.znode.BalancerZNode;
+import io.barnabas.coordination.znode.ConfigZNode;
+import io.barnabas.coordination.znode.ControllerEpochZNode;
+import io.barnabas.coordination.znode.EligibleReplicasZNode;
+import io.barnabas.coordination.znode.ErasureZNode;
+import io.barnabas.coordination.znode.ExtraTopicConfigZNode;
+import io.barnabas.coordination.znode.ProducerIdBlockZNode;
+import io.barnabas.coordination.znode.ProgressZNode;
+import io.barnabas.coordination.znode.TopicPartitionZNode;
+import io.barnabas.coordination.znode.TopicZNode;
+import io.barnabas.coordination.znode.UnconfirmedZNode;
+import io.barnabas.coordination.zookeeper.Znode;
+import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.EligibleReplicas;
+import io.barnabas.metadata.Erasure;
+import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.PartitionRegistration;
+import io.barnabas.metadata.ProducerIdBlock;
+import io.barnabas.metadata.ReplicaAssignment;
+import io.barnabas.metadata.RestoredEpochs;
+import io.barnabas.metadata.TopicAssignment;
+import io.barnabas.metadata.TopicHold;
+import io.barnabas.tools.TerseException;
+import io.barnabas.tools.backup.Plan.Finding;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class ReconciliationTest {
+
+    private static final long NOW = 1_800_000_000_000L;
+    private static final Uuid OTHER_ID = new Uuid(2, 2);
+    private static final TopicPartition T0 = new TopicPartition("t", 0);
+
+    private final SortedMap<String, Znode> saved = new TreeMap<>();
+    private final List<Inventory> inventories = new ArrayList<>();
+    private final Set<Integer> lost = new HashSet<>();
+    private Plan plan;
+
+    @Test
+    void shouldPreferTheLogOfTheNewerEpochToALongerOne() {
+        saveTopic(Map.of(), on(1, 2, 3));
+        disk(1, log("t", 0, 4, 900));
+        disk(2, log("t", 0, 5, 100));
+        disk(3, log("t", 0, 5, 100));
+
+        plan();
+
+        assertEquals(LeaderAndIsr.NO_LEADER, state(T0).leader());
+        assertEquals(List.of(2, 3), state(T0).isr());
+        EligibleReplicas election = EligibleReplicasZNode.decode(T0, data(EligibleReplicasZNode.path(T0)));
+        assertEquals(List.of(1, 2, 3), election.unverified());
+        assertEquals(3, election.minIsr(), "the election waits for all");
+        assertEquals(1, plan.findings(Finding.BEHIND).size());
+    }
+
+    @Test
+    void shouldLeaveTheElectionToTheInSyncSetIfABrokerIsApaches() {
+        disk(1, log("t", 0, 0, 5));
+        inventories.add(new Inventory(
+                new Inventory.Broker(2, CLUSTER, NOW, 0, 0, List.of(), SETTINGS), List.of(log("t", 0, 0, 9))));
+
+        plan();
+
+        assertEquals(List.of(2), state(T0).isr());
+        assertFalse(has(EligibleReplicasZNode.path(T0)) || has("/barnabas/brokers/2"));
+        assertTrue(has("/barnabas/brokers/1"));
+        assertEquals(77, ProgressZNode.decode(1, data(ProgressZNode.path(1))));
+    }
+
+    @Test
+    void shouldFollowReplicasThatHaveMovedAndPartitionsThatWereAdded() {
+        saveTopic(Map.of(), on(1));
+        disk(1);
+        disk(2, log("t", 0, 1, 10), log("t", 1, 0, 3));
+
+        plan();
+
+        assertEquals(Map.of(0, on(2), 1, on(2)), topic("t").partitions());
+        assertEquals(List.of("t-0: 2 instead of 1"), plan.findings(Finding.MOVED));
+        assertEquals(List.of("t: 2 instead of 1"), plan.findings(Finding.ADDED_PARTITIONS));
+    }
+
+    @Test
+    void shouldKeepBothSidesOfAHalfDoneReassignment() {
+        saveTopic(Map.of(), on(1).reassignTo(List.of(2)));
+        save("/admin/reassign_partitions", new byte[1]);
+        disk(1, log("t", 0, 1, 10));
+        disk(2, log("t", 0, 1, 4));
+
+        plan();
+
+        assertEquals(on(2, 1), topic("t").partitions().get(0));
+        assertEquals(List.of(1), state(T0).isr());
+        assertFalse(has("/admin/reassign_partitions"));
+    }
+
+    @Test
+    void shouldKeepAnEmptiedOrLostReplicaOutOfTheElection() {
+        saveTopic(Map.of(), on(1, 2, 3));
+        disk(1);
+        disk(2, log("t", 0, 1, 10));
+        lost.add(3);
+
+        plan();
+
+        assertEquals(on(1, 2, 3), topic("t").partitions().get(0));
+        assertEquals(List.of(2), state(T0).isr());
+        assertFalse(has(EligibleReplicasZNode.path(T0)));
+    }
+
+    @Test
+    void shouldLetAPartitionWaitForTheLostBrokerThatMayHaveIt() {
+        saveTopic(Map.of(), on(1, 3), on(1), on(1));
+        disk(1, log("t", 2, 0, 1));
+        lost.add(3);
+
+        plan();
+
+        assertEquals(List.of(3), state(T0).isr());
+        assertEquals(List.of("t-0 waits for 3", "t-1 waits for 3"), plan.findings(Finding.WAITING));
+    }
+
+    @Test
+    void shouldNameAPartitionThatNoDiskHolds() {
+        disk(1, log("t", 1, 0, 1));
+
+        plan();
+
+        assertEquals(List.of("t-0"), plan.findings(Finding.EMPTY));
+    }
+
+    @Test
+    void shouldLeaveOutADeletedTopicUnlessOnlyLostBrokersHadIt() {
+        saveTopic(Map.of(), on(1, 3));
+        Fixtures.topic("u", Map.of(), List.of(on(3))).forEach(this::save);
+        disk(1);
+        lost.add(3);
+
+        plan();
+
+        assertEquals(List.of("t"), plan.findings(Finding.DELETED_TOPIC));
+        assertFalse(has(TopicZNode.path("t")) || has("/config/topics/t"));
+        assertEquals(Optional.of(ID), topic("u").topicId());
+    }
+
+    @Test
+    void shouldApplyNeitherSettingsNorDeletionOfAnEarlierTopicOfTheSameName() {
+        saveTopic(Map.of("retention.ms", "1", "cleanup.policy", "compact"), on(1), on(1));
+        save("/admin/delete_topics/t", null);
+        disk(1, log("t", 0, OTHER_ID, new Inventory.End(1, 0, 0, -1)));
+
+        plan();
+
+        assertEquals(new TopicAssignment("t", Optional.of(OTHER_ID), Map.of(0, on(1))), topic("t"));
+        assertEquals(TopicHold.SETTINGS, configs("t"));
+        assertFalse(has(UnconfirmedZNode.path("t")) || has("/admin/delete_topics/t"));
+        assertEquals(1, plan.findings(Finding.REPLACED_TOPIC).size());
+    }
+
+    @Test
+    void shouldRefuseTwoTopicsOfOneName() {
+        disk(1, log("t", 0, 9, 9));
+        disk(2, log("t", 0, OTHER_ID, new Inventory.End(1, 0, 0, -1)));
+
+        assertRefused("different topics with the name t");
+    }
+
+    @Test
+    void shouldKeepTheSettingsThatDeleteAsideAlsoOverASecondRestore() {
+        Map<String, String> own = Map.of("retention.ms", "1", "cleanup.policy", "compact,delete");
+        saveTopic(own, on(1));
+        disk(1, log("t", 0, 0, 1));
+
+        for (int restore = 0; restore < 2; restore++) {
+            plan();
+
+            assertTrue(configs("t").entrySet().containsAll(TopicHold.SETTINGS.entrySet()));
+            assertEquals(
+                    own,
+                    TopicHold.release(configs("t"), UnconfirmedZNode.decode("t", data(UnconfirmedZNode.path("t")))));
+            saved.putAll(plan.znodes());
+        }
+    }
+
+    @Test
+    void shouldRebuildWhatTheDisksShowOfTheSettings() {
+        Inventory.End end = new Inventory.End(1, 0, 0, -1);
+        disk(
+                1,
+                new Inventory.Log("t", 0, ID.toString(), end, true, true, 0),
+                log("__consumer_offsets", 0, 0, 1),
+                log("__consumer_offsets", 2, 0, 1));
+        lost.add(2);
+
+        plan();
+
+        assertEquals("compact", configs("t").get("cleanup.policy"));
+        assertEquals(
+                Map.of("barnabas.encryption", "true"),
+                ExtraTopicConfigZNode.decode("t", ID, data(ExtraTopicConfigZNode.path("t"))));
+        assertFalse(has(UnconfirmedZNode.path("t")));
+        assertEquals("compact", configs("__consumer_offsets").get("cleanup.policy"));
+        assertEquals(5, topic("__consumer_offsets").partitions().size());
+    }
+
+    @Test
+    void shouldRaiseEpochsAndIdsAboveDisksAndBackup() {
+        saveTopic(Map.of(), on(1003));
+        LeaderAndIsr old = new LeaderAndIsr(1003, List.of(1003)).withLeaderEpoch(3_999_999);
+        save(TopicPartitionZNode.statePath(T0), TopicPartitionZNode.encode(new PartitionRegistration(old, 7)));
+        save(ControllerEpochZNode.PATH, ControllerEpochZNode.encode(7));
+        save(ProducerIdBlockZNode.PATH, ProducerIdBlockZNode.encode(new ProducerIdBlock(1, 0, 999)));
+        disk(1003, log("t", 0, 0, 1), log("u", 0, ID, new Inventory.End(1, 0, 2, NOW * 2_000)));
+
+        plan();
+
+        int epoch = state(new TopicPartition("u", 0)).leaderEpoch();
+        assertTrue(epoch >= 4_999_999 && !RestoredEpochs.followsFork(epoch), "epoch " + epoch);
+        assertEquals(1_000_007, ControllerEpochZNode.decode(data(ControllerEpochZNode.PATH)));
+        ProducerIdBlock block =
+                ProducerIdBlockZNode.decode(data(ProducerIdBlockZNode.PATH)).orElseThrow();
+        assertTrue(block.firstProducerId() > NOW * 2_000 + 1_000_000_000L);
+        assertEquals(3, plan.znodes().get("/brokers/seqid").version());
+    }
+
+    @Test
+    void shouldNeitherEraseNorBalanceByOldOrders() {
+        Erasure.Topic topic = new Erasure.Topic("t", ID, List.of(Erasure.UNFIXED));
+        save(
+                ErasureZNode.path(ID),
+                ErasureZNode.encode(new Erasure(ID, "User:a", "", 1, List.of(topic), Erasure.State.OPEN, 1, -1)));
+        save(ErasureZNode.keysPath(ID), new byte[1]);
+        BalancerState initial = BalancerState.INITIAL;
+        save(
+                BalancerZNode.STATE,
+                BalancerZNode.encode(initial.withOrders(initial.orders().withTask(BalancerState.Task.DRAIN))));
+        disk(1);
+
+        plan();
+
+        assertEquals(
+                Erasure.State.ABANDONED,
+                ErasureZNode.decode(ID, data(ErasureZNode.path(ID))).state());
+        assertFalse(has(ErasureZNode.keysPath(ID)));
+        BalancerState.Orders orders =
+                BalancerZNode.decode(data(BalancerZNode.STATE)).orders();
+        assertTrue(orders.paused() && orders.task() == BalancerState.Task.NONE);
+        assertEquals(2, plan.findings(Finding.NOT_REPEATED).size());
+    }
+
+    @Test
+    void shouldWarnOfWhatMissingAclsOpen() {
+        inventories.add(
+                Fixtures.inventory(1, NOW, new Inventory.Settings(1, 1, false, true, true, INTERNAL), List.of()));
+
+        plan();
+
+        assertTrue(plan.findings(Finding.WARNING).toString().contains("DELETE everything"));
+    }
+
+    @Test
+    void shouldRefuseWithoutExactlyOneInventoryOfEachBroker() {
+        saveTopic(Map.of(), on(1, 2));
+        disk(1);
+        assertRefused("no inventory: 2");
+
+        lost.addAll(Set.of(1, 2));
+        assertRefused("is not lost");
+
+        lost.remove(1);
+        disk(1);
+        assertRefused("two inventories");
+    }
+
+    @Test
+    void shouldRefuseInventoriesThatAreForeignOrOutdated() {
+        disk(1);
+        assertRefused(new Inventory.Broker(2, "cluster-b", NOW, 0, 1, List.of(), SETTINGS), "of the cluster cluster-b");
+        assertRefused(new Inventory.Broker(2, CLUSTER, NOW + 9, NOW + 5, 1, List.of(), SETTINGS), "broker 2 ran until");
+        assertRefused(new Inventory.Broker(2, CLUSTER, NOW - 90_000_000, 0, 1, List.of(), SETTINGS), "than a day ago");
+        saveTopic(Map.of(), on(1));
+        assertRefused(new Inventory.Broker(2, CLUSTER, NOW - 2_000, 0, 1, List.of(), SETTINGS), "before the backup");
+        inventories.clear();
+        assertRefused(new Inventory.Broker(1, "cluster-b", NOW, 0, 1, List.of(), SETTINGS), "the backup is of");
+    }
+
+    private void assertRefused(Inventory.Broker further, String text) {
+        inventories.add(new Inventory(further, List.of()));
+        assertRefused(text);
+        inventories.remove(inventories.size() - 1);
+    }
+
+    private void assertRefused(String text) {
+        String message = assertThrows(TerseException.class, this::plan).getMessage();
+        assertTrue(message.contains(text), message);
+    }
+
+    private void saveTopic(Map<String, String> configs, ReplicaAssignment... partitions) {
+        Fixtures.topic("t", configs, List.of(partitions)).forEach(this::save);
+    }
+
+    private void save(String path, byte[] data) {
+        saved.put(path, Znode.of(path, data));
+    }
+
+    private void disk(int broker, Inventory.Log... logs) {
+        inventories.add(Fixtures.inventory(broker, NOW, SETTINGS, List.of(logs)));
+    }
+
+    private void plan() {
+        Backup backup =
+                saved.isEmpty() ? Backup.NONE : new Backup(new Backup.Header(CLUSTER, NOW - 1_000, Set.of()), saved);
+        plan = Reconciliation.plan(Evidence.of(backup, inventories, Set.of(), lost, NOW));
+    }
+
+    private boolean has(String path) {
+        return plan.znodes().containsKey(path);
+    }
+
+    private byte[] data(String path) {
+        return plan.znodes().get(path).data();
+    }
+
+    private TopicAssignment topic(String name) {
+        return TopicZNode.decode(name, data(TopicZNode.path(name)));
+    }
+
+    private LeaderAndIsr state(TopicPartition partition) {
+        return TopicPartitionZNode.decode(partition, data(TopicPartitionZNode.statePath(partition)), 0)
+                .leaderAndIsr();
+    }
+
+    private Map<String, String> configs(String topic) {
+        return ConfigZNode.decode(ConfigEntity.topic(topic), data("/config/topics/" + topic));
+    }
+}
