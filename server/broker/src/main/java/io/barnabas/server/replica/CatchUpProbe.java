@@ -25,6 +25,9 @@ public final class CatchUpProbe {
     /** The longest wait for topics that are in ZooKeeper. They may never come, for example if they are being deleted. */
     private static final long TOPICS_WAIT_NS = TimeUnit.MINUTES.toNanos(1);
 
+    /** The shortest time between two scans of all partitions. Requests need no login, and share their thread with /health. */
+    private static final long SCAN_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private static final String NO_METADATA = "The broker has not received the metadata from the controller yet.";
 
     /** The reasons why a replica holds the probe back. */
@@ -49,6 +52,10 @@ public final class CatchUpProbe {
     /** When the probe first found metadata without topics; null before. */
     private Long noTopicsSinceNs;
 
+    private long nextScanNs;
+    /** What the last scan has found. */
+    private String reasons;
+
     private boolean hasCaughtUp;
 
     /**
@@ -68,6 +75,7 @@ public final class CatchUpProbe {
         this.remainingLogs = remainingLogs;
         this.hasStoredTopics = hasStoredTopics;
         this.time = time;
+        this.nextScanNs = time.nanoseconds();
     }
 
     /** Returns why the broker has not caught up; empty if it has. The text names no topic or path, because it needs no login. */
@@ -83,10 +91,13 @@ public final class CatchUpProbe {
         if (!image.brokers().containsKey(brokerId) || awaitsTopics(image)) {
             return Optional.of(NO_METADATA);
         }
-        String reasons = countObstacles(image).entrySet().stream()
-                .map(count -> count.getKey().text + ": " + count.getValue() + ".")
-                .collect(Collectors.joining(" "));
-        hasCaughtUp = reasons.isEmpty();
+        if (time.nanoseconds() - nextScanNs >= 0) {
+            reasons = countObstacles(image).entrySet().stream()
+                    .map(count -> count.getKey().text + ": " + count.getValue() + ".")
+                    .collect(Collectors.joining(" "));
+            hasCaughtUp = reasons.isEmpty();
+            nextScanNs = time.nanoseconds() + SCAN_INTERVAL_NS;
+        }
         return hasCaughtUp ? Optional.empty() : Optional.of(reasons);
     }
 

@@ -150,10 +150,9 @@ class CatchUpProbeTest {
         update();
         assertProbe(NO_METADATA);
 
-        broker.nowMs += 59_999;
+        broker.nowMs += 58_000;
         assertProbe(NO_METADATA);
 
-        broker.nowMs += 1;
         assertProbe(CAUGHT_UP);
     }
 
@@ -166,8 +165,22 @@ class CatchUpProbeTest {
         assertProbe(CAUGHT_UP);
     }
 
+    @Test
+    void shouldLookAtThePartitionsOnlyOnceForAFloodOfRequests() {
+        assign(1, BOTH, List.of());
+        update(state(1, BOTH, List.of(1)));
+        assertEquals(NOT_IN_SYNC, probe.whyNotCaughtUp().orElseThrow());
+
+        update(state(1, BOTH, BOTH));
+
+        assertProbe(NOT_IN_SYNC);
+        assertProbe(CAUGHT_UP);
+    }
+
+    /** Requests the probe, and lets a second pass. */
     private void assertProbe(String expected) {
         assertEquals(expected, probe.whyNotCaughtUp().orElse(CAUGHT_UP));
+        broker.nowMs += 1_000;
     }
 
     private void assign(int leader, List<Integer> replicas, List<Integer> adding) {
