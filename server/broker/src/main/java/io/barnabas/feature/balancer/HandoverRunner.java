@@ -20,7 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,14 +38,16 @@ final class HandoverRunner {
     private final Survey.Own moves;
     private final long lagTimeMaxMs;
     /**
-     * The partitions whose ISR has just grown. A follower joins at the high watermark, which stands still below
-     * min.insync.replicas. So its election would drop records that were written with acks=1, until it has caught up or left again.
+     * The partitions whose ISR has just grown. Apache's leader lets a follower join at the high watermark, which stands still
+     * below min.insync.replicas. So its election would drop records that were written with acks=1, until it has caught up or left again.
      */
     private final Map<TopicPartition, Long> catchingUpUntilMs = new HashMap<>();
 
     private MetadataImage seen = MetadataImage.EMPTY;
     /** Whether the controller ignored demotions when it was last read. */
     private boolean reorders;
+    /** The last result for the stored demotions. A maintenance can last days, and a new one takes 100 ms at 200,000 partitions. */
+    private @Nullable Handovers latest;
 
     HandoverRunner(BalancerParts parts, StoredState stored, Survey.Own moves) {
         this.stored = stored;
@@ -62,10 +64,20 @@ final class HandoverRunner {
 
     /** The progress of each broker, if these were the demotions. */
     List<BalancerHandover> describe(Demotions demotions) {
-        Handovers handovers = new Handovers(demotions, calls.metadata(), reorders);
+        Handovers handovers = demotions.equals(stored.demotions())
+                ? current(calls.metadata())
+                : new Handovers(demotions, calls.metadata(), reorders);
         return demotions.brokers().stream()
                 .map(broker -> DescribeBalancerMessages.handover(broker, handovers.progress(broker)))
                 .toList();
+    }
+
+    private Handovers current(MetadataImage image) {
+        if (latest == null || !latest.isFor(stored.demotions(), image, reorders)) {
+            // Without demotions no round follows that would release the image.
+            latest = new Handovers(stored.demotions(), isActive() ? image : MetadataImage.EMPTY, reorders);
+        }
+        return latest;
     }
 
     /** Runs one round, and returns whether it has stored or dropped an order. Only one round may run at a time. */
@@ -78,8 +90,11 @@ final class HandoverRunner {
         MetadataImage image = calls.metadata();
         CompletableFuture<Void> known = image == seen ? CompletableFuture.completedFuture(null) : readController();
         return known.thenCompose(read -> {
-            Handovers handovers = new Handovers(stored.demotions(), image, reorders);
-            recordJoins(handovers);
+            Handovers handovers = current(image);
+            catchingUpUntilMs.values().removeIf(untilMs -> untilMs <= loop.nowMs());
+            if (image != seen) {
+                recordJoins(handovers);
+            }
             seen = image;
             Map<TopicPartition, Step> steps = dueSteps(handovers);
             // The metadata lags behind the store, and does not show reassignments.
@@ -95,7 +110,6 @@ final class HandoverRunner {
     }
 
     private void recordJoins(Handovers handovers) {
-        catchingUpUntilMs.values().removeIf(untilMs -> untilMs <= loop.nowMs());
         handovers.partitions().forEach((name, state) -> {
             PartitionImage before = seen.partition(name);
             if (before != null && !before.isr().containsAll(state.isr())) {
@@ -106,16 +120,12 @@ final class HandoverRunner {
 
     private Map<TopicPartition, Step> dueSteps(Handovers handovers) {
         Map<TopicPartition, Step> steps = new TreeMap<>();
-        Stream.concat(handovers.partitions().keySet().stream(), stored.demotions().displaced().keySet().stream())
-                .takeWhile(name -> steps.size() < MAX_STEPS_PER_ROUND)
-                .forEach(name -> {
-                    Step step = handovers.next(name, seen.partition(name));
-                    boolean waits = step == Step.WAIT
-                            || (step == Step.ELECT ? catchingUpUntilMs.containsKey(name) : moves.running(name) != null);
-                    if (step != Step.NONE && !waits) {
-                        steps.put(name, step);
-                    }
-                });
+        handovers.steps().forEach((name, step) -> {
+            boolean waits = step == Step.ELECT ? catchingUpUntilMs.containsKey(name) : moves.running(name) != null;
+            if (!waits && steps.size() < MAX_STEPS_PER_ROUND) {
+                steps.put(name, step);
+            }
+        });
         return steps;
     }
 

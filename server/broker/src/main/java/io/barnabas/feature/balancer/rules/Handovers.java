@@ -6,11 +6,14 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,10 +29,13 @@ public final class Handovers {
     private static final int BYTES_PER_NUMBER = 8;
 
     private final Demotions demotions;
+    private final MetadataImage image;
     private final Set<Integer> live;
     private final boolean reorders;
     private final boolean mayStoreMore;
     private final SortedMap<TopicPartition, PartitionImage> partitions = new TreeMap<>();
+    private final Map<TopicPartition, Step> steps = new LinkedHashMap<>();
+    private final Map<Integer, Progress> progress = new HashMap<>();
 
     /** The next thing that the balancer has to do for a partition. */
     public enum Step {
@@ -54,12 +60,13 @@ public final class Handovers {
     public record Progress(int pending, SortedMap<TopicPartition, String> blocked) {}
 
     /**
-     * Finds the partitions that have a replica on one of the brokers concerned.
+     * Finds the partitions that have a replica on one of the brokers concerned, and their steps.
      *
      * @param reorders whether the controller ignores demotions
      */
     public Handovers(Demotions demotions, MetadataImage image, boolean reorders) {
         this.demotions = demotions;
+        this.image = image;
         this.live = image.brokers().keySet();
         this.reorders = reorders;
         this.mayStoreMore = storedBytes(demotions.displaced()) < MAX_STORED_BYTES;
@@ -69,6 +76,18 @@ public final class Handovers {
                     .filter(each -> !Collections.disjoint(brokers, each.replicas()))
                     .forEach(each -> partitions.put(new TopicPartition(topic.name(), each.partitionIndex()), each)));
         }
+        Stream.concat(partitions.keySet().stream(), demotions.displaced().keySet().stream())
+                .forEach(name -> {
+                    Step step = next(name, image.partition(name));
+                    if (step != Step.NONE && step != Step.WAIT) {
+                        steps.put(name, step);
+                    }
+                });
+    }
+
+    /** Whether it was created with these arguments. */
+    public boolean isFor(Demotions otherDemotions, MetadataImage otherImage, boolean otherReorders) {
+        return image == otherImage && reorders == otherReorders && demotions.equals(otherDemotions);
     }
 
     /** An estimate, for which a topic's name counts once for each broker. */
@@ -84,6 +103,11 @@ public final class Handovers {
     /** The partitions with a replica on a broker that is demoted, or has not got everything back. */
     public SortedMap<TopicPartition, PartitionImage> partitions() {
         return partitions;
+    }
+
+    /** The next step of each partition for which there is something to do, in a fixed order. */
+    public Map<TopicPartition, Step> steps() {
+        return steps;
     }
 
     /**
@@ -134,6 +158,10 @@ public final class Handovers {
 
     /** The progress of a broker that is demoted, or has been. */
     public Progress progress(int broker) {
+        return progress.computeIfAbsent(broker, this::countProgress);
+    }
+
+    private Progress countProgress(int broker) {
         int pending = 0;
         SortedMap<TopicPartition, String> blocked = new TreeMap<>();
         for (Map.Entry<TopicPartition, PartitionImage> each : partitions.entrySet()) {

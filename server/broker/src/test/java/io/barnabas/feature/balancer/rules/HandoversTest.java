@@ -1,6 +1,9 @@
 package io.barnabas.feature.balancer.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.balancer.Demotions;
 import io.barnabas.common.TopicPartition;
@@ -88,6 +91,23 @@ class HandoversTest {
         displaced.put(T0, 1);
 
         assertEquals(Step.FORGET, handovers(true, "1", "").next(T0, null));
+        assertEquals(Map.of(T0, Step.FORGET), handovers(true, "1", "").steps());
+    }
+
+    @Test
+    void shouldBeReusableUntilTheDemotionsTheControllerOrTheMetadataChange() {
+        setPartition("123", 1, "12");
+        Demotions demotions = new Demotions(new TreeSet<>(ids("1")), new TreeSet<>(), displaced);
+
+        Handovers handovers = handovers(true, "1", "");
+
+        assertEquals(Map.of(), handovers.steps());
+        assertSame(handovers.progress(1), handovers.progress(1));
+        assertTrue(handovers.isFor(demotions, metadata.image(), true));
+        assertFalse(handovers.isFor(Demotions.NONE, metadata.image(), true));
+        assertFalse(handovers.isFor(demotions, metadata.image(), false));
+        setPartition("123", 1, "123");
+        assertFalse(handovers.isFor(demotions, metadata.image(), true));
     }
 
     @Test
