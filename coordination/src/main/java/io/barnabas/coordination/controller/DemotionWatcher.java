@@ -12,9 +12,9 @@ import java.util.Set;
 /**
  * Follows the demoted brokers, and retries the handover of the partitions that they still lead.
  *
- * <p>A retry takes only partitions that have not changed for replica.lag.time.max.ms. A follower joins the ISR at the high watermark, which
- * stands still below min.insync.replicas. So it may lack many records that were written with acks=1. After that time it has caught up, or
- * has left the ISR again.
+ * <p>A retry takes only partitions that have not changed for replica.lag.time.max.ms. Apache's leader lets a follower join the ISR at
+ * the high watermark, which stands still below min.insync.replicas. So it may lack many records that were written with acks=1. After that
+ * time it has caught up, or has left the ISR again.
  */
 final class DemotionWatcher {
     private final MetadataStore store;

@@ -134,8 +134,12 @@ public final class InSyncSet {
         if (follower == null) {
             return null;
         }
-        long highWatermark = partition.log().highWatermark();
-        return propose(leader, IsrRules.expand(leader, follower, highWatermark, partition::isAlive));
+        // Below the minimum the high watermark stands still, while acks=1 records arrive. A follower that joined there
+        // could be elected without any of them. So it must reach the offset at which the high watermark would be.
+        long required = isUnderMinIsr()
+                ? partition.nextHighWatermark(leader, partition.log())
+                : partition.log().highWatermark();
+        return propose(leader, IsrRules.expand(leader, follower, required, partition::isAlive));
     }
 
     /** Whether {@link #maybeShrink} has something to do; from any thread. */

@@ -538,13 +538,17 @@ public final class Partition {
         if (inSyncSet.isUnderMinIsr()) {
             return false;
         }
-        long now = leader.followers().isEmpty() ? 0 : nowMs.getAsLong();
-        long next = HighWatermark.next(before, leader, current.logEndOffset(), now, replicaLagTimeMaxMs, isAlive);
+        long next = nextHighWatermark(leader, current);
         if (next == before) {
             return false;
         }
         current.updateHighWatermark(next);
         return true;
+    }
+
+    long nextHighWatermark(Leader leader, PartitionLog of) {
+        long now = leader.followers().isEmpty() ? 0 : nowMs.getAsLong();
+        return HighWatermark.next(of.highWatermark(), leader, of.logEndOffset(), now, replicaLagTimeMaxMs, isAlive);
     }
 
     private static @Nullable EpochEndOffset divergingEpoch(PartitionLog log, ReadPosition position) {

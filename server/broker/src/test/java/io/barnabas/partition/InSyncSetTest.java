@@ -100,6 +100,24 @@ class InSyncSetTest {
     }
 
     @Test
+    void shouldLetAFollowerJoinOnlyAfterItHasCaughtUpWhileTheWatermarkStandsStill() {
+        // Given: records that were acknowledged with acks=1 below the minimum
+        log.minInSyncReplicas(2);
+        lead(5, 1, List.of(0));
+        append(5);
+
+        // When / Then
+        fetch(1, 0);
+        assertNull(inSyncSet.maybeExpand(1), "it has the watermark, but none of the records");
+        fetch(1, 4);
+        assertNull(inSyncSet.maybeExpand(1));
+        append(1);
+        fetch(1, 5);
+        assertEquals(List.of(0, 1), inSyncSet.maybeExpand(1).isr(), "it need not overtake the producer");
+        assertEquals(0, log.highWatermark());
+    }
+
+    @Test
     void shouldNotTakeInAFollowerThatHasTheWatermarkButNotTheStartOfTheEpoch() {
         // Given: the watermark lags behind the start of the epoch, since broker 2 has not fetched
         append3AsFormerLeader();
