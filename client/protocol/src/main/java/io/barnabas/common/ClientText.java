@@ -16,6 +16,11 @@ public final class ClientText {
     public static String shorten(String name) {
         return name == null || name.length() <= MAX_CHARS
                 ? name
-                : name.substring(0, KEPT_CHARS) + "..." + Integer.toHexString(name.hashCode());
+                : prefix(name, KEPT_CHARS) + "..." + Integer.toHexString(name.hashCode());
+    }
+
+    /** The start of a longer text. It never ends within a surrogate pair, because JSON parsers such as jq refuse half a pair. */
+    public static String prefix(String text, int maxChars) {
+        return text.substring(0, Character.isLowSurrogate(text.charAt(maxChars)) ? maxChars - 1 : maxChars);
     }
 }

@@ -239,4 +239,12 @@ class BrokerAuditorTest {
                             .getDeclaringClass());
         }
     }
+
+    /** jq stops reading a file at half a surrogate pair. */
+    @Test
+    void shouldNotCutANameWithinACharacter() throws IOException {
+        commit("g".repeat(239) + "\ud83d\ude00".repeat(20), -1, 0, 1);
+
+        assertFalse(log.text(CHANGES).contains("\\uD83D"));
+    }
 }

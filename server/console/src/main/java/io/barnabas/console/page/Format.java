@@ -1,5 +1,6 @@
 package io.barnabas.console.page;
 
+import io.barnabas.common.ClientText;
 import io.barnabas.common.Quantities;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -68,6 +69,6 @@ public final class Format {
 
     /** The text, or its first characters and three dots. */
     public static String cut(String text, int maxChars) {
-        return text.length() <= maxChars ? text : text.substring(0, maxChars) + "...";
+        return text.length() <= maxChars ? text : ClientText.prefix(text, maxChars) + "...";
     }
 }

@@ -59,4 +59,9 @@ class FormatTest {
     void shouldSeparateThousands() {
         assertEquals("1,234,567", Format.count(1_234_567));
     }
+
+    @Test
+    void shouldNotCutWithinACharacter() {
+        assertEquals("a...", Format.cut("a\ud83d\ude00", 2));
+    }
 }
