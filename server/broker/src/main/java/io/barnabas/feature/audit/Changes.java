@@ -46,7 +46,7 @@ final class Changes {
     }
 
     /** Merges two results of one resource. A client must not be able to hide a change by naming its resource twice. */
-    static Short successFirst(Short first, Short second) {
+    private static Short successFirst(Short first, Short second) {
         return first == Errors.NONE.code() ? first : second;
     }
 

@@ -80,7 +80,7 @@ final class GroupChanges {
                 int index = partition.partitionIndex();
                 var details =
                         details("topic", topic.topicName(), "partition", index, "offset", partition.startOffset());
-                changes.add(ResourceType.GROUP, request.groupId(), errors.of(topic.topicName(), index), details);
+                changes.add(ResourceType.GROUP, request.groupId(), errors.next(topic.topicName(), index), details);
             }
         }
     }
@@ -111,7 +111,7 @@ final class GroupChanges {
         }
 
         void onOffset(String topic, int partition, long offset) {
-            offsetsWith(errors.of(topic, partition)).put(ClientText.shorten(topic) + "-" + partition, offset);
+            offsetsWith(errors.next(topic, partition)).put(ClientText.shorten(topic) + "-" + partition, offset);
         }
 
         private Map<String, Long> offsetsWith(@Nullable Short error) {

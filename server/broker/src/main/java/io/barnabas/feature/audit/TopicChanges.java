@@ -96,7 +96,7 @@ final class TopicChanges {
             for (var partition : topic.partitions()) {
                 int index = partition.partitionIndex();
                 var details = details("partition", index, "offset", partition.offset());
-                changes.add(ResourceType.TOPIC, topic.name(), errors.of(topic.name(), index), details);
+                changes.add(ResourceType.TOPIC, topic.name(), errors.next(topic.name(), index), details);
             }
         }
     }
@@ -115,7 +115,7 @@ final class TopicChanges {
                 var details = partition.replicas() == null
                         ? details("partition", index, "cancel", true)
                         : details("partition", index, "replicas", partition.replicas());
-                changes.add(ResourceType.TOPIC, topic.name(), errors.of(topic.name(), index), details);
+                changes.add(ResourceType.TOPIC, topic.name(), errors.next(topic.name(), index), details);
             }
         }
     }
@@ -130,7 +130,7 @@ final class TopicChanges {
             for (var topic : dir.topics()) {
                 for (int index : topic.partitions()) {
                     var details = details("partition", index, "logDir", dir.path());
-                    changes.add(ResourceType.TOPIC, topic.name(), errors.of(topic.name(), index), details);
+                    changes.add(ResourceType.TOPIC, topic.name(), errors.next(topic.name(), index), details);
                 }
             }
         }
@@ -147,7 +147,9 @@ final class TopicChanges {
                 }
             }
         }
-        if (response.replicaElectionResults().isEmpty()) {
+        // Version 0 has no error for the request as a whole, so an empty response may also be a denial.
+        if (response.replicaElectionResults().isEmpty()
+                && !changes.result(response.errorCode()).equals(Entry.OK)) {
             changes.addOfCluster(response.errorCode(), details("election", election));
         }
     }
@@ -167,7 +169,7 @@ final class TopicChanges {
             for (var topic : marker.topics()) {
                 for (int index : topic.partitionIndexes()) {
                     var details = details("partition", index, "producerId", marker.producerId(), "marker", end);
-                    changes.add(ResourceType.TOPIC, topic.name(), errors.of(topic.name(), index), details);
+                    changes.add(ResourceType.TOPIC, topic.name(), errors.next(topic.name(), index), details);
                 }
             }
         }

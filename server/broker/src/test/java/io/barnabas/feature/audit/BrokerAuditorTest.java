@@ -13,6 +13,12 @@ import io.barnabas.common.message.CreateTopicsRequestData;
 import io.barnabas.common.message.CreateTopicsRequestData.CreatableTopic;
 import io.barnabas.common.message.CreateTopicsResponseData;
 import io.barnabas.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import io.barnabas.common.message.DeleteRecordsRequestData;
+import io.barnabas.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
+import io.barnabas.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
+import io.barnabas.common.message.DeleteRecordsResponseData;
+import io.barnabas.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResult;
+import io.barnabas.common.message.DeleteRecordsResponseData.DeleteRecordsTopicResult;
 import io.barnabas.common.message.ExpireDelegationTokenRequestData;
 import io.barnabas.common.message.ExpireDelegationTokenResponseData;
 import io.barnabas.common.message.IncrementalAlterConfigsRequestData;
@@ -246,5 +252,24 @@ class BrokerAuditorTest {
         commit("g".repeat(239) + "\ud83d\ude00".repeat(20), -1, 0, 1);
 
         assertFalse(log.text(CHANGES).contains("\\uD83D"));
+    }
+
+    @Test
+    void shouldGiveEachMentionOfAPartitionItsOwnResult() throws IOException {
+        var asked = new DeleteRecordsTopic().setName("t");
+        var results = new DeleteRecordsTopicResult().setName("t");
+        for (Errors error : List.of(Errors.REQUEST_TIMED_OUT, Errors.OFFSET_OUT_OF_RANGE)) {
+            asked.partitions().add(new DeleteRecordsPartition().setOffset(error.code()));
+            results.partitions().add(new DeleteRecordsPartitionResult().setErrorCode(error.code()));
+        }
+
+        log.serve(
+                "alice",
+                new DeleteRecordsRequestData().setTopics(List.of(asked)),
+                new DeleteRecordsResponseData().setTopics(List.of(results)));
+
+        assertEquals(List.of("REQUEST_TIMED_OUT {partition=0, offset=7}"), log.entries(CHANGES, "result", "details"));
+        assertEquals(
+                List.of("OFFSET_OUT_OF_RANGE {partition=0, offset=1}"), log.entries(REFUSALS, "result", "details"));
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Uuid;
+import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.message.ApiMessages;
 import io.barnabas.common.message.ElectLeadersRequestData;
 import io.barnabas.common.protocol.ApiKeys;
@@ -205,5 +206,36 @@ class AuditedApisTest {
         String text = log.text("changes.log") + log.text("refusals.log");
         // The secret as text, in Base64, in hex, as numbers, and as an array.
         assertTrue(Stream.of("zzzz", "enp6", "7a7a7a", "122,122", "[B@").noneMatch(text::contains), text);
+    }
+
+    /** Otherwise a user without permissions could write false lines, and rotate true ones away. */
+    @ParameterizedTest
+    @MethodSource("audited")
+    void shouldAddNoChangeForAUserWithoutPermissions(ApiKeys api) throws IOException {
+        RequestHandler<ApiMessage> handler = broker.handlers.forId(api.id);
+        for (short version = handler.minVersion(); version <= handler.maxVersion(); version++) {
+            int arrays = new FilledRequests(api, version, topicId).arrays().size();
+            for (int emptied = -1; emptied < arrays; emptied++) {
+                FilledRequests filled = new FilledRequests(api, version, topicId);
+                if (emptied >= 0) {
+                    filled.arrays().get(emptied).set(List.of());
+                }
+                ApiMessage request = ApiMessages.newRequest(api);
+                request.read(new MessageReader(Unpooled.wrappedBuffer(filled.encode())), version);
+                FakeContext context = new FakeContext(api, version);
+                Stream.of(AclOperation.values()).forEach(context::denied);
+                context.handledBy(handler, request).awaited();
+
+                log.serve(
+                        "mallory",
+                        request,
+                        context.failure == null
+                                ? context.response
+                                : handler.errorResponse(request, version, Errors.forException(context.failure), ""));
+
+                assertEquals(List.of(), log.entries("changes.log", "result"), "Version " + version + " of " + request);
+            }
+        }
+        assertEquals(0, log.lost("changes.log"));
     }
 }

@@ -22,10 +22,12 @@ import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.metadata.MetadataCache;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -148,10 +150,15 @@ public final class OffsetCommitHandler implements RequestHandler<OffsetCommitReq
     /** The response in the order of the request, with what was left out of it. */
     private static OffsetCommitResponseData withRefused(
             OffsetCommitResponseData response, List<OffsetCommitRequestTopic> asked, Predicate<String> readable) {
-        Map<TopicPartition, OffsetCommitResponsePartition> responses = new HashMap<>();
+        // A request may name a partition twice, with different results.
+        Map<TopicPartition, Queue<OffsetCommitResponsePartition>> responses = new HashMap<>();
         for (OffsetCommitResponseTopic topic : response.topics()) {
             for (OffsetCommitResponsePartition partition : topic.partitions()) {
-                responses.put(new TopicPartition(topic.name(), partition.partitionIndex()), partition);
+                responses
+                        .computeIfAbsent(
+                                new TopicPartition(topic.name(), partition.partitionIndex()),
+                                key -> new ArrayDeque<>(1))
+                        .add(partition);
             }
         }
         List<OffsetCommitResponseTopic> topics = new ArrayList<>(asked.size());
@@ -161,8 +168,8 @@ public final class OffsetCommitHandler implements RequestHandler<OffsetCommitReq
                     new ArrayList<>(topic.partitions().size());
             for (OffsetCommitRequestPartition partition : topic.partitions()) {
                 int index = partition.partitionIndex();
-                partitions.add(
-                        responses.getOrDefault(new TopicPartition(topic.name(), index), refused(index, refusal)));
+                var results = responses.get(new TopicPartition(topic.name(), index));
+                partitions.add(results == null || results.isEmpty() ? refused(index, refusal) : results.remove());
             }
             topics.add(new OffsetCommitResponseTopic().setName(topic.name()).setPartitions(partitions));
         }

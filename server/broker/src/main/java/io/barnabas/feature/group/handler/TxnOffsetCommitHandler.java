@@ -24,10 +24,12 @@ import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.TransactionVerifier;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -83,12 +85,14 @@ public final class TxnOffsetCommitHandler implements RequestHandler<TxnOffsetCom
             Predicate<String> readable) {
         /** Responds in the order of the request. */
         void reply(TxnOffsetCommitResponseData known) {
-            Map<TopicPartition, Short> codes = new HashMap<>();
+            // A request may name a partition twice, with different results.
+            Map<TopicPartition, Queue<Short>> codes = new HashMap<>();
             for (TxnOffsetCommitResponseTopic topic : known.topics()) {
                 for (TxnOffsetCommitResponsePartition partition : topic.partitions()) {
-                    codes.put(
-                            new TopicPartition(topic.name(), partition.partitionIndex()),
-                            inVersion(context.apiVersion(), Errors.forCode(partition.errorCode())));
+                    codes.computeIfAbsent(
+                                    new TopicPartition(topic.name(), partition.partitionIndex()),
+                                    key -> new ArrayDeque<>(1))
+                            .add(inVersion(context.apiVersion(), Errors.forCode(partition.errorCode())));
                 }
             }
             TxnOffsetCommitResponseData response = new TxnOffsetCommitResponseData();
@@ -96,12 +100,12 @@ public final class TxnOffsetCommitHandler implements RequestHandler<TxnOffsetCom
                 TxnOffsetCommitResponseTopic responses = new TxnOffsetCommitResponseTopic().setName(topic.name());
                 Errors refusal = Permissions.whyLeftOut(topic.name(), readable);
                 for (TxnOffsetCommitRequestPartition partition : topic.partitions()) {
-                    TopicPartition key = new TopicPartition(topic.name(), partition.partitionIndex());
+                    Queue<Short> left = codes.get(new TopicPartition(topic.name(), partition.partitionIndex()));
                     responses
                             .partitions()
                             .add(new TxnOffsetCommitResponsePartition()
                                     .setPartitionIndex(partition.partitionIndex())
-                                    .setErrorCode(codes.getOrDefault(key, refusal.code())));
+                                    .setErrorCode(left == null || left.isEmpty() ? refusal.code() : left.remove()));
                 }
                 response.topics().add(responses);
             }

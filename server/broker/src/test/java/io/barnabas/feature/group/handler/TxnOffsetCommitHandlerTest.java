@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.OffsetCommitRequestData;
+import io.barnabas.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
+import io.barnabas.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
+import io.barnabas.common.message.OffsetCommitResponseData;
 import io.barnabas.common.message.OffsetFetchRequestData;
 import io.barnabas.common.message.OffsetFetchRequestData.OffsetFetchRequestTopic;
 import io.barnabas.common.message.OffsetFetchResponseData;
@@ -268,5 +272,40 @@ class TxnOffsetCommitHandlerTest {
         assertEquals(
                 List.of(Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.UNKNOWN_TOPIC_OR_PARTITION),
                 commit(4, request("nowhere", 5, "")));
+    }
+
+    /** The audit log must not take a stored offset for a refused one. */
+    @Test
+    void shouldGiveEachMentionOfAPartitionItsOwnResult() {
+        // Given
+        leadOffsets();
+        TxnOffsetCommitRequestData inTransaction = request("orders", 5, "");
+        inTransaction
+                .topics()
+                .get(0)
+                .partitions()
+                .add(new TxnOffsetCommitRequestPartition().setCommittedMetadata("eleven char"));
+        var topic = new OffsetCommitRequestTopic().setName("orders");
+        inTransaction.topics().get(0).partitions().forEach(each -> topic.partitions()
+                .add(new OffsetCommitRequestPartition()
+                        .setPartitionIndex(each.partitionIndex())
+                        .setCommittedMetadata(each.committedMetadata())));
+
+        // When
+        OffsetCommitResponseData plain = new FakeContext(ApiKeys.OFFSET_COMMIT, 8)
+                .handledBy(
+                        broker.handlers.forId(ApiKeys.OFFSET_COMMIT.id),
+                        new OffsetCommitRequestData().setGroupId("g").setTopics(List.of(topic)))
+                .awaited()
+                .response();
+
+        // Then
+        var expected = List.of(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.OFFSET_METADATA_TOO_LARGE);
+        assertEquals(
+                expected,
+                plain.topics().get(0).partitions().stream()
+                        .map(each -> Errors.forCode(each.errorCode()))
+                        .toList());
+        assertEquals(expected, commit(4, inTransaction));
     }
 }
