@@ -15,12 +15,15 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.config.BrokerSecrets;
 import io.barnabas.server.config.ConfigOp;
 import io.barnabas.server.config.GroupConfigKey;
+import io.barnabas.server.config.keys.TopicConfigDef;
+import io.barnabas.server.quota.QuotaKey;
 import io.barnabas.server.request.LoggableMessage;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,12 +70,19 @@ final class SettingChanges {
             AlterClientQuotasRequestData request, AlterClientQuotasResponseData response, Changes changes) {
         for (int i = 0; !request.validateOnly() && i < request.entries().size(); i++) {
             var entry = request.entries().get(i);
-            String entity = entry.entity().stream()
-                    .map(part -> part.entityType() + "=" + Objects.requireNonNullElse(part.entityName(), "<default>"))
-                    .sorted()
+            // As in the handler, the last name of a type counts.
+            Map<String, String> names = new TreeMap<>();
+            entry.entity()
+                    .forEach(part ->
+                            names.put(part.entityType(), Objects.requireNonNullElse(part.entityName(), "<default>")));
+            String entity = names.entrySet().stream()
+                    .map(name -> name.getKey() + "=" + name.getValue())
                     .collect(Collectors.joining(","));
             var details = details();
-            entry.ops().forEach(op -> details.put(op.key(), op.remove() ? null : op.value()));
+            // Invented keys come last, so that they cannot push a real one out of the line.
+            entry.ops().stream()
+                    .sorted(Comparator.comparing(op -> QuotaKey.of(op.key()) == null))
+                    .forEach(op -> details.put(op.key(), op.remove() ? null : op.value()));
             changes.add("Quota", entity, Changes.errorAt(response.entries(), i, result -> result.errorCode()), details);
         }
     }
@@ -95,8 +105,9 @@ final class SettingChanges {
         private final String result;
 
         // The others come last, so that a client cannot push a real setting out of the line with invented ones.
-        private final List<Map<String, ?>> known = new ArrayList<>();
-        private final List<Map<String, ?>> others = new ArrayList<>();
+        // As in the handlers, the last value of a name counts.
+        private final Map<String, Map<String, ?>> known = new LinkedHashMap<>();
+        private final Map<String, Map<String, ?>> others = new LinkedHashMap<>();
 
         Settings(byte type, String result) {
             this.type = type;
@@ -112,21 +123,27 @@ final class SettingChanges {
         }
 
         void put(String operation, String name, @Nullable String value) {
-            boolean isKnown = type == GROUP
-                    ? GroupConfigKey.exists(name)
-                    : type == BROKER_LOGGER || !BrokerSecrets.mayBeSecret(name);
+            boolean isKnown =
+                    switch (type) {
+                        case TOPIC -> TopicConfigDef.DEF.key(name).isPresent();
+                        case GROUP -> GroupConfigKey.exists(name);
+                        case BROKER_LOGGER -> true;
+                        default -> !BrokerSecrets.mayBeSecret(name);
+                    };
             // A value that was not accepted may be a secret under the wrong name.
             boolean isAccepted = result.equals(Entry.OK) || result.equals(Errors.REQUEST_TIMED_OUT.name());
             String shown = null;
             if (value != null && !operation.equals("delete")) {
                 shown = isKnown && isAccepted ? UrlSecrets.hideInSetting(name, value) : LoggableMessage.HIDDEN;
             }
-            (isKnown ? known : others).add(Changes.details("operation", operation, "name", name, "value", shown));
+            (isKnown ? known : others).put(name, Changes.details("operation", operation, "name", name, "value", shown));
         }
 
         Map<String, ?> details() {
             return Map.of(
-                    "configs", Stream.concat(known.stream(), others.stream()).toList());
+                    "configs",
+                    Stream.concat(known.values().stream(), others.values().stream())
+                            .toList());
         }
     }
 }

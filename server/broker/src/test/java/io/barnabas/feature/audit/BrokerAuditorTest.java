@@ -7,10 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.message.AlterClientQuotasRequestData;
+import io.barnabas.common.message.AlterClientQuotasRequestData.EntityData;
+import io.barnabas.common.message.AlterClientQuotasRequestData.EntryData;
+import io.barnabas.common.message.AlterClientQuotasRequestData.OpData;
 import io.barnabas.common.message.CreateDelegationTokenRequestData;
 import io.barnabas.common.message.CreateDelegationTokenResponseData;
 import io.barnabas.common.message.CreateTopicsRequestData;
 import io.barnabas.common.message.CreateTopicsRequestData.CreatableTopic;
+import io.barnabas.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import io.barnabas.common.message.CreateTopicsResponseData;
 import io.barnabas.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import io.barnabas.common.message.DeleteRecordsRequestData;
@@ -271,5 +276,50 @@ class BrokerAuditorTest {
         assertEquals(List.of("REQUEST_TIMED_OUT {partition=0, offset=7}"), log.entries(CHANGES, "result", "details"));
         assertEquals(
                 List.of("OFFSET_OUT_OF_RANGE {partition=0, offset=1}"), log.entries(REFUSALS, "result", "details"));
+    }
+
+    @Test
+    void shouldShowTheLastValueOfARepeatedSetting() throws IOException {
+        var topic = new CreatableTopic().setName("t");
+        IntStream.rangeClosed(1, 1_000).forEach(i -> topic.configs()
+                .add(new CreatableTopicConfig().setName("retention.ms").setValue("" + i)));
+
+        log.serve(
+                "alice",
+                new CreateTopicsRequestData().setTopics(List.of(topic)),
+                new CreateTopicsResponseData().setTopics(List.of(new CreatableTopicResult().setName("t"))));
+
+        assertTrue(
+                log.text(CHANGES).contains("[{\"operation\":\"set\",\"name\":\"retention.ms\",\"value\":\"1000\"}]"));
+    }
+
+    @Test
+    void shouldKeepATopicSettingBehindDeletionsOfBrokerSettings() throws IOException {
+        List<AlterableConfig> configs = new ArrayList<>();
+        IntStream.range(0, 500)
+                .forEach(i -> configs.add(new AlterableConfig()
+                        .setName("listener.name.l" + i + ".ssl.protocol")
+                        .setConfigOperation((byte) 1)));
+        configs.add(new AlterableConfig().setName("retention.ms").setValue("1"));
+
+        alter(TOPIC, Errors.NONE, configs);
+
+        assertTrue(log.text(CHANGES).contains("retention.ms\",\"value\":\"1\""));
+    }
+
+    @Test
+    void shouldShowTheQuotaThatTheHandlerChanges() throws IOException {
+        var entry = new EntryData();
+        for (String user : List.of("a".repeat(300), "bob")) {
+            entry.entity().add(new EntityData().setEntityType("user").setEntityName(user));
+        }
+        IntStream.range(0, 2_000).forEach(i -> entry.ops()
+                .add(new OpData().setKey("invented" + i).setRemove(true)));
+        entry.ops().add(new OpData().setKey("producer_byte_rate").setRemove(true));
+
+        log.serve("alice", new AlterClientQuotasRequestData().setEntries(List.of(entry)), null);
+
+        assertEquals(List.of("user=bob"), log.entries(CHANGES, "resource"));
+        assertTrue(log.text(CHANGES).contains("producer_byte_rate"));
     }
 }
