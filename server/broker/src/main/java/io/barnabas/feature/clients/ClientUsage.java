@@ -11,9 +11,12 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Records;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.handler.ObservedRequest;
+import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.request.BrokerRequests;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -27,11 +30,17 @@ final class ClientUsage implements IntConsumer {
     /** The estimated cost of a request outside of its handler. A byte counts as one nanosecond. */
     private static final long REQUEST_NS = 10_000;
 
+    private static final Set<ApiKeys> LOGIN_APIS =
+            EnumSet.of(ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE);
+
     private final RecentSum requests = new RecentSum();
     private final RecentSum bytesIn = new RecentSum();
     private final RecentSum bytesOut = new RecentSum();
     private final RecentSum processingNs = new RecentSum();
     private final RecentSum errors = new RecentSum();
+    /** The requests that are not those of a broker. A client must not hide them by also sending a follower's. */
+    private final RecentSum clientRequests = new RecentSum();
+
     private final TopTopics topics = new TopTopics();
     /** The oldest version of each API that Kafka 4 would refuse. */
     private final Map<ApiKeys, Short> outdatedApis = new TreeMap<>();
@@ -59,6 +68,7 @@ final class ClientUsage implements IntConsumer {
             bytesOut.advance(windows);
             processingNs.advance(windows);
             errors.advance(windows);
+            clientRequests.advance(windows);
             topics.advance(windows);
         }
     }
@@ -83,9 +93,18 @@ final class ClientUsage implements IntConsumer {
             response.errorCodes(request.context().apiVersion(), this);
         }
         errors.add(hasError ? 1 : 0);
-        // The authorizer cannot be called here, because a plugin may block.
-        isBroker = !isDenied && BrokerRequests.claims(request.context(), request.request());
+        recordRole(request.context(), request.request());
         recordTopics(request, image);
+    }
+
+    private void recordRole(RequestContext context, ApiMessage request) {
+        if (BrokerRequests.claims(context, request)) {
+            // A plugin may block, so it cannot be called here.
+            isBroker = !isDenied
+                    && (isBroker || context.authorizer().mayBlock() || BrokerRequests.isFromBroker(context, request));
+        } else if (!LOGIN_APIS.contains(context.apiKey())) {
+            clientRequests.add(1);
+        }
     }
 
     @Override
@@ -170,7 +189,7 @@ final class ClientUsage implements IntConsumer {
     DescribedClient describe(ClientKey key, long nowMs) {
         double errorRate = errors.perSecond(nowMs);
         DescribedClient client = key.describe()
-                .setIsBroker(isBroker)
+                .setIsBroker(isBroker && clientRequests.perSecond(nowMs) == 0)
                 .setIdleMs(idleMs(nowMs))
                 .setRequestRate(requests.perSecond(nowMs))
                 .setBytesInRate(bytesIn.perSecond(nowMs))

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.ClientText;
 import io.barnabas.common.ManualTime;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.message.ApiMessages;
 import io.barnabas.common.message.DescribeClientsResponseData.DescribedClient;
 import io.barnabas.common.message.FetchRequestData;
@@ -283,6 +284,32 @@ class ClientTrackerTest {
 
         end(context("alice", "app", ApiKeys.FETCH, 12), fetch, fetched(Errors.TOPIC_AUTHORIZATION_FAILED, 0));
         assertFalse(only().isBroker());
+    }
+
+    /** Such a request has no resource that could be denied. */
+    @Test
+    void shouldNotTakeAClientForABrokerAfterAnEmptyFollowerFetch() {
+        end(
+                context("alice", "app", ApiKeys.FETCH, 12).denied(AclOperation.CLUSTER_ACTION),
+                new FetchRequestData().setReplicaId(2),
+                new FetchResponseData());
+
+        assertFalse(only().isBroker());
+    }
+
+    @Test
+    void shouldNotHideTheLoadOfAClientBehindAFollowerFetch() {
+        FakeContext follower = context("alice", "app", ApiKeys.FETCH, 12);
+        FetchRequestData fetch = new FetchRequestData().setReplicaId(2);
+
+        produce("t0", 1_000);
+        end(follower, fetch, new FetchResponseData());
+        assertFalse(only().isBroker());
+
+        time.pass(10, SECONDS);
+        send("alice", "app", ApiKeys.API_VERSIONS, 3);
+        end(follower, fetch, new FetchResponseData());
+        assertTrue(only().isBroker());
     }
 
     @Test
