@@ -6,6 +6,8 @@ import io.barnabas.server.handler.ClientInformation;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.net.InetAddress;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +15,12 @@ import org.jspecify.annotations.Nullable;
  * The identity of a client, whose connections are counted together. A part is null in the key of a sum of several clients.
  *
  * <p>It is mutable, so that a lookup allocates nothing. Tables store a {@link #copy}.
+ *
+ * <p>It is comparable, because clients can choose names with equal hash codes. A hash table would otherwise search those one by one.
  */
-final class ClientKey {
+final class ClientKey implements Comparable<ClientKey> {
+    private static final Comparator<@Nullable String> TEXTS = Comparator.nullsFirst(Comparator.<String>naturalOrder());
+
     private @Nullable String user;
     private @Nullable InetAddress address;
     private @Nullable String clientId;
@@ -58,13 +64,28 @@ final class ClientKey {
                 .setUser(user)
                 .setAddress(address == null ? null : address.getHostAddress())
                 .setClientId(clientId)
-                .setSoftware(software == null ? null : text(software));
+                .setSoftware(softwareText());
     }
 
-    private static String text(ClientInformation software) {
+    private @Nullable String softwareText() {
+        if (software == null) {
+            return null;
+        }
         return software.equals(ClientInformation.UNKNOWN)
                 ? ""
                 : software.softwareName() + " " + software.softwareVersion();
+    }
+
+    @Override
+    public int compareTo(ClientKey other) {
+        int order = TEXTS.compare(clientId, other.clientId);
+        order = order != 0 ? order : TEXTS.compare(user, other.user);
+        order = order != 0 ? order : Arrays.compare(addressBytes(), other.addressBytes());
+        return order != 0 ? order : TEXTS.compare(softwareText(), other.softwareText());
+    }
+
+    private byte[] addressBytes() {
+        return address == null ? new byte[0] : address.getAddress();
     }
 
     @Override

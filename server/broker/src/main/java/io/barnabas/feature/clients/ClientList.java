@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The clients of a cluster, from the DescribeClients responses of its brokers. The console and {@code kafka-clients.sh} show it. */
 public final class ClientList {
@@ -89,7 +90,7 @@ public final class ClientList {
      */
     public List<ClientLoad> rows(List<ClientField> fields, Predicate<ClientLoad> filter, ClientMeasure order) {
         // A filter must see a client on all brokers at once, because only some of them have its topic.
-        Map<List<?>, ClientLoad> clients = sum(List.of(ClientField.values()), entry -> true);
+        Map<String, ClientLoad> clients = sum(List.of(ClientField.values()), entry -> true);
         clients.values().removeIf(filter.negate());
         return sum(fields, entry -> clients.containsKey(names(List.of(ClientField.values()), entry))).values().stream()
                 .sorted(Comparator.comparingDouble((ClientLoad row) -> -row.value(order))
@@ -98,8 +99,8 @@ public final class ClientList {
                 .toList();
     }
 
-    private Map<List<?>, ClientLoad> sum(List<ClientField> fields, Predicate<DescribedClient> filter) {
-        Map<List<?>, ClientLoad> rows = new LinkedHashMap<>();
+    private Map<String, ClientLoad> sum(List<ClientField> fields, Predicate<DescribedClient> filter) {
+        Map<String, ClientLoad> rows = new LinkedHashMap<>();
         responses.forEach((brokerId, response) -> response.clients().stream()
                 .filter(filter)
                 .forEach(entry -> rows.computeIfAbsent(names(fields, entry), names -> new ClientLoad(entry))
@@ -107,7 +108,11 @@ public final class ClientList {
         return rows;
     }
 
-    private static List<?> names(List<ClientField> fields, DescribedClient entry) {
-        return fields.stream().map(field -> field.of(entry)).toList();
+    /** The key of a row. It is a text, because a hash table searches lists with equal hash codes one by one. */
+    private static String names(List<ClientField> fields, DescribedClient entry) {
+        return fields.stream()
+                .map(field -> field.of(entry))
+                .map(name -> name == null ? "-" : name.length() + ":" + name)
+                .collect(Collectors.joining());
     }
 }

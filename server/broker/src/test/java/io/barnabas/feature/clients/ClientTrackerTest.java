@@ -35,8 +35,11 @@ import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.request.FakeRequest;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -322,5 +325,26 @@ class ClientTrackerTest {
         assertEquals("(logging in)", only().text(ClientField.USER));
         time.pass(11, SECONDS);
         assertEquals(List.of(), rows(ALL, false));
+    }
+
+    /** Without an order, a hash table compares such a key with all others. */
+    @Test
+    void shouldOrderKeysWithEqualHashCodes() {
+        List<FakeContext> contexts = new ArrayList<>();
+        for (String name : List.of("Aa", "BB")) {
+            contexts.add(context(name, "app", ApiKeys.METADATA, 12));
+            contexts.add(context("alice", name, ApiKeys.METADATA, 12));
+            FakeContext software = context("alice", "app", ApiKeys.METADATA, 12);
+            software.onClientInformation(new ClientInformation(name, "1"));
+            contexts.add(software);
+        }
+        Set<Object> keys = new TreeSet<>();
+
+        for (FakeContext context : contexts) {
+            ClientKey key = new ClientKey();
+            key.set(context);
+            assertTrue(keys.add(key));
+            assertFalse(keys.add(key.copy()));
+        }
     }
 }
