@@ -103,12 +103,11 @@ public final class BrokerAuditor implements Auditor {
         } else if (request instanceof TxnOffsetCommitRequestData commit) {
             return commit.generationId() >= 0;
         }
-        // Any client can claim the id. A plugin cannot be called on this thread, so then only the listener is checked.
+        // Any client can claim the id.
         return context.apiKey() == ApiKeys.WRITE_TXN_MARKERS
                 && context.clientId().endsWith(MARKER_SENDER)
                 && context.listenerName().equals(interBrokerListener)
-                && (context.authorizer().mayBlock()
-                        || Permissions.isClusterAllowed(context, AclOperation.CLUSTER_ACTION));
+                && Permissions.isClusterAllowed(context, AclOperation.CLUSTER_ACTION);
     }
 
     @Override

@@ -25,7 +25,10 @@ public interface Auditor {
         return authorizer;
     }
 
-    /** Called before a request is handled. The body of a large request for brokers may not have been read yet. */
+    /**
+     * Called before a request is handled, on its handler's thread. So it may call the authorizer, even one that blocks or throws. It is not
+     * called for a request that is dropped while it waits for a thread.
+     */
     default void onRequest(RequestContext context, ApiMessage request) {}
 
     /**

@@ -128,6 +128,7 @@ final class PluginDispatcher {
             found = accounts.call(request.principal(), request.clientId());
         }
         request.beginUsage(handlers.quotas(), found, time);
+        request.audit(handlers.auditor());
         request.handler().handle(request, request.request());
     }
 

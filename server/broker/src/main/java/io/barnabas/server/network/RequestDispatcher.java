@@ -134,10 +134,10 @@ final class RequestDispatcher {
     }
 
     private void begin(Connection connection, InFlightRequest request, ByteBuf frame) {
-        request.audit(handlers.auditor());
         if (plugins != null && plugins.dispatch(request, unreadBody(request, frame))) {
             return;
         }
+        request.audit(handlers.auditor());
         if (!request.handler().keepsRequestBuffer()) {
             request.releaseRequest();
         }

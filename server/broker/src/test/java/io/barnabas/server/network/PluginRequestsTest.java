@@ -16,6 +16,7 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.handler.ObservedRequest;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.plugin.PluginHost;
@@ -24,6 +25,7 @@ import io.barnabas.server.security.Authorizer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +59,7 @@ class PluginRequestsTest {
             time);
     private final Map<Integer, Callable<Boolean>> decisions = new ConcurrentHashMap<>();
     private final List<Integer> executed = new CopyOnWriteArrayList<>();
+    private final Set<Integer> audited = ConcurrentHashMap.newKeySet();
     private final BlockingQueue<ObservedRequest> observed = new LinkedBlockingQueue<>();
     private final Semaphore waiting = new Semaphore(0);
     private final CompletableFuture<Boolean> response = new CompletableFuture<>();
@@ -67,6 +70,12 @@ class PluginRequestsTest {
             .plugins(host)
             .time(time)
             .observer(observed::add)
+            .auditor(new Auditor() {
+                @Override
+                public void onRequest(RequestContext context, ApiMessage request) {
+                    audited.add(context.correlationId());
+                }
+            })
             .authorizer(new Authorizer() {
                 @Override
                 public boolean authorize(
@@ -290,6 +299,7 @@ class PluginRequestsTest {
             // Then
             SocketServerTest.await(() -> observed.size() == 3);
             assertEquals(List.of(), executed);
+            assertEquals(Set.of(1, 3), audited, "A request that never got a thread cannot have changed anything");
             SocketServerTest.await(() -> server.queuedRequestBytes() == 0);
         }
     }
