@@ -5,6 +5,7 @@ import io.barnabas.common.message.DescribeEncryptionResponseData;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.link.BrokerClient;
+import io.barnabas.server.link.PrivateApis;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package io.barnabas.console.cluster;
 import io.barnabas.common.message.DescribeProblemsRequestData;
 import io.barnabas.common.message.DescribeProblemsResponseData;
 import io.barnabas.server.link.BrokerClient;
+import io.barnabas.server.link.PrivateApis;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;

@@ -1,15 +1,14 @@
-package io.barnabas.console.cluster;
+package io.barnabas.server.link;
 
 import io.barnabas.common.AppInfo;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
-import io.barnabas.server.link.BrokerClient;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends the requests that only Barnabas knows. Apache's broker would close the connection that all pages share. */
+/** Sends the requests that only Barnabas knows. Apache's broker would close the connection that other requests share. */
 public final class PrivateApis {
     private static final int API_VERSIONS_WITH_CLIENT_NAME = 3;
 
