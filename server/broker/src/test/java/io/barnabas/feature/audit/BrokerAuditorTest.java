@@ -11,6 +11,8 @@ import io.barnabas.common.message.AlterClientQuotasRequestData;
 import io.barnabas.common.message.AlterClientQuotasRequestData.EntityData;
 import io.barnabas.common.message.AlterClientQuotasRequestData.EntryData;
 import io.barnabas.common.message.AlterClientQuotasRequestData.OpData;
+import io.barnabas.common.message.AlterRollRequestData;
+import io.barnabas.common.message.AlterRollResponseData;
 import io.barnabas.common.message.CreateDelegationTokenRequestData;
 import io.barnabas.common.message.CreateDelegationTokenResponseData;
 import io.barnabas.common.message.CreateTopicsRequestData;
@@ -42,6 +44,7 @@ import io.barnabas.common.message.WriteTxnMarkersRequestData.WritableTxnMarker;
 import io.barnabas.common.message.WriteTxnMarkersRequestData.WritableTxnMarkerTopic;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.Roll;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.security.Authorizer;
 import java.io.IOException;
@@ -183,6 +186,28 @@ class BrokerAuditorTest {
                         "a 3 {offsets={t-0=4, t-1=3}}",
                         "a 2 {offsets={t-0=6}}"),
                 log.entries(CHANGES, "resource", "count", "details"));
+    }
+
+    @Test
+    void shouldFoldTheRenewalsOfARollButNotItsSteps() throws IOException {
+        Roll waiting = Roll.of("holder", List.of(), List.of(2, 1));
+        Roll restarting = waiting.at(Roll.Step.RESTARTING, 7);
+        int version = 0;
+        for (Roll roll : List.of(waiting, waiting, waiting, restarting, restarting.asReleased())) {
+            log.serve(
+                    "alice",
+                    new AlterRollRequestData().setRoll(roll.toRequest()).setRollVersion(version++),
+                    new AlterRollResponseData().setRollVersion(version));
+        }
+        log.endMinute();
+
+        assertEquals(
+                List.of(
+                        "1 {step=WAITING, remaining=[2, 1], released=false}",
+                        "1 {step=RESTARTING, remaining=[2, 1], released=false}",
+                        "1 {step=RESTARTING, remaining=[2, 1], released=true}",
+                        "2 {step=WAITING, remaining=[2, 1], released=false}"),
+                log.entries(CHANGES, "count", "details"));
     }
 
     @Test
