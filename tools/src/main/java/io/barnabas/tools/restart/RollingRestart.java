@@ -178,8 +178,7 @@ final class RollingRestart {
         out.println("  Running: " + commandLine);
         CompletableFuture<Integer> exit = ports.start(commandLine);
         try {
-            // The wait also fails if the lease could not be renewed, so the command's own result decides.
-            waits.atMost(Long.MAX_VALUE, () -> exit.isDone() ? null : "the command has not ended.");
+            waits.forExit(exit);
             if (!exit.isDone()) {
                 throw new TerseException("The restart command of broker " + id + " has not ended within "
                         + duration(waits.timeoutMs()) + " (--timeout), and was terminated.");

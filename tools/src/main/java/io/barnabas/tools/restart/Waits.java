@@ -6,6 +6,8 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.TerseException;
 import java.io.PrintStream;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 
 /**
  * Waits for conditions while it renews the lease. Failed requests are repeated, because a restart takes connections and elected roles
@@ -46,6 +48,15 @@ record Waits(RollPorts ports, Lease lease, PrintStream out, long timeoutMs) {
 
     /** Returns the obstacle that is left after this time, or null. */
     String atMost(long limitMs, Condition condition) throws InterruptedException {
+        return atMost(limitMs, condition, () -> false);
+    }
+
+    /** Waits until a command has ended, or the time is over. The command may have stopped the only broker that can renew the lease. */
+    void forExit(Future<?> exit) throws InterruptedException {
+        atMost(timeoutMs, () -> exit.isDone() ? null : "the command has not ended.", exit::isDone);
+    }
+
+    private String atMost(long limitMs, Condition condition, BooleanSupplier isOver) throws InterruptedException {
         long startMs = ports.nowMs();
         long reportedMs = startMs;
         String reported = null;
@@ -53,7 +64,7 @@ record Waits(RollPorts ports, Lease lease, PrintStream out, long timeoutMs) {
             long attemptMs = ports.nowMs();
             String obstacle = attempt(condition);
             long nowMs = ports.nowMs();
-            if (obstacle == null || nowMs - startMs >= Math.min(limitMs, timeoutMs)) {
+            if (obstacle == null || isOver.getAsBoolean() || nowMs - startMs >= Math.min(limitMs, timeoutMs)) {
                 return obstacle;
             }
             if (nowMs - reportedMs >= REPORT_MS && !obstacle.equals(reported)) {

@@ -34,6 +34,9 @@ final class FakePorts implements RollPorts {
     long nowMs;
     Roll roll = Roll.NONE;
     boolean losesResponses;
+    /** Whether the only Barnabas broker is down, so that no roll can be stored. */
+    boolean isDown;
+
     long interruptMs = Long.MAX_VALUE;
     IntFunction<CompletableFuture<Integer>> command = this::restart;
     /** Runs once, after the next check of a single broker. */
@@ -84,7 +87,9 @@ final class FakePorts implements RollPorts {
 
     @Override
     public int store(Roll next, int expected) {
-        if (expected != version) {
+        if (isDown) {
+            throw Errors.REQUEST_TIMED_OUT.exception("down");
+        } else if (expected != version) {
             throw Errors.INVALID_UPDATE_VERSION.exception("changed");
         }
         boolean loses = losesResponses && !next.equals(roll) && version >= 0;

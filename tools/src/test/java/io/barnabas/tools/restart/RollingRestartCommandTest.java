@@ -122,6 +122,19 @@ class RollingRestartCommandTest {
     }
 
     @Test
+    void shouldReportAFailedCommandAtOnceWhileTheLeaseCannotBeRenewed() {
+        cluster.command = id -> {
+            cluster.isDown = true;
+            cluster.nowMs += Roll.LEASE_MS;
+            return CompletableFuture.completedFuture(5);
+        };
+
+        run(1, "has failed with the exit code 5", "--execute");
+
+        assertEquals(Roll.LEASE_MS, cluster.nowMs);
+    }
+
+    @Test
     void shouldNotBelieveACommandThatRestartsNothing() {
         cluster.command = id -> CompletableFuture.completedFuture(0);
         run(1, "has succeeded, but broker 2 has not stopped", "--execute");
