@@ -109,7 +109,7 @@ public final class StoreRestartStore implements RestartStore {
                 .toList();
         return store.getAll(names.stream().map(TopicPartitionZNode::statePath).toList())
                 .thenCombine(configs.read(ConfigEntity.topic(topic)), (states, config) -> {
-                    String minIsr = config.get("min.insync.replicas");
+                    Integer minIsr = minIsr(topic, config.get("min.insync.replicas"));
                     List<Partition> partitions = new ArrayList<>();
                     assignments.forEach((index, assignment) -> {
                         PartitionImage image = new PartitionImage(index, assignment);
@@ -122,11 +122,18 @@ public final class StoreRestartStore implements RestartStore {
                                             state.stat().version()),
                                     state.stat().mzxid());
                         }
-                        partitions.add(
-                                new Partition(topic, image, minIsr == null ? null : Integer.valueOf(minIsr.trim())));
+                        partitions.add(new Partition(topic, image, minIsr));
                     });
                     return partitions;
                 });
+    }
+
+    private static @Nullable Integer minIsr(String topic, @Nullable String value) {
+        try {
+            return value == null ? null : Integer.valueOf(value.trim());
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("The min.insync.replicas of topic " + topic + " is not a number.", e);
+        }
     }
 
     @Override

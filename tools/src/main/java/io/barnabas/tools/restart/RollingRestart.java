@@ -227,6 +227,6 @@ final class RollingRestart {
         }
         return check.lagging() == 0
                 ? null
-                : "broker " + id + " has " + count(check.lagging(), "replica") + " out of sync.";
+                : "broker " + id + " has " + count(check.lagging(), "replica") + " offline or out of sync.";
     }
 }

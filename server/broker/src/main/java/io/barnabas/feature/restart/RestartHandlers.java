@@ -194,6 +194,10 @@ final class RestartHandlers {
     private <T> CompletableFuture<T> stored(CompletableFuture<T> operation) {
         return operation.exceptionally(thrown -> {
             Throwable cause = Futures.cause(thrown);
+            if (cause instanceof IllegalArgumentException) {
+                // The brokers may still use the last valid data, so the check must not skip it.
+                throw Errors.INVALID_CONFIG.exception("ZooKeeper has invalid data. Repair it: " + cause.getMessage());
+            }
             throw cause instanceof ApiException refusal ? refusal : unavailable(String.valueOf(cause.getMessage()));
         });
     }

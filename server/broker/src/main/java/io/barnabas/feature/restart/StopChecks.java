@@ -57,7 +57,11 @@ record StopChecks(Snapshot cluster, Map<Integer, Integer> minIsrs, long nowMs) {
         // A partition without a leader may wait for a broker that is restarted later.
         boolean canCatchUp =
                 cluster.brokers().containsKey(state.leader()) || state.isr().contains(id);
-        if (canCatchUp && !state.assignment().addingReplicas().contains(id) && doubt(state, id) != null) {
+        // The only replica stays in the ISR if its log cannot be opened. The next broker may fail in the same way.
+        boolean isOffline = state.replicas().size() == 1 && state.leader() != id;
+        if (canCatchUp
+                && !state.assignment().addingReplicas().contains(id)
+                && (isOffline || doubt(state, id) != null)) {
             check.setLagging(check.lagging() + 1);
         }
     }

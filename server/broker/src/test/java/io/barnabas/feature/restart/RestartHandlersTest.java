@@ -295,6 +295,30 @@ class RestartHandlersTest {
     }
 
     @Test
+    void shouldCountAnOnlyReplicaThatIsOfflineAsLagging() {
+        topic("t", List.of(2), 2);
+        PartitionRegistration offline = new PartitionRegistration(new LeaderAndIsr(-1, List.of(2)), 1);
+        write(Write.setData(
+                TopicPartitionZNode.statePath(new TopicPartition("t", 0)), TopicPartitionZNode.encode(offline), 0));
+
+        assertEquals(1, check(2).lagging());
+    }
+
+    @Test
+    void shouldNameAnInvalidZnodeOnlyForTheBrokersOfItsTopic() {
+        topic("t", List.of(1, 2), 1, 2);
+        write(Write.create(
+                ConfigZNode.path(ConfigEntity.topic("t")), ConfigZNode.encode(Map.of("min.insync.replicas", "two"))));
+
+        assertEquals(
+                "ZooKeeper has invalid data. Repair it: The min.insync.replicas of topic t is not a number.",
+                describe(new FakeContext(ApiKeys.DESCRIBE_RESTARTS, 0), 1)
+                        .failure
+                        .getMessage());
+        assertYes(3);
+    }
+
+    @Test
     void shouldWaitForAController() {
         write(Write.delete(ControllerZNode.PATH, 0));
 
