@@ -74,7 +74,7 @@ public final class BrokerFeatures {
                 new AuditFeature(ports.auditor()),
                 new ClientsFeature(context),
                 new CoreFeatures.ReplicaChecks(context, ports.logs(), ports.logManager()),
-                new RestartFeature(context),
+                new RestartFeature(context, ports.logManager()),
                 new BalancerFeature(context)));
         all.addAll(ports.logFeatures().all);
         return new BrokerFeatures(all);

@@ -222,8 +222,8 @@ final class RollingRestart {
             return "broker " + id + " has not registered again.";
         }
         StopCheck check = report.check(id).orElseThrow();
-        if (!check.responding()) {
-            return "broker " + id + " does not respond.";
+        if (check.problem() != null) {
+            return "broker " + id + " " + check.problem() + ".";
         }
         return check.lagging() == 0
                 ? null

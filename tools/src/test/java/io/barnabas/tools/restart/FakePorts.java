@@ -68,7 +68,6 @@ final class FakePorts implements RollPorts {
                 .setChecks(brokers.stream()
                         .map(id -> new StopCheck()
                                 .setBrokerId(id)
-                                .setResponding(true)
                                 .setLagging(lags(id) ? 1 : 0)
                                 .setNotYetSafe(needed.contains(id) ? 1 : 0)
                                 .setNeverSafe(neverSafe.contains(id) ? 1 : 0))

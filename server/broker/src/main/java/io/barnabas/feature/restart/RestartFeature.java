@@ -5,23 +5,44 @@ import io.barnabas.feature.FeatureContext;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.link.BrokerClient;
+import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.manager.LogManager;
 import java.util.List;
+import java.util.Optional;
 
 /** Safe restarts. The feature does nothing between requests. */
 public final class RestartFeature implements Feature {
     private static final int PROBE_TIMEOUT_MS = 2_000;
 
     private final FeatureContext context;
+    private final LogManager logs;
     private final BrokerClient brokers;
 
-    public RestartFeature(FeatureContext context) {
+    public RestartFeature(FeatureContext context, LogManager logs) {
         this.context = context;
+        this.logs = logs;
         this.brokers = new BrokerClient(context.links(), context.endPoints(), "restart-check", PROBE_TIMEOUT_MS);
     }
 
     @Override
     public List<RequestHandler<?>> handlers(ApiServices services) {
-        return new RestartHandlers(context, brokers, services.slowWork().apply("restart-check")).all();
+        return new RestartHandlers(context, brokers, services.slowWork().apply("restart-check"), this::problem).all();
+    }
+
+    /** Says why no partition should rely on this broker. Its replicas can still be in the ISR then, the idle ones for long. */
+    private Optional<String> problem() {
+        List<LogDir> dirs =
+                logs.logDirs().stream().filter(dir -> !dir.isOffline()).toList();
+        if (context.replicaManager().isHandingOver()) {
+            return Optional.of("is shutting down");
+        } else if (dirs.stream().anyMatch(dir -> dir.watch().state().isStalled())) {
+            return Optional.of("has a disk that does not respond");
+        } else if (logs.loading().remainingLogs() > 0) {
+            return Optional.of("is recovering its logs");
+        } else if (dirs.stream().anyMatch(dir -> dir.space().isFull())) {
+            return Optional.of("has a full disk");
+        }
+        return Optional.empty();
     }
 
     @Override

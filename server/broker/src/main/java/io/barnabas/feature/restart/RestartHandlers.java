@@ -20,23 +20,27 @@ import io.barnabas.coordination.RestartStore;
 import io.barnabas.coordination.RestartStore.Snapshot;
 import io.barnabas.coordination.RestartStore.StoredRoll;
 import io.barnabas.feature.FeatureContext;
+import io.barnabas.feature.restart.StopChecks.Condition;
 import io.barnabas.metadata.Roll;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.PrivateHandler;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.link.BrokerClient;
+import io.barnabas.server.link.PrivateApis;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 
 /** Handles DescribeRestarts and AlterRoll. */
 final class RestartHandlers {
@@ -50,14 +54,18 @@ final class RestartHandlers {
     private final RestartStore store;
     private final BrokerClient brokers;
     private final Executor slowWork;
+    private final Supplier<Optional<String>> ownProblem;
     /** A check reads all topics, and keeps their partitions in memory. */
     private final Semaphore checks = new Semaphore(MAX_CONCURRENT_CHECKS);
 
-    RestartHandlers(FeatureContext broker, BrokerClient brokers, Executor slowWork) {
+    /** @param ownProblem see {@link Condition#problem} */
+    RestartHandlers(
+            FeatureContext broker, BrokerClient brokers, Executor slowWork, Supplier<Optional<String>> ownProblem) {
         this.broker = broker;
         this.store = broker.coordination().restartStore();
         this.brokers = brokers;
         this.slowWork = slowWork;
+        this.ownProblem = ownProblem;
     }
 
     List<RequestHandler<?>> all() {
@@ -75,6 +83,12 @@ final class RestartHandlers {
 
     private CompletableFuture<DescribeRestartsResponseData> describe(
             RequestContext context, DescribeRestartsRequestData request) {
+        if (request.onlyCondition()) {
+            Permissions.requireCluster(context, AclOperation.CLUSTER_ACTION);
+            Condition own = ownCondition();
+            return CompletableFuture.completedFuture(
+                    new DescribeRestartsResponseData().setMinIsr(own.minIsr()).setProblem(own.problem()));
+        }
         Permissions.requireCluster(context, AclOperation.DESCRIBE);
         throwIfDisconnected();
         List<Integer> ids = request.brokers();
@@ -96,10 +110,10 @@ final class RestartHandlers {
         return stored(store.read(replicas -> replicas.stream().anyMatch(wanted::test)))
                 .thenCompose(cluster -> probe(cluster.brokers().keySet())
                         .thenApplyAsync(
-                                minIsrs -> response(cluster)
+                                conditions -> response(cluster)
                                         .setChecks(new StopChecks(
                                                         cluster,
-                                                        minIsrs,
+                                                        conditions,
                                                         broker.time().milliseconds())
                                                 .of(wanted)),
                                 slowWork))
@@ -107,19 +121,41 @@ final class RestartHandlers {
                 .thenApplyAsync(response -> withoutHiddenTopics(context, response), context::authorizing);
     }
 
-    /** Returns the default min.insync.replicas of each broker that responds. A dead one stays registered until its session expires. */
-    private CompletableFuture<Map<Integer, Integer>> probe(Set<Integer> ids) {
-        int own = broker.config().minInsyncReplicas();
-        Map<Integer, Integer> minIsrs = new ConcurrentHashMap<>(Map.of(broker.brokerId(), own));
+    private Condition ownCondition() {
+        return new Condition(
+                broker.config().minInsyncReplicas(), ownProblem.get().orElse(null));
+    }
+
+    /** Returns the condition of each broker that responds. A dead one stays registered until its session expires. */
+    private CompletableFuture<Map<Integer, Condition>> probe(Set<Integer> ids) {
+        Condition own = ownCondition();
+        Map<Integer, Condition> conditions = new ConcurrentHashMap<>(Map.of(broker.brokerId(), own));
         return Futures.allSettled(ids.stream()
                         .filter(id -> id != broker.brokerId())
-                        .map(id -> brokers.send(
+                        .map(id -> conditionOf(id, own.minIsr()).thenAccept(condition -> conditions.put(id, condition)))
+                        .toList())
+                .thenApply(nothing -> conditions);
+    }
+
+    /** Apache's brokers load their logs before they register. They report only the setting. */
+    private CompletableFuture<Condition> conditionOf(int id, int ownMinIsr) {
+        return PrivateApis.<DescribeRestartsResponseData>sendRequest(
+                        brokers, id, new DescribeRestartsRequestData().setOnlyCondition(true))
+                .thenCompose(ours -> ours.isPresent()
+                        ? CompletableFuture.completedFuture(condition(ours.get(), ownMinIsr))
+                        : brokers.send(
                                 id,
                                 minIsrRequest(id),
                                 1,
-                                (DescribeConfigsResponseData response) -> minIsrs.put(id, minIsr(response, own))))
-                        .toList())
-                .thenApply(nothing -> minIsrs);
+                                (DescribeConfigsResponseData response) ->
+                                        new Condition(minIsr(response, ownMinIsr), null)));
+    }
+
+    private static Condition condition(DescribeRestartsResponseData response, int ownMinIsr) {
+        Errors error = Errors.forCode(response.errorCode());
+        return error == Errors.NONE
+                ? new Condition(response.minIsr(), response.problem())
+                : new Condition(ownMinIsr, "responds with " + error);
     }
 
     private static DescribeConfigsRequestData minIsrRequest(int brokerId) {
@@ -130,7 +166,7 @@ final class RestartHandlers {
                         .setConfigurationKeys(List.of(MIN_ISR))));
     }
 
-    /** @param fallback for brokers whose user may not read settings */
+    /** @param fallback if the brokers' user may not read settings */
     private static int minIsr(DescribeConfigsResponseData response, int fallback) {
         return response.results().stream()
                 .flatMap(result -> result.configs().stream())

@@ -10,8 +10,10 @@ import io.barnabas.metadata.Redundancy;
 import io.barnabas.metadata.Redundancy.Outage;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +22,19 @@ import org.jspecify.annotations.Nullable;
  * Finds out what the stop of a broker would do to its partitions. It applies {@link Redundancy} to the replicas that can be relied on,
  * which may be fewer than the ISR.
  *
- * @param minIsrs the default min.insync.replicas of each broker that responds, and so at least of this one
+ * @param conditions of each broker that responds, and so at least of this one
  */
-record StopChecks(Snapshot cluster, Map<Integer, Integer> minIsrs, long nowMs) {
+record StopChecks(Snapshot cluster, Map<Integer, Condition> conditions, long nowMs) {
+    /**
+     * The facts that only a broker itself knows.
+     *
+     * @param minIsr its default min.insync.replicas
+     * @param problem why no partition should rely on it, as the end of a sentence about it; null if it has none
+     */
+    record Condition(int minIsr, @Nullable String problem) {}
+
     private static final int MAX_NAMED = 10_000;
+    private static final Comparator<Condition> BY_MIN_ISR = Comparator.comparingInt(Condition::minIsr);
 
     /**
      * The time for which an ISR is doubted that was written before a member registered. The controller may not have seen that restart
@@ -42,7 +53,7 @@ record StopChecks(Snapshot cluster, Map<Integer, Integer> minIsrs, long nowMs) {
         byBroker.keySet().removeIf(id -> !wanted.test(id));
         List<StopCheck> checks = new ArrayList<>();
         byBroker.forEach((id, partitions) -> {
-            StopCheck check = new StopCheck().setBrokerId(id).setResponding(minIsrs.containsKey(id));
+            StopCheck check = new StopCheck().setBrokerId(id).setProblem(problem(id));
             for (Partition partition : partitions) {
                 countLag(check, partition.state());
                 countOutage(check, partition, MAX_NAMED / byBroker.size());
@@ -99,10 +110,11 @@ record StopChecks(Snapshot cluster, Map<Integer, Integer> minIsrs, long nowMs) {
         return own != null
                 ? own
                 : partition.state().replicas().stream()
-                        .mapToInt(id -> minIsrs.getOrDefault(id, 0))
-                        .filter(minIsr -> minIsr > 0)
-                        .max()
-                        .orElseGet(() -> Collections.max(minIsrs.values()));
+                        .map(conditions::get)
+                        .filter(Objects::nonNull)
+                        .max(BY_MIN_ISR)
+                        .orElseGet(() -> Collections.max(conditions.values(), BY_MIN_ISR))
+                        .minIsr();
     }
 
     private String causes(PartitionImage state, Redundancy redundancy, boolean isNeverSafe) {
@@ -123,13 +135,18 @@ record StopChecks(Snapshot cluster, Map<Integer, Integer> minIsrs, long nowMs) {
         return String.join(", ", causes);
     }
 
+    private @Nullable String problem(int brokerId) {
+        Condition condition = conditions.get(brokerId);
+        return condition == null ? "does not respond" : condition.problem();
+    }
+
     /** Says why the partition cannot rely on this replica. Null if it can. */
     private @Nullable String doubt(PartitionImage state, int brokerId) {
         BrokerRegistration broker = cluster.brokers().get(brokerId);
         if (broker == null) {
             return "is not running";
-        } else if (!minIsrs.containsKey(brokerId)) {
-            return "does not respond";
+        } else if (problem(brokerId) != null) {
+            return problem(brokerId);
         } else if (cluster.roll().roll().isStopping(broker)) {
             return "is being restarted";
         } else if (!state.isr().contains(brokerId)) {

@@ -10,10 +10,12 @@ import io.barnabas.common.message.AlterRollRequestData;
 import io.barnabas.common.message.AlterRollResponseData;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
+import io.barnabas.common.message.ApiVersionsResponseData.ApiVersion;
 import io.barnabas.common.message.DescribeConfigsResponseData;
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import io.barnabas.common.message.DescribeRestartsRequestData;
+import io.barnabas.common.message.DescribeRestartsResponseData;
 import io.barnabas.common.message.DescribeRestartsResponseData.StopCheck;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
@@ -70,7 +72,11 @@ class RestartHandlersTest {
     /** The default min.insync.replicas of the other brokers that respond. */
     private final Map<Integer, Integer> responding = new HashMap<>(Map.of(2, 2, 3, 2));
 
+    /** The responses of the other Barnabas brokers. The remaining brokers are Apache's. */
+    private final Map<Integer, DescribeRestartsResponseData> ours = new HashMap<>();
+
     private final List<RequestHandler<?>> handlers;
+    private Optional<String> ownProblem = Optional.empty();
     private Optional<String> connectionProblem = Optional.empty();
 
     RestartHandlersTest() {
@@ -96,7 +102,7 @@ class RestartHandlersTest {
                 time,
                 null,
                 null);
-        handlers = new RestartHandlers(context, context.brokerClient("test"), Runnable::run).all();
+        handlers = new RestartHandlers(context, context.brokerClient("test"), Runnable::run, () -> ownProblem).all();
     }
 
     private final class Link implements BrokerLink {
@@ -116,7 +122,13 @@ class RestartHandlersTest {
             if (!responding.containsKey(id)) {
                 handler.onFailure(new LinkException(LinkException.Cause.DISCONNECTED, "silent"));
             } else if (request instanceof ApiVersionsRequestData) {
-                handler.onResponse(new ApiVersionsResponseData(), () -> {});
+                ApiVersionsResponseData versions = new ApiVersionsResponseData();
+                if (ours.containsKey(id)) {
+                    versions.apiKeys().add(new ApiVersion().setApiKey(ApiKeys.DESCRIBE_RESTARTS.id));
+                }
+                handler.onResponse(versions, () -> {});
+            } else if (request instanceof DescribeRestartsRequestData) {
+                handler.onResponse(ours.get(id), () -> {});
             } else {
                 var setting = new DescribeConfigsResourceResult()
                         .setValue(responding.get(id).toString());
@@ -173,6 +185,10 @@ class RestartHandlersTest {
         return context.handledBy(handlers.get(0), new DescribeRestartsRequestData().setBrokers(List.of(id)));
     }
 
+    private FakeContext condition(FakeContext context) {
+        return context.handledBy(handlers.get(0), new DescribeRestartsRequestData().setOnlyCondition(true));
+    }
+
     private RestartReport report(int id) {
         return new RestartReport(
                 describe(new FakeContext(ApiKeys.DESCRIBE_RESTARTS, 0), id).response());
@@ -224,6 +240,38 @@ class RestartHandlersTest {
         unregister(3);
         assertNotYet(2, NO_WRITES + "(broker 3 is not running): t-0");
         assertYes(3);
+    }
+
+    @Test
+    void shouldNotRelyOnAnInSyncReplicaWhoseBrokerReportsAProblem() {
+        topic("t", ALL, 1, 2, 3);
+        ownProblem = Optional.of("has a full disk");
+        assertNotYet(2, NO_WRITES + "(broker 1 has a full disk): t-0");
+        assertYes(1);
+
+        ours.put(3, condition(new FakeContext(ApiKeys.DESCRIBE_RESTARTS, 0)).response());
+        ownProblem = Optional.empty();
+        assertNotYet(2, NO_WRITES + "(broker 3 has a full disk): t-0");
+        assertEquals("has a full disk", check(3).problem());
+
+        ours.put(3, new DescribeRestartsResponseData().setErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED.code()));
+        assertNotYet(2, NO_WRITES + "(broker 3 responds with CLUSTER_AUTHORIZATION_FAILED): t-0");
+
+        ours.put(3, new DescribeRestartsResponseData().setMinIsr(3));
+        assertEquals(1, check(2).neverSafe());
+    }
+
+    @Test
+    void shouldReportItsConditionToBrokersThatHaveOnlyClusterAction() {
+        FakeContext broker = new FakeContext(ApiKeys.DESCRIBE_RESTARTS, 0)
+                .denied(AclOperation.DESCRIBE)
+                .denied(AclOperation.DESCRIBE_CONFIGS);
+        FakeContext client = new FakeContext(ApiKeys.DESCRIBE_RESTARTS, 0).denied(AclOperation.CLUSTER_ACTION);
+
+        DescribeRestartsResponseData response = condition(broker).response();
+
+        assertEquals(2, response.minIsr());
+        assertEquals(Errors.CLUSTER_AUTHORIZATION_FAILED, condition(client).failure());
     }
 
     @Test

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Json;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,7 +47,10 @@ class RollingRestartIT {
     private void start(Product... kinds) {
         zooKeeper = closedLater(ZooKeeperEnsemble.started(work, 1));
         cluster = closedLater(new BrokerCluster(work, zooKeeper, 3));
-        cluster.start(kinds);
+        // Broker 1 becomes the controller.
+        for (int id = 1; id <= kinds.length; id++) {
+            cluster.broker(id).start(kinds[id - 1]);
+        }
         admin = closedLater(new ClusterAdmin(cluster));
         admin.create(TOPIC, PARTITIONS, 3, Map.of());
         order = controllerLast();
@@ -116,6 +123,41 @@ class RollingRestartIT {
 
         // Then
         assertFinished(second);
+    }
+
+    /** A file of the log is a named pipe, so its loading waits for the test. */
+    @Test
+    @Tag("thorough")
+    @EnabledOnOs(OS.LINUX)
+    void shouldWaitForTheRecoveryOfAnOnlyReplicaUnderApachesController() throws Exception {
+        // Given
+        start(Product.APACHE, Product.BARNABAS, Product.BARNABAS);
+        admin.create("single", List.of(List.of(2)));
+        Path file = cluster.broker(2).dataDir().resolve("single-0/partition.metadata");
+        Path saved = work.resolve("saved");
+        Path pipe = work.resolve("pipe");
+        SmallDisk.run("mkfifo", pipe.toString());
+        RunningProcess roll = roll(cluster.bootstrap(), "--execute", "--accept-never-safe");
+        awaitTurn(roll, 2);
+
+        // When
+        cluster.broker(2).terminate();
+        Files.move(file, saved);
+        Files.createLink(file, pipe);
+        roll.say("\n");
+        cluster.broker(2).start(Product.BARNABAS);
+        admin.awaitInSync(TOPIC, 3);
+
+        // Then
+        roll.awaitLine("Waiting: broker 2 is recovering its logs.", LIMIT);
+        expect(2, mayStop(3), "orders-0");
+        SmallDisk.run("cp", saved.toString(), pipe.toString());
+        Files.move(saved, file, StandardCopyOption.ATOMIC_MOVE);
+        for (int id : List.of(3, 1)) {
+            awaitTurn(roll, id);
+            restart(roll, id);
+        }
+        assertFinished(roll);
     }
 
     private void awaitTurn(RunningProcess roll, int id) {
