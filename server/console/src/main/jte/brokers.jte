@@ -7,7 +7,7 @@
 @template.layout(frame = frame, content = @`
   <section id="live" hx-get="/brokers" hx-trigger="every 5s" hx-select="#live" hx-swap="outerHTML">
     <h1>Brokers</h1>
-    <table>
+    <table class="brokers">
       <thead><tr>
         <th>Broker</th><th class="number">Leads</th><th class="number">Replicas</th><th class="number">Not in sync</th>
         <th>Address</th><th>Disks</th><th>Details</th>
@@ -105,6 +105,7 @@
     @endif
 
     <h2 id="self">Clients of broker ${page.self()}</h2>
+    <p>The page <a href="/clients">Clients</a> shows the load that each client causes.</p>
     <table>
       <thead><tr><th>Software</th><th class="number">Connections</th><th>Version</th></tr></thead>
       <tbody>
