@@ -230,7 +230,7 @@ public final class DoctorCommand extends Tool {
             Finding finding = !blocked || step.standsAlone()
                     ? step.examine(examination)
                     : Finding.skipped("not looked at: an earlier step failed");
-            show((i + 1) + " " + padded(step.name(), NAME_WIDTH), finding);
+            show(padded((i + 1) + " " + step.name(), NAME_WIDTH + 2), finding);
             failed += finding.failed() ? 1 : 0;
             blocked |= finding.failed() && step.isPrerequisite();
             warned += finding.verdict() == Finding.Verdict.WARN ? 1 : 0;
