@@ -10,6 +10,8 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerHandover;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.admin.AdminTool;
 import io.barnabas.tools.reassign.ReassignmentFile;
@@ -230,6 +232,10 @@ public final class BalanceCommand extends AdminTool {
 
     @Override
     protected int failed(Exception failure) {
+        if (unwrap(failure) instanceof ApiException api && api.error() == Errors.CLUSTER_AUTHORIZATION_FAILED) {
+            err.println("Changes need the permission Alter on the cluster. The plan and the status need Describe.");
+            return FAILURE;
+        }
         return failedPlainly("The balancer", failure);
     }
 }

@@ -105,6 +105,16 @@ class BalanceCommandTest {
         return err.toString(UTF_8).lines().findFirst().orElse("");
     }
 
+    @Test
+    void shouldNameTheMissingPermission() {
+        broker.serve(ApiKeys.ALTER_BALANCER, request -> new AlterBalancerResponseData()
+                .setErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED.code())
+                .setBalancerId(-1));
+
+        assertEquals(1, run("--demote 1"));
+        assertTrue(firstError().contains("Alter on the cluster"), firstError());
+    }
+
     private static DescribeBalancerResponseData idle() {
         return new DescribeBalancerResponseData()
                 .setBalancerId(1)
