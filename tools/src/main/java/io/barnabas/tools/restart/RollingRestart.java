@@ -219,7 +219,7 @@ final class RollingRestart {
     private String lag(int id) throws InterruptedException {
         RestartReport report = ports.describe(List.of(id));
         if (!report.isRegistered(id) || report.epoch(id) == lease.roll().epoch()) {
-            return "broker " + id + " has not registered again.";
+            return "broker " + id + " has not registered again. If it stays down, read its log and start it.";
         }
         StopCheck check = report.check(id).orElseThrow();
         if (check.problem() != null) {

@@ -44,7 +44,10 @@ public class RollingRestartCommand extends AdminTool {
     @Option(names = "--execute", description = "Restart the brokers.")
     boolean execute;
 
-    @Option(names = "--resume", description = "Continue an interrupted rolling restart. It needs --command again.")
+    @Option(
+            names = "--resume",
+            description = "Continue an interrupted rolling restart. It needs --command again, and --accept-never-safe"
+                    + " if you gave that.")
     boolean resume;
 
     @Option(names = "--abort", description = "End an interrupted rolling restart, and undo its demotion.")

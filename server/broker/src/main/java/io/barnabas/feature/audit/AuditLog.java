@@ -97,7 +97,7 @@ final class AuditLog {
         FileChannel lock = RollingFile.open(settings.dir().resolve(".lock"));
         try {
             if (!tryLock(lock)) {
-                throw new IOException("Another broker uses this directory");
+                throw new IOException("Another broker uses this directory, or this one has not stopped yet");
             }
             AuditLog log = new AuditLog(settings, lock, writer, time, metrics);
             log.notice("Start");
