@@ -75,7 +75,8 @@ final class Confirmation extends Report {
             chosen.forEach(this::release);
             out.println("Confirmed " + Quantities.count(chosen.size(), "topic") + ". Retention and compaction resume.");
         } else {
-            out.println("Nothing was changed. --execute confirms " + Quantities.count(chosen.size(), "topic") + ".");
+            out.println("Nothing was changed. " + (topics.isEmpty() ? "--all " : "") + "--execute confirms "
+                    + Quantities.count(chosen.size(), "topic") + ".");
         }
         if (chosen.size() < held.size()) {
             out.println("Left out: " + Quantities.count(held.size() - chosen.size(), "topic") + " with lost settings."

@@ -49,7 +49,10 @@ record JsonLines<H, E>(String kind, Class<H> headerType, Class<E> entryType) {
      */
     <T> T read(Path file, BiFunction<H, List<E>, T> content) throws IOException {
         List<String> lines = Files.readAllLines(file, ISO_8859_1);
-        if (lines.isEmpty() || !lines.get(0).equals(format())) {
+        if (lines.isEmpty()) {
+            throw new TerseException(file + " is empty. The command that should have written it may have failed.");
+        }
+        if (!lines.get(0).equals(format())) {
             throw new TerseException(file + " is no " + kind + " of this version of zookeeper-backup.sh.");
         }
         int last = lines.size() - 1;

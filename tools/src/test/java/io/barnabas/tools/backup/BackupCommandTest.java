@@ -222,6 +222,8 @@ class BackupCommandTest {
             Files.writeString(backup, damaged);
             assertTrue(restore(1, false, "--execute").contains("cut off or damaged"));
         }
+        Files.writeString(backup, "");
+        assertTrue(restore(1, false, "--execute").contains(backup + " is empty."));
         assertNull(client.checkExists().forPath(fresh));
     }
 
