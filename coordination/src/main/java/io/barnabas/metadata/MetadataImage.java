@@ -5,6 +5,7 @@ import io.barnabas.common.Uuid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,13 @@ public final class MetadataImage {
 
     public @Nullable PartitionImage partition(TopicPartition partition) {
         return partition(partition.topic(), partition.partition());
+    }
+
+    /** Whether a log with this topic id belongs to an existing partition. If the log or the topic has no id, the name decides. */
+    public boolean hasPartition(TopicPartition partition, Optional<Uuid> topicId) {
+        Uuid current = topicId(partition.topic());
+        return partition(partition) != null
+                && (current.equals(Uuid.ZERO_UUID) || topicId.orElse(current).equals(current));
     }
 
     public @Nullable String topicName(Uuid topicId) {

@@ -37,6 +37,7 @@ import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.encryption.MasterKey;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.LogCleaner;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import io.barnabas.storage.log.cleaner.SegmentRewriter;
@@ -187,6 +188,7 @@ public final class KafkaServer {
         LogConfig defaults = LogConfig.of(config.topicConfigDefaults());
         logManager = new LogManager(LogSettings.of(config, config.logDirs()), defaults, threads.logScheduler(), time);
         logManager.useThreads(BackgroundThreads::named);
+        logManager.limitRetentionTo(this::isInMetadata);
         overrides.start((topic, configs) -> threads.scheduler().execute(() -> {
             // A log that was created while this task waited may have newer settings.
             if (configs.equals(overrides.apply(topic))) {
@@ -195,7 +197,6 @@ public final class KafkaServer {
         }));
         TieredTopics.throwIfStoredIn(config.logDirs(), overrides);
         logManager.lockLogDirs();
-        overrides.holdUnknownTopics(config.logDirs());
         identity.remember(brokerId, clusterId, logManager.logDirs());
         logManager.register(monitoring.metrics());
         logManager.setLogDirFailureListener(this::onLogDirFailure);
@@ -210,9 +211,18 @@ public final class KafkaServer {
             cleaner = new LogCleaner(LogSettings.cleaner(config), logManager, BackgroundThreads::cleaner, time);
             logManager.useCleaning(cleaner);
             cleaner.register(monitoring.metrics());
+            cleaner.limitTo(this::isInMetadata);
             cleaner.start();
         }
         return overrides;
+    }
+
+    /**
+     * Whether the cluster knows the log's partition under its topic id. If not, ZooKeeper may have lost the topic. The log may then be the
+     * last copy, and the settings under its name are not its own.
+     */
+    private boolean isInMetadata(UnifiedLog log) {
+        return broker != null && broker.metadataCache().image().hasPartition(log.topicPartition(), log.topicId());
     }
 
     /**

@@ -283,7 +283,7 @@ public final class BrokerProblems {
         replicas.forEachHosted((tp, partition) -> hosted.add(tp));
         for (UnifiedLog log : logs.allLogs()) {
             TopicPartition tp = log.topicPartition();
-            if (image.partition(tp) == null && !hosted.contains(tp)) {
+            if (!image.hasPartition(tp, log.topicId()) && !hosted.contains(tp)) {
                 add(problem, tp.topic(), log.directory() + " has " + log.size() + " bytes.");
             }
         }
@@ -328,13 +328,11 @@ public final class BrokerProblems {
         return problem.setCount(partitions.size());
     }
 
-    /** The partitions whose logs have the {@link TopicHold}, without those of unknown topics. */
+    /** The partitions whose logs have the {@link TopicHold}. */
     private List<TopicPartition> unconfirmedLogs() {
-        MetadataImage image = metadata.image();
         return logs.allLogs().stream()
                 .filter(log -> TopicHold.isIn(log.config().overrides()))
                 .map(UnifiedLog::topicPartition)
-                .filter(tp -> image.partition(tp) != null)
                 .toList();
     }
 

@@ -53,8 +53,7 @@ public class LogManagerLogs implements PartitionLogs {
     @Override
     public void prepare(Set<TopicPartition> partitions) {
         Set<String> topics = partitions.stream()
-                .filter(tp -> overrides.isHeld(tp.topic())
-                        || (!logManager.isLoading(tp) && logManager.getLog(tp).isEmpty()))
+                .filter(tp -> !logManager.isLoading(tp) && logManager.getLog(tp).isEmpty())
                 .map(TopicPartition::topic)
                 .collect(Collectors.toSet());
         if (!topics.isEmpty()) {

@@ -6,12 +6,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.ConfigStore.ConfigChangeListener;
 import io.barnabas.metadata.ConfigEntity;
-import io.barnabas.metadata.TopicHold;
-import io.barnabas.storage.log.segment.LogFileNames;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -34,9 +29,6 @@ public final class TopicOverrides implements Function<String, Map<String, String
     /** The reads that have failed or are late, by topic. */
     private final Map<String, CompletableFuture<Void>> unknown = new ConcurrentHashMap<>();
 
-    /** The topics that have logs, but had no settings in the store at the start. */
-    private final Set<String> held = ConcurrentHashMap.newKeySet();
-
     private volatile Runnable retryListener = () -> {};
     private volatile BiConsumer<String, Map<String, String>> onChange = (topic, configs) -> {};
 
@@ -58,30 +50,6 @@ public final class TopicOverrides implements Function<String, Map<String, String
         onChange = listener;
         await(store.readAll(ConfigEntity.TOPICS))
                 .forEach((entity, configs) -> overrides.putIfAbsent(entity.name(), configs));
-    }
-
-    /**
-     * Gives the {@link TopicHold} to the topics that have logs in these directories, but no settings in the store. ZooKeeper may have lost
-     * them, and the default retention would then delete the last copy. Call it after {@link #start}, and before the logs are loaded.
-     */
-    public void holdUnknownTopics(List<Path> logDirs) {
-        for (Path dir : logDirs) {
-            try {
-                for (String name : LogFileNames.list(dir)) {
-                    LogFileNames.partition(name)
-                            .filter(tp -> name.equals(LogFileNames.directoryName(tp)))
-                            .filter(tp -> overrides.putIfAbsent(tp.topic(), TopicHold.SETTINGS) == null)
-                            .ifPresent(tp -> held.add(tp.topic()));
-                }
-            } catch (IOException e) {
-                // The directory is new, or goes offline when its logs are loaded.
-            }
-        }
-    }
-
-    /** Whether the topic has the hold of {@link #holdUnknownTopics}. {@link #learn} ends it. */
-    boolean isHeld(String topic) {
-        return held.contains(topic);
     }
 
     @Override
@@ -155,7 +123,6 @@ public final class TopicOverrides implements Function<String, Map<String, String
      * Stores the result of a read, and passes a change on. It runs on the store's thread, so that reads and notifications keep their order.
      */
     private void onRead(String topic, Map<String, String> configs) {
-        held.remove(topic);
         Map<String, String> before = overrides.put(topic, configs);
         if (before != null && !before.equals(configs)) {
             onChange.accept(topic, configs);
@@ -175,7 +142,6 @@ public final class TopicOverrides implements Function<String, Map<String, String
     /** Drops the overrides of a deleted topic. */
     void forget(String topic) {
         overrides.remove(topic);
-        held.remove(topic);
         unknown.remove(topic);
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
@@ -61,6 +62,17 @@ class BrokerProblemsTest {
     }
 
     @Test
+    void shouldReportALogWhoseNameBelongsToAnotherTopic() {
+        logs.getOrCreateLog(log.topicPartition(), Optional.of(new Uuid(1, 1)), false);
+
+        update("orders", new Uuid(1, 1));
+        assertEquals(List.of(), titles());
+
+        update("orders", new Uuid(2, 2));
+        assertEquals(List.of("Logs of unknown topics"), titles());
+    }
+
+    @Test
     void shouldNotReportANewTopicWhoseMetadataIsOnItsWay() {
         update("other");
 
@@ -104,6 +116,10 @@ class BrokerProblemsTest {
     }
 
     private void update(String topic) {
+        update(topic, Uuid.ZERO_UUID);
+    }
+
+    private void update(String topic, Uuid id) {
         UpdateMetadataRequestData update = new UpdateMetadataRequestData()
                 .setControllerEpoch(1)
                 .setBrokerEpoch(broker.brokerEpoch)
@@ -111,6 +127,7 @@ class BrokerProblemsTest {
         update.topicStates()
                 .add(new UpdateMetadataTopicState()
                         .setTopicName(topic)
+                        .setTopicId(id)
                         .setPartitionStates(List.of(new UpdateMetadataPartitionState().setReplicas(List.of(0)))));
         broker.manager.updateMetadata(update);
     }

@@ -8,8 +8,6 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.record.Compression;
-import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.storage.log.LogConfig;
@@ -184,31 +182,6 @@ class TopicOverridesTest {
         assertEquals(0, retries.get());
     }
 
-    @Test
-    void shouldKeepTheRecordsOfAnUnknownTopicUntilItGetsARole() throws IOException {
-        // Given
-        TopicPartition partition = new TopicPartition("lost", 0);
-        create(startLogs(), "lost");
-        UnifiedLog written = manager.getLog(partition).orElseThrow();
-        written.appendAsLeader(
-                new RecordBatchBuilder(Compression.NONE)
-                        .append(1, null, new byte[1])
-                        .build(),
-                0);
-        manager.close();
-        overrides.forget("lost");
-
-        // When
-        LogManagerLogs logs = startLogs();
-        UnifiedLog log = manager.getLog(partition).orElseThrow();
-        log.updateHighWatermark(1);
-
-        // Then
-        assertEquals(0, log.deleteOldSegments());
-        logs.prepare(Set.of(partition));
-        assertEquals(Map.of(), log.config().overrides());
-    }
-
     private LogManagerLogs startLogs() throws IOException {
         manager = new LogManager(
                 LogManagers.settings(List.of(dir.resolve("a"), dir.resolve("b"))),
@@ -216,7 +189,6 @@ class TopicOverridesTest {
                 scheduler,
                 Time.SYSTEM);
         overrides.start(manager::updateTopicConfig);
-        overrides.holdUnknownTopics(List.of(dir.resolve("a"), dir.resolve("b")));
         LogManagers.start(manager, overrides);
         LogManagerLogs logs = new LogManagerLogs(manager, overrides);
         logs.setFreeSpaceListener(retries::incrementAndGet);

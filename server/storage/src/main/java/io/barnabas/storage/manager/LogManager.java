@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -495,6 +496,11 @@ public final class LogManager implements AutoCloseable {
     }
 
     // ---------------------------------------------------------------- background
+
+    /** Limits retention to the logs that meet a condition at that time. */
+    public void limitRetentionTo(Predicate<UnifiedLog> condition) {
+        tasks.limitRetentionTo(condition);
+    }
 
     /** Deletes the segments whose retention has passed, except in logs that the cleaner handles. */
     public void cleanupLogs() {

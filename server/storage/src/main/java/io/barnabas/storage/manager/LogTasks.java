@@ -28,6 +28,7 @@ final class LogTasks {
     private final LogDirWork work;
     private final Function<LogDir, Collection<UnifiedLog>> logsIn;
     private final List<Future<?>> running = new ArrayList<>();
+    private volatile Predicate<UnifiedLog> hasRetention = log -> true;
 
     /**
      * Creates the tasks without starting them.
@@ -71,8 +72,12 @@ final class LogTasks {
         running.clear();
     }
 
+    void limitRetentionTo(Predicate<UnifiedLog> condition) {
+        hasRetention = condition;
+    }
+
     void cleanupLogs(Predicate<UnifiedLog> which) {
-        forEachLog("retention", which, UnifiedLog::deleteOldSegments);
+        forEachLog("retention", which.and(hasRetention), UnifiedLog::deleteOldSegments);
     }
 
     void flushDirtyLogs(long now) {

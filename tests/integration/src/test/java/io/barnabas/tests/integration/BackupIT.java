@@ -195,7 +195,9 @@ class BackupIT {
         admin.create("spread", List.of(List.of(3), List.of(2)));
         admin.create("unknown", List.of(List.of(3)));
         admin.create("archive", List.of(List.of(2)));
+        admin.create("reused", List.of(List.of(3)));
         writeOldRecord("unknown");
+        writeOldRecord("reused");
         writeOldRecord("archive");
         Events.write(cluster.bootstrap(), "spread", 0, 40, "none");
         cluster.broker(1).terminate();
@@ -213,6 +215,8 @@ class BackupIT {
         cluster.broker(2).start(APACHE, QUICK_RETENTION);
         cluster.broker(1).start(BARNABAS, QUICK_RETENTION);
         admin.awaitInSync("orders", 2);
+        // A producer that has kept running does this by auto-creation.
+        admin.create("reused", List.of(List.of(1)));
         cluster.broker(3).start(BARNABAS, QUICK_RETENTION);
 
         // Then
@@ -222,7 +226,9 @@ class BackupIT {
         assertEquals(30, count("orders"));
         assertEquals(40, count("spread"));
         assertEquals(1, count("archive"));
-        assertTrue(Files.size(cluster.broker(3).dataDir().resolve("unknown-0/00000000000000000000.log")) > 0);
+        for (String folder : List.of("unknown-0", "reused-0")) {
+            assertTrue(Files.size(cluster.broker(3).dataDir().resolve(folder + "/00000000000000000000.log")) > 0);
+        }
     }
 
     @Test

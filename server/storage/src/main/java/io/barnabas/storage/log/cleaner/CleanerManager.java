@@ -34,7 +34,7 @@ final class CleanerManager {
 
     /** The broker's logs, as they are now. */
     interface Logs {
-        /** All logs that the broker serves. */
+        /** The logs that the cleaner may work on. */
         Collection<UnifiedLog> all();
 
         /** Whether the broker serves this log. */

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +49,7 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
     private final Condition stopped = pauseLock.newCondition();
     private volatile CleanerSettings settings;
     private volatile boolean stopping;
+    private volatile Predicate<UnifiedLog> isIncluded = log -> true;
 
     /**
      * A cleaner that does nothing yet.
@@ -64,7 +66,7 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
                 new CleanerManager.Logs() {
                     @Override
                     public Collection<UnifiedLog> all() {
-                        return logManager.allLogs();
+                        return logManager.allLogs().stream().filter(isIncluded).toList();
                     }
 
                     @Override
@@ -88,6 +90,11 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
     public void register(Metrics metrics) {
         new CleanerMetrics(metrics, manager, workers).register(dirs);
         metrics.register(MetricName.of("kafka.utils", "Throttler", "cleaner-io"), throttler.bytes());
+    }
+
+    /** Limits compaction and retention to the logs that meet a condition at that time. */
+    public void limitTo(Predicate<UnifiedLog> condition) {
+        isIncluded = condition;
     }
 
     /** Starts the threads. */

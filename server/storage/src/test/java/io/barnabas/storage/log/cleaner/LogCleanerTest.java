@@ -146,6 +146,34 @@ class LogCleanerTest {
     }
 
     @Test
+    void shouldLeaveExcludedLogsAloneUntilTheyAreIncluded() {
+        // Given
+        overrides.put("old", Map.of("retention.ms", "1"));
+        UnifiedLog compacted = log(TP);
+        UnifiedLog expired = log(new TopicPartition("old", 0));
+        fill(expired, 1);
+        fill(compacted, 50);
+        List<UnifiedLog> included = new ArrayList<>();
+        cleaner.limitTo(included::contains);
+        manager.limitRetentionTo(included::contains);
+
+        // When
+        manager.cleanupLogs();
+
+        // Then
+        assertFalse(cleaner.newWorker(0).doWork());
+        assertEquals(0, expired.logStartOffset());
+
+        // When
+        included.addAll(manager.allLogs());
+        manager.cleanupLogs();
+
+        // Then
+        assertTrue(cleaner.newWorker(0).doWork());
+        assertEquals(2, expired.logStartOffset());
+    }
+
+    @Test
     void cleansSegmentsBelowTheActiveOneAndNotesHowFar() throws IOException {
         UnifiedLog log = log(TP);
         fill(log, 100);
