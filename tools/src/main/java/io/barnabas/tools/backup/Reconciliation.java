@@ -4,6 +4,7 @@ import static io.barnabas.tools.backup.Plan.Finding.NOT_REPEATED;
 import static io.barnabas.tools.backup.Plan.Finding.WARNING;
 
 import io.barnabas.balancer.BalancerState;
+import io.barnabas.balancer.Demotions;
 import io.barnabas.common.Uuid;
 import io.barnabas.coordination.znode.BalancerZNode;
 import io.barnabas.coordination.znode.BrokerProfileZNode;
@@ -16,6 +17,7 @@ import io.barnabas.coordination.znode.PreferredReplicaElectionZNode;
 import io.barnabas.coordination.znode.ProducerIdBlockZNode;
 import io.barnabas.coordination.znode.ProgressZNode;
 import io.barnabas.coordination.znode.ReassignPartitionsZNode;
+import io.barnabas.coordination.znode.RollZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.coordination.zookeeper.Znode;
@@ -183,8 +185,20 @@ final class Reconciliation {
                 plan.put(BalancerZNode.STATE, BalancerZNode.paused(data));
             }
         });
+        // The next roll must not resume it: its progress is outdated, and its broker epoch is from the lost ensemble.
+        plan.remove(RollZNode.PATH);
+        backup.data(BalancerZNode.DEMOTIONS).map(BalancerZNode::decodeDemotions).ifPresent(this::undemote);
         backup.children(ErasureZNode.REQUESTS).forEach(id -> abandonIfOpen(Uuid.fromString(id)));
         plan.removeBelow(ErasureZNode.OPEN);
+    }
+
+    /** Ends the maintenance of the backup's time. The displaced leaders stay, because the backup's replicas may be reordered. */
+    private void undemote(Demotions saved) {
+        if (!saved.demoted().isEmpty()) {
+            plan.note(NOT_REPEATED, "The demotion of brokers " + Plan.ids(saved.demoted()) + ".");
+            Demotions ended = new Demotions(new TreeSet<>(), saved.brokers(), saved.displaced());
+            plan.put(BalancerZNode.DEMOTIONS, BalancerZNode.encodeDemotions(ended));
+        }
     }
 
     /** Ends an open erasure. If its end offsets were not pinned yet, it would also erase later records. */

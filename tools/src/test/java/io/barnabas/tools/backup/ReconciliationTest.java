@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.balancer.BalancerState;
+import io.barnabas.balancer.Demotions;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.coordination.znode.BalancerZNode;
@@ -22,6 +23,7 @@ import io.barnabas.coordination.znode.ErasureZNode;
 import io.barnabas.coordination.znode.ExtraTopicConfigZNode;
 import io.barnabas.coordination.znode.ProducerIdBlockZNode;
 import io.barnabas.coordination.znode.ProgressZNode;
+import io.barnabas.coordination.znode.RollZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.coordination.znode.UnconfirmedZNode;
@@ -46,6 +48,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class ReconciliationTest {
@@ -269,6 +272,25 @@ class ReconciliationTest {
                 BalancerZNode.decode(data(BalancerZNode.STATE)).orders();
         assertTrue(orders.paused() && orders.task() == BalancerState.Task.NONE);
         assertEquals(2, plan.findings(Finding.NOT_REPEATED).size());
+    }
+
+    @Test
+    void shouldEndTheRollAndTheDemotionsOfTheBackup() {
+        SortedMap<TopicPartition, Integer> displaced = new TreeMap<>(Map.of(T0, 1));
+        save(RollZNode.PATH, new byte[1]);
+        save(
+                BalancerZNode.DEMOTIONS,
+                BalancerZNode.encodeDemotions(
+                        new Demotions(new TreeSet<>(Set.of(1)), new TreeSet<>(Set.of(2)), displaced)));
+        disk(1);
+
+        plan();
+
+        assertFalse(has(RollZNode.PATH));
+        assertEquals(
+                new Demotions(new TreeSet<>(), new TreeSet<>(Set.of(1, 2)), displaced),
+                BalancerZNode.decodeDemotions(data(BalancerZNode.DEMOTIONS)));
+        assertEquals(1, plan.findings(Finding.NOT_REPEATED).size());
     }
 
     @Test
