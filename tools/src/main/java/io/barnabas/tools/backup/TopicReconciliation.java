@@ -175,8 +175,12 @@ final class TopicReconciliation {
         if (internal == null || internal.partitions() == onDisk) {
             return onDisk;
         }
-        // The count decides which partition has a group. If partitions in the middle are missing, the last can be too.
-        int count = byPartition.size() < onDisk ? Math.max(onDisk, internal.partitions()) : onDisk;
+        // The count decides which partition has a group. The last ones can be missing if others are, or if the lost
+        // brokers are enough for all replicas of a partition.
+        boolean mayLackLast = byPartition.size() < onDisk
+                || byPartition.values().stream()
+                        .allMatch(logs -> logs.size() <= evidence.lost().size());
+        int count = mayLackLast ? Math.max(onDisk, internal.partitions()) : onDisk;
         plan.note(
                 WARNING,
                 topic + " gets " + Quantities.count(count, "partition") + ". The disks show " + onDisk

@@ -294,6 +294,18 @@ class ReconciliationTest {
     }
 
     @Test
+    void shouldExpectTheLastPartitionsOfAnInternalTopicOnLostBrokersIfTheyCanHaveAllReplicas() {
+        disk(1, log("__consumer_offsets", 0, 0, 1), log("__consumer_offsets", 1, 0, 1));
+        lost.add(3);
+        plan();
+        assertEquals(5, topic("__consumer_offsets").partitions().size());
+
+        disk(2, log("__consumer_offsets", 0, 0, 1));
+        plan();
+        assertEquals(2, topic("__consumer_offsets").partitions().size());
+    }
+
+    @Test
     void shouldWarnOfWhatMissingAclsOpen() {
         inventories.add(
                 Fixtures.inventory(1, NOW, new Inventory.Settings(1, 1, false, true, true, INTERNAL), List.of()));
