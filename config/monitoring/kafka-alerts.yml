@@ -164,6 +164,15 @@ groups:
             They may be the last copy of their records, and stay until you take them back or delete them. To list them, with
             the commands: bin/kafka-doctor.sh --bootstrap-server HOST:9092
 
+      - alert: KafkaUnconfirmedSettings
+        expr: kafka_log_logmanager_unconfirmedlogcount > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Logs of {{ $labels.instance }} without retention and compaction: {{ $value }}"
+          description: >-
+            ZooKeeper's data was restored or rebuilt, and the disks fill up until you confirm the topics' settings
+            (docs/backup.md). To list the topics: bin/zookeeper-backup.sh --zookeeper ZOOKEEPER --confirm
+
       - alert: KafkaAuditLinesLost
         expr: increase(kafka_server_auditlog_lostlines_total{file!="refusals.log"}[10m]) > 0
         labels: {severity: warning}
