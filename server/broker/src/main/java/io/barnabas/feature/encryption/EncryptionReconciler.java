@@ -380,7 +380,8 @@ public final class EncryptionReconciler {
             return metadata.get().topic(log.topicPartition().topic()) != null
                             && TopicHold.isIn(log.config().overrides())
                     ? "It is not decrypted until its topic's settings are confirmed. See docs/backup.md."
-                    : "Its topic does not exist any more. Stop the broker and delete " + log.directory() + ".";
+                    : "The cluster does not know the topic of " + log.directory()
+                            + ". It may be the last copy: see \"Stray logs\" in docs/storage.md.";
         }
         return problem == null ? null : problem.sentence();
     }
