@@ -99,12 +99,23 @@ final class ReplicaReader {
                 && !isHeldBack(hosted.partition(), position);
     }
 
-    /** Whether a follower gets no records now because it would make the leader exceed its limit. Producers wait for one that joins the ISR. */
+    /** Whether a follower gets no records now because it would make the leader exceed its limit. */
     private boolean isHeldBack(Partition partition, FetchPartition position) {
         return position.replicaId() >= 0
                 && leaderQuota.isThrottled(partition.topicPartition())
                 && leaderQuota.isQuotaExceeded()
-                && !(partition.state() instanceof Leader leader && leader.mayBeInSync(position.replicaId()));
+                && !isAwaited(partition, position);
+    }
+
+    /**
+     * Whether clients wait for this follower: it may be in the ISR, or it has reached a high watermark that stands still until it joins.
+     * Throttled, it might never catch up with producers that use acks=1.
+     */
+    private static boolean isAwaited(Partition partition, FetchPartition position) {
+        return partition.state() instanceof Leader leader
+                && (leader.mayBeInSync(position.replicaId())
+                        || (partition.inSyncSet().isUnderMinIsr()
+                                && position.fetchOffset() >= partition.log().highWatermark()));
     }
 
     /** Counts the request that is being answered, and the bytes that followers get from throttled partitions. */

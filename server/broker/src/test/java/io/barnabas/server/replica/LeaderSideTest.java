@@ -89,6 +89,25 @@ class LeaderSideTest {
     }
 
     @Test
+    void shouldNotThrottleAFollowerAtTheWatermarkBelowTheMinimumIsr() {
+        // Given: one committed record, and one above the watermark
+        live(0, 1);
+        lead(List.of(0), List.of(0, 1));
+        broker.produce(1, 0);
+        broker.loop.run();
+        broker.log(0).minInSyncReplicas(2);
+        broker.produce(1, 0);
+        broker.loop.run();
+        broker.leaderQuota.markThrottled("orders", Set.of(0));
+        broker.leaderQuota.updateQuota(1);
+        broker.leaderQuota.record(1_000);
+
+        // When / Then
+        assertEquals(0, fetch(1, 66, 0).completed, "the copy of committed records stays throttled");
+        assertEquals(1, fetch(1, 66, 1).completed, "producers and consumers wait for this follower");
+    }
+
+    @Test
     void shouldAnswerAcksAllWhenTheControllerConfirmsTheSmallerSet() {
         // Given
         lead(List.of(0, 1), List.of(0, 1));
