@@ -224,9 +224,10 @@ public final class BrokerProblems {
                 "bin/kafka-encryption.sh --bootstrap-server HOST:PORT --status");
         DescribedProblem otherId = problem(
                 "Logs with another topic id",
-                "Such a log stays offline and unchanged. Stop the broker. If the topic is the same and only its id was"
-                        + " changed, delete partition.metadata in the log's folder. If the folder is left from a deleted"
-                        + " topic, move it out of the log directory. Then start the broker.");
+                "Such a log has no retention or compaction, and is offline after the broker's next start at the latest."
+                        + " Stop the broker. If the topic is the same and only its id was changed, delete"
+                        + " partition.metadata in the log's folder. If the folder is left from a deleted topic, move it"
+                        + " out of the log directory. Then start the broker.");
         DescribedProblem others = problem(
                 "Offline replicas",
                 "The broker's logs/server.log has the cause. A log that lacked space, file descriptors or its topic's"
@@ -237,8 +238,12 @@ public final class BrokerProblems {
         retried.forEach((tp, reason) -> add(postponed, tp.topic(), tp + ": " + reason));
         // A failed directory explains its replicas, and they would hide the others.
         boolean allDirsWork = logs.logDirs().stream().noneMatch(LogDir::isOffline);
+        MetadataImage image = metadata.image();
         replicas.forEachHosted((tp, hosted) -> {
-            if (hosted.partition().state() instanceof Offline offline
+            if (!hosted.mayBe(image.topicId(tp.topic()))) {
+                // It keeps the role that it had under the old id.
+                add(otherId, tp.topic(), tp.toString());
+            } else if (hosted.partition().state() instanceof Offline offline
                     && offline.logFailed()
                     && !retried.containsKey(tp)) {
                 ApiException cause = hosted.logFailure();

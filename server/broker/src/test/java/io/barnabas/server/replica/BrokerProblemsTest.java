@@ -72,6 +72,18 @@ class BrokerProblemsTest {
         assertEquals(List.of("Logs of unknown topics"), titles());
     }
 
+    /** KAFKA-14190. The leader still accepts records, and retention has stopped. */
+    @Test
+    void shouldReportALeaderWhoseTopicHasGotAnotherId() {
+        broker.lead(List.of(0), 0);
+
+        update("orders", ReplicaFixture.TOPIC_ID);
+        assertEquals(List.of(), titles());
+
+        update("orders", new Uuid(2, 2));
+        assertEquals(List.of("Logs with another topic id"), titles());
+    }
+
     @Test
     void shouldNotReportANewTopicWhoseMetadataIsOnItsWay() {
         update("other");
