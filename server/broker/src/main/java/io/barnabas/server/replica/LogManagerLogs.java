@@ -53,7 +53,9 @@ public class LogManagerLogs implements PartitionLogs {
     @Override
     public void prepare(Set<TopicPartition> partitions) {
         Set<String> topics = partitions.stream()
-                .filter(tp -> !logManager.isLoading(tp) && logManager.getLog(tp).isEmpty())
+                .filter(tp ->
+                        (!logManager.isLoading(tp) && logManager.getLog(tp).isEmpty())
+                                || overrides.addIfAbsent(tp.topic()))
                 .map(TopicPartition::topic)
                 .collect(Collectors.toSet());
         if (!topics.isEmpty()) {

@@ -129,6 +129,14 @@ public final class TopicOverrides implements Function<String, Map<String, String
         }
     }
 
+    /**
+     * Notes that a topic has a log. Returns true if the topic was unknown, so that the log has the defaults. A new topic of that name may take
+     * over a log without an id, and {@link #learn} then passes its settings on.
+     */
+    boolean addIfAbsent(String topic) {
+        return overrides.putIfAbsent(topic, Map.of()) == null;
+    }
+
     /** Whether the last {@link #learn} of the topic has not got its overrides. */
     boolean isUnknown(String topic) {
         return unknown.containsKey(topic);

@@ -114,6 +114,21 @@ class TopicOverridesTest {
     }
 
     @Test
+    void shouldApplyTheSettingsOfANewTopicToALogThatItTakesOver() throws IOException {
+        // Given: a log without a topic id, whose topic was unknown at the start
+        create(startLogs(), "t");
+        manager.close();
+        overrides.forget("t");
+        LogManagerLogs logs = startLogs();
+
+        // When
+        store.configs.put("topics/t", COMPACTED);
+
+        // Then
+        assertEquals(COMPACTED, create(logs, "t"));
+    }
+
+    @Test
     void shouldCatchUpWithTheControllersServerBeforeItReads() throws IOException {
         LogManagerLogs logs = startLogs();
         store.onLeader.put("topics/t", COMPACTED);

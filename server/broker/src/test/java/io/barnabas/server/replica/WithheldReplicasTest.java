@@ -97,7 +97,9 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
                 Time.SYSTEM);
         manager.loading().setHook(this);
         LogManagers.start(manager, topic -> Map.of());
-        logs = new LogManagerLogs(manager, new TopicOverrides(null, 1));
+        TopicOverrides overrides = new TopicOverrides(null, 1);
+        overrides.addIfAbsent(TP.topic());
+        logs = new LogManagerLogs(manager, overrides);
         DamagedReplicas damaged = new DamagedReplicas(0, logs, peers, () -> 0);
         damaged.setOthers(this);
         partition = new Partition(TP, 0, 1, () -> 0, broker -> true);
