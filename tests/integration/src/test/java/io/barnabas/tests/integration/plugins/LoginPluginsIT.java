@@ -101,7 +101,7 @@ class LoginPluginsIT extends LoginPluginChecks {
             RunningProcess refused = runTool(bob, 1, "kafka-balance.sh", "--execute");
 
             // Then
-            assertTrue(refused.said("is not authorized"), refused::transcript);
+            assertTrue(refused.said("need the permission Alter on the cluster"), refused::transcript);
 
             // When he has
             allowBob(admin, AclOperation.ALTER);
