@@ -20,6 +20,14 @@ public final class SimDiskThreads implements Executor {
     /** The tasks that wait for each directory that hangs. */
     private final Map<LogDir, List<Runnable>> hanging = new LinkedHashMap<>();
 
+    /** A task of a directory's threads that waits, because the broker had noticed the hang. */
+    private record Stalled(Runnable task) implements Runnable {
+        @Override
+        public void run() {
+            task.run();
+        }
+    }
+
     private int delayMs;
     private boolean isAwaited;
 
@@ -60,7 +68,7 @@ public final class SimDiskThreads implements Executor {
     /** The threads of one directory. */
     Executor of(LogDir directory) {
         return byDirectory.computeIfAbsent(directory, dir -> task -> {
-            if (!dir.watch().state().isStalled() || !tryHold(dir, task)) {
+            if (!dir.watch().state().isStalled() || !tryHold(dir, new Stalled(task))) {
                 execute(task);
             }
         });
@@ -94,9 +102,25 @@ public final class SimDiskThreads implements Executor {
             while (!waiting.isEmpty()) {
                 runNext();
             }
+            runUnnoticed();
             task.run();
         } finally {
             isAwaited = false;
         }
+    }
+
+    /**
+     * Runs the stalled tasks of the directories that hang again, but count as healthy after a late probe of the earlier hang. A real broker
+     * would wait for them until it notices the new hang.
+     */
+    private void runUnnoticed() {
+        hanging.forEach((dir, tasks) -> {
+            if (!dir.watch().state().isStalled()) {
+                List<Runnable> due =
+                        tasks.stream().filter(Stalled.class::isInstance).toList();
+                tasks.removeIf(Stalled.class::isInstance);
+                due.forEach(Runnable::run);
+            }
+        });
     }
 }
