@@ -8,8 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -27,6 +30,7 @@ public final class SecuredRoll {
      */
     public static void run(
             BrokerCluster cluster, ClusterAdmin admin, Map<String, String> alice, Map<String, String> intruder) {
+        awaitPermission(cluster, alice);
         try (SteadyProducer orders = new SteadyProducer(
                         RecordSink.apache(cluster.bootstrap(), alice), TOPIC, PARTITIONS, PER_SECOND);
                 Intruder mallory = new Intruder(cluster.bootstrap(), intruder)) {
@@ -47,6 +51,22 @@ public final class SecuredRoll {
             assertEquals(0, mallory.admitted(), "records without permission");
         }
         cluster.assertNoErrorsOfOurs();
+    }
+
+    /** Waits until the leaders of all partitions know the client's new ACLs. A producer does not retry after a denial. */
+    private static void awaitPermission(BrokerCluster cluster, Map<String, String> client) {
+        Map<TopicPartition, OffsetSpec> all = new HashMap<>();
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            all.put(new TopicPartition(TOPIC, partition), OffsetSpec.latest());
+        }
+        Map<String, Object> settings = new HashMap<>(client);
+        settings.put("bootstrap.servers", cluster.bootstrap());
+        try (Admin admin = Admin.create(settings)) {
+            Await.until(
+                    "the leaders know the ACLs",
+                    Duration.ofSeconds(60),
+                    () -> !admin.listOffsets(all).all().get().isEmpty());
+        }
     }
 
     /** Writes records without permission until it is closed. */
