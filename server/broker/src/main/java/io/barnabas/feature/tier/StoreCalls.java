@@ -1,0 +1,33 @@
+package io.barnabas.feature.tier;
+
+import io.barnabas.storage.tier.RemoteStore;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+
+/** The threads on which a broker calls its {@link RemoteStore}. Thread-safe. */
+public interface StoreCalls {
+    /** The kinds of calls. Each has threads of its own, so that none delays another. */
+    enum Kind {
+        COPY,
+        DELETE,
+        READ
+    }
+
+    /**
+     * Work that uses the store. It is interrupted at its time limit, and an interrupt closes a {@code FileChannel}. So it must use only
+     * files that it has opened itself.
+     */
+    @FunctionalInterface
+    interface Call<T> {
+        T run(RemoteStore store) throws IOException;
+    }
+
+    /**
+     * Queues a call. Never blocks or throws.
+     *
+     * @param bytes how much it transfers, which raises its time limit
+     * @return completes on any thread. It fails if the call throws, if the queue is full, or at the time limit. The call may still run
+     *     then, and take effect
+     */
+    <T> CompletableFuture<T> submit(Kind kind, long bytes, Call<T> call);
+}

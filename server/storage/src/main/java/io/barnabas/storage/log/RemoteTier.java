@@ -1,0 +1,39 @@
+package io.barnabas.storage.log;
+
+import io.barnabas.storage.log.segment.TimestampAndOffset;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The port through which logs reach the records that are only in tiered storage (KIP-405): those from the log start offset to the {@link
+ * PartitionLog#localStartOffset local start offset}. No method blocks. Futures complete on any thread within a time limit, and fail with
+ * an {@code ApiException}.
+ */
+public interface RemoteTier {
+    /**
+     * Reads like {@link PartitionLog#tryRead}. The end of a download is reported with {@link LogTier#notifyReaders}.
+     *
+     * @param offset below the local start offset, and below the limit of the isolation
+     * @throws io.barnabas.common.protocol.ApiException never with OFFSET_OUT_OF_RANGE, after which consumers would skip records
+     */
+    FetchDataInfo tryRead(
+            UnifiedLog log,
+            long offset,
+            int maxBytes,
+            FetchIsolation isolation,
+            boolean minOneMessage,
+            int prepareBytes);
+
+    /**
+     * Finds the first record at or after a time (ms) between the log start offset and {@code endOffset}.
+     *
+     * @param endOffset exclusive: the local start offset
+     * @return {@link TimestampAndOffset#NOT_FOUND} if there is none
+     */
+    CompletableFuture<TimestampAndOffset> search(UnifiedLog log, long timestamp, long endOffset);
+
+    /** Finds where a follower can start whose next records the leader has only in the tier. */
+    CompletableFuture<TierStart> findStart(UnifiedLog log, int leaderId, int leaderEpoch);
+
+    /** Called before the log is deleted because its topic is. A reassignment does not call it. */
+    CompletableFuture<Void> onTopicDeleted(UnifiedLog log);
+}
