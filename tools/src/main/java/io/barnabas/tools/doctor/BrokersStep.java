@@ -1,20 +1,14 @@
 package io.barnabas.tools.doctor;
 
-import io.barnabas.clients.DirectConnection;
 import io.barnabas.common.message.DescribeProblemsRequestData;
 import io.barnabas.common.message.DescribeProblemsResponseData;
-import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
-import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.protocol.SchemaException;
 import io.barnabas.metadata.ReportedProblem;
 import io.barnabas.tools.doctor.Finding.Verdict;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Asks each broker for the problems that only it knows, such as offline replicas and stray logs. */
 final class BrokersStep implements Step {
@@ -39,28 +33,15 @@ final class BrokersStep implements Step {
 
     @Override
     public Finding examine(Examination examination) {
-        SortedMap<Integer, DescribeProblemsResponseData> responses = new TreeMap<>();
-        List<String> lines = new ArrayList<>();
-        for (MetadataResponseBroker broker : examination.metadata().brokers()) {
-            try (DirectConnection connection = examination.connect(broker)) {
-                DescribeProblemsResponseData response = connection.sendRequest(
-                        ApiKeys.DESCRIBE_PROBLEMS,
-                        new DescribeProblemsRequestData(),
-                        new DescribeProblemsResponseData());
-                if (response.errorCode() == Errors.CLUSTER_AUTHORIZATION_FAILED.code()) {
-                    return Finding.skipped("not looked at: it needs the permission Describe on the cluster");
-                }
-                responses.put(broker.nodeId(), response);
-            } catch (IOException | SchemaException | ApiException e) {
-                // Apache's brokers do not have the API.
-                if (!(e instanceof ApiException refusal && refusal.error() == Errors.UNSUPPORTED_VERSION)) {
-                    lines.add("Broker " + broker.nodeId() + " has not answered: " + e.getMessage());
-                }
-            }
-            if (lines.size() == AdvertisedStep.ENOUGH_FAILURES) {
-                break;
-            }
+        var all = examination.sendToAll(
+                ApiKeys.DESCRIBE_PROBLEMS, new DescribeProblemsRequestData(), DescribeProblemsResponseData::new);
+        SortedMap<Integer, DescribeProblemsResponseData> responses = all.received();
+        if (responses.values().stream()
+                .anyMatch(response -> response.errorCode() == Errors.CLUSTER_AUTHORIZATION_FAILED.code())) {
+            return Finding.skipped("not looked at: it needs the permission Describe on the cluster");
         }
+        List<String> lines = new ArrayList<>();
+        all.failed().forEach((id, failure) -> lines.add("Broker " + id + " has not answered: " + failure.getMessage()));
         if (responses.isEmpty() && lines.isEmpty()) {
             return Finding.skipped("not looked at: Apache Kafka's brokers do not report their problems");
         }

@@ -4,6 +4,11 @@ import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.DirectConnection;
 import io.barnabas.common.message.MetadataResponseData;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.protocol.BrokerResponses;
+import io.barnabas.common.protocol.SchemaException;
 import io.barnabas.common.security.ClientSecurity;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -11,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** The request of the user and the results of the steps so far. */
 final class Examination {
@@ -82,6 +88,22 @@ final class Examination {
     DirectConnection connect(MetadataResponseBroker broker) throws IOException {
         Server server = new Server(broker.host(), broker.port());
         return connect(server, server.resolve());
+    }
+
+    /** Sends the request to one broker after the other, and gives up after a few that do not respond. */
+    <T extends ApiMessage> BrokerResponses<T> sendToAll(ApiKeys api, ApiMessage request, Supplier<T> newResponse) {
+        BrokerResponses<T> responses = new BrokerResponses<>();
+        for (MetadataResponseBroker broker : metadata.brokers()) {
+            try (DirectConnection connection = connect(broker)) {
+                responses.add(broker.nodeId(), connection.sendRequest(api, request, newResponse.get()), null);
+            } catch (IOException | SchemaException | ApiException e) {
+                responses.add(broker.nodeId(), null, e);
+            }
+            if (responses.failed().size() == AdvertisedStep.ENOUGH_FAILURES) {
+                break;
+            }
+        }
+        return responses;
     }
 
     /** The timeout of a single check in ms. */

@@ -23,9 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** The state of the brokers' audit logs. Administrators also see their latest entries. */
@@ -72,26 +70,19 @@ public final class AuditPage implements Page {
     public Response show(Request request, User user) {
         boolean maySeeEntries = user.isAdministrator();
         var describe = new DescribeAuditLogRequestData().setIncludeLines(maySeeEntries);
-        Map<Integer, CompletableFuture<Optional<DescribeAuditLogResponseData>>> responses = new TreeMap<>();
-        metadata.get()
-                .brokers()
-                .keySet()
-                .forEach(id -> responses.put(id, PrivateApis.sendRequest(brokers, id, describe)));
+        var responses = PrivateApis.<DescribeAuditLogResponseData>sendToAll(
+                        brokers, metadata.get().brokers().keySet(), describe)
+                .join();
         AuditLogs logs = new AuditLogs();
         Map<String, List<Row>> byFile = new TreeMap<>();
-        responses.forEach((id, future) -> {
-            Optional<DescribeAuditLogResponseData> response = BrokerClient.await(future);
-            if (future.isCompletedExceptionally()) {
-                logs.addUnknown(id, "it does not respond");
-            } else if (response.isEmpty()) {
-                logs.addUnsupported(id);
-            } else {
-                logs.add(id, response.get());
-                for (DescribedAuditFile file : response.get().files()) {
-                    new String(file.lines(), StandardCharsets.UTF_8).lines().forEach(line -> byFile.computeIfAbsent(
-                                    file.name(), name -> new ArrayList<>())
-                            .add(0, new Row(Json.object(line.getBytes(StandardCharsets.UTF_8), file.name()))));
-                }
+        responses.failed().keySet().forEach(id -> logs.addUnknown(id, "it does not respond"));
+        responses.unsupported().forEach(logs::addUnsupported);
+        responses.received().forEach((id, response) -> {
+            logs.add(id, response);
+            for (DescribedAuditFile file : response.files()) {
+                new String(file.lines(), StandardCharsets.UTF_8).lines().forEach(line -> byFile.computeIfAbsent(
+                                file.name(), name -> new ArrayList<>())
+                        .add(0, new Row(Json.object(line.getBytes(StandardCharsets.UTF_8), file.name()))));
             }
         });
         List<Table> tables = byFile.entrySet().stream()

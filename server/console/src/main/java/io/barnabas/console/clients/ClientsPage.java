@@ -26,8 +26,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -124,26 +122,23 @@ public final class ClientsPage implements Page {
 
     private ClientList describe(boolean outdated, User user) {
         MetadataImage image = metadata.get();
-        Map<Integer, CompletableFuture<Optional<DescribeClientsResponseData>>> responses = new TreeMap<>();
-        for (int id : image.brokers().keySet()) {
-            responses.put(
-                    id, PrivateApis.sendRequest(brokers, id, new DescribeClientsRequestData().setOutdated(outdated)));
-        }
+        var request = new DescribeClientsRequestData().setOutdated(outdated);
+        var responses = PrivateApis.<DescribeClientsResponseData>sendToAll(
+                        brokers, image.brokers().keySet(), request)
+                .join();
         ClientList list = new ClientList();
         image.forEachTopic(topic -> topic.partitions().forEach(partition -> partition.replicas().stream()
-                .filter(id -> !responses.containsKey(id))
+                .filter(id -> !image.brokers().containsKey(id))
                 .forEach(id -> list.addUnseen(id, Unseen.NOT_RUNNING))));
-        responses.forEach((id, future) -> {
-            Optional<DescribeClientsResponseData> response =
-                    future.exceptionally(failure -> Optional.empty()).join();
-            if (response.isEmpty()) {
-                list.addUnseen(id, future.isCompletedExceptionally() ? Unseen.NO_RESPONSE : Unseen.UNSUPPORTED);
-            } else if (response.get().errorCode() != Errors.NONE.code()) {
+        responses.failed().keySet().forEach(id -> list.addUnseen(id, Unseen.NO_RESPONSE));
+        responses.unsupported().forEach(id -> list.addUnseen(id, Unseen.UNSUPPORTED));
+        responses.received().forEach((id, response) -> {
+            if (response.errorCode() != Errors.NONE.code()) {
                 list.addUnseen(id, Unseen.REFUSED);
             } else {
                 // The request had the permissions of a broker.
-                ClientList.hideTopics(response.get(), user::maySeeTopic);
-                list.add(id, response.get());
+                ClientList.hideTopics(response, user::maySeeTopic);
+                list.add(id, response);
             }
         });
         return list;

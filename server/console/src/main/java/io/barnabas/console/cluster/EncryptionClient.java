@@ -7,13 +7,8 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PrivateApis;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Asks the brokers how their replicas are stored. They answer from memory, also without ZooKeeper. Thread-safe. */
@@ -35,19 +30,11 @@ public final class EncryptionClient {
 
     /** Blocks for some seconds if a broker does not answer. Without topics, the answers tell only of the master keys. */
     public Responses read(List<String> topics) {
-        Map<Integer, CompletableFuture<Optional<DescribeEncryptionResponseData>>> asked = new TreeMap<>();
-        for (int id : metadata.get().brokers().keySet()) {
-            asked.put(id, PrivateApis.sendRequest(brokers, id, new DescribeEncryptionRequestData().setTopics(topics)));
-        }
-        Responses responses = new Responses(new TreeMap<>(), new TreeSet<>());
-        asked.forEach((id, future) -> {
-            Optional<DescribeEncryptionResponseData> response = BrokerClient.await(future);
-            if (response != null && response.isEmpty()) {
-                responses.apache().add(id);
-            } else if (response != null && response.get().errorCode() == Errors.NONE.code()) {
-                responses.ours().put(id, response.get());
-            }
-        });
-        return responses;
+        var request = new DescribeEncryptionRequestData().setTopics(topics);
+        var responses = PrivateApis.<DescribeEncryptionResponseData>sendToAll(
+                        brokers, metadata.get().brokers().keySet(), request)
+                .join();
+        responses.received().values().removeIf(response -> response.errorCode() != Errors.NONE.code());
+        return new Responses(responses.received(), responses.unsupported());
     }
 }

@@ -5,11 +5,7 @@ import io.barnabas.common.message.DescribeProblemsResponseData;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PrivateApis;
 import java.util.Collection;
-import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 
 /** Requests the problems that only the brokers know, such as hanging disks and logs in recovery. Thread-safe. */
 public final class ProblemsClient {
@@ -21,12 +17,9 @@ public final class ProblemsClient {
 
     /** The responses by broker. Apache's brokers are left out, and so are those that do not respond. Blocks for some seconds then. */
     public SortedMap<Integer, DescribeProblemsResponseData> read(Collection<Integer> brokerIds) {
-        Map<Integer, CompletableFuture<Optional<DescribeProblemsResponseData>>> asked = new TreeMap<>();
-        brokerIds.forEach(id -> asked.put(id, PrivateApis.sendRequest(brokers, id, new DescribeProblemsRequestData())));
-        SortedMap<Integer, DescribeProblemsResponseData> responses = new TreeMap<>();
-        asked.forEach((id, future) -> future.exceptionally(failure -> Optional.empty())
+        return PrivateApis.<DescribeProblemsResponseData>sendToAll(
+                        brokers, brokerIds, new DescribeProblemsRequestData())
                 .join()
-                .ifPresent(answer -> responses.put(id, answer)));
-        return responses;
+                .received();
     }
 }
