@@ -18,6 +18,8 @@ import io.barnabas.common.message.DescribeErasuresRequestData;
 import io.barnabas.common.message.DescribeErasuresResponseData;
 import io.barnabas.common.message.DescribeRestartsRequestData;
 import io.barnabas.common.message.DescribeRestartsResponseData;
+import io.barnabas.common.message.DescribeTierRequestData;
+import io.barnabas.common.message.DescribeTierResponseData;
 import io.barnabas.common.message.EraseRecordsRequestData;
 import io.barnabas.common.message.EraseRecordsResponseData;
 import io.barnabas.common.message.PreviewErasureRequestData;
@@ -27,6 +29,7 @@ import io.barnabas.common.message.RewrapKeysResponseData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.protocol.BrokerResponses;
 import io.barnabas.common.protocol.Errors;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -185,6 +188,23 @@ public final class PrivateCalls {
                 new RequestSpec(ApiKeys.DESCRIBE_CLIENTS, version -> request, DescribeClientsResponseData::new),
                 response -> new Response(response.errorCode(), null),
                 options);
+    }
+
+    /**
+     * Describes the tiered replicas of all live brokers. Apache's brokers, and ours without tiered storage, are unsupported.
+     *
+     * @param topics null for all
+     */
+    public CompletableFuture<BrokerResponses<DescribeTierResponseData>> describeTier(
+            List<String> topics, CallOptions options) {
+        ApiMessage request = new DescribeTierRequestData().setTopics(topics);
+        RequestSpec spec = new RequestSpec(ApiKeys.DESCRIBE_TIER, version -> request, DescribeTierResponseData::new);
+        return descriptions
+                .describeCluster(Objects.requireNonNullElse(options.timeoutMs(), apiTimeoutMs))
+                .thenCompose(cluster -> BrokerResponses.collect(
+                        cluster.nodes().stream().map(Node::id).toList(),
+                        id -> this.<DescribeTierResponseData>sendOnce(
+                                id, spec, response -> new Response(response.errorCode(), null), options)));
     }
 
     /** Has the broker wrap its keys with its newest master key. It answers before it has finished. */
