@@ -85,15 +85,24 @@ public final class PluginHost implements AutoCloseable {
         return pool(name, 1);
     }
 
-    private synchronized PluginPool pool(String name, int limitFactor) {
+    /** The pool with the threads {@code plugin-NAME}, which gets this size if it is new. */
+    public PluginPool pool(String name, PluginPool.Size size) {
+        return pool(name, size, 1);
+    }
+
+    private PluginPool pool(String name, int limitFactor) {
+        int threads = config.get(ServerConfigs.NUM_IO_THREADS);
+        return pool(name, new PluginPool.Size(threads, 0, PluginPool.MAX_WAITING), limitFactor);
+    }
+
+    private synchronized PluginPool pool(String name, PluginPool.Size size, int limitFactor) {
         if (timer == null) {
             timer = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("plugin-timer"));
             Runnable expire = Failures.guarded(() -> pools.values().forEach(PluginPool::expire));
             timer.scheduleWithFixedDelay(expire, CHECK_INTERVAL_MS, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
         }
         long limitMs = limitFactor * timeoutMs();
-        return pools.computeIfAbsent(
-                name, absent -> new PluginPool(name, config.get(ServerConfigs.NUM_IO_THREADS), limitMs, metrics, time));
+        return pools.computeIfAbsent(name, absent -> new PluginPool(name, size, limitMs, metrics, time));
     }
 
     /**

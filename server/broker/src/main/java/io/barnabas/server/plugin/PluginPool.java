@@ -16,26 +16,46 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Threads on which plugins may block. The time limit applies to each call of a plugin, and to the wait for a thread. A thread
- * that ignores its interrupt is not replaced, so that a plugin cannot use up the threads of the process. Thread-safe.
+ * Threads on which plugins may block. The time limit applies to each call of a plugin, and to the wait for a thread. Only spare
+ * threads replace those that ignore their interrupt, so that a plugin cannot use up the threads of the process. Thread-safe.
  */
 public final class PluginPool {
-    private static final int MAX_WAITING = 10_000;
+    /** The usual size of the queue. */
+    public static final int MAX_WAITING = 10_000;
+
     private static final long IDLE_S = 60;
 
+    /**
+     * The size of a pool.
+     *
+     * @param spareThreads how many threads are replaced while they stay in a call that has timed out
+     * @param maxWaiting the size of its queue
+     */
+    public record Size(int threads, int spareThreads, int maxWaiting) {}
+
     private final String name;
+    private final Size size;
     private final long limitMs;
     private final Time time;
     private final ThreadPoolExecutor threads;
     private final Set<PluginTask> running = ConcurrentHashMap.newKeySet();
 
-    PluginPool(String name, int maxThreads, long limitMs, Metrics metrics, Time time) {
+    PluginPool(String name, Size size, long limitMs, Metrics metrics, Time time) {
         this.name = "plugin-" + name;
+        this.size = size;
         this.limitMs = limitMs;
         this.time = time;
-        this.threads = DaemonThreads.pool(this.name, maxThreads, MAX_WAITING, IDLE_S);
-        metrics.gauge(metric("QueueSize", name), () -> threads.getQueue().size());
-        metrics.gauge(metric("BusyThreads", name), running::size);
+        this.threads = DaemonThreads.pool(this.name, size.threads(), size.maxWaiting(), IDLE_S);
+        metrics.gauge(metric("QueueSize", name), this::queueSize);
+        metrics.gauge(metric("BusyThreads", name), this::busyThreads);
+    }
+
+    public int queueSize() {
+        return threads.getQueue().size();
+    }
+
+    public int busyThreads() {
+        return running.size();
     }
 
     private static MetricName metric(String name, String pool) {
@@ -47,7 +67,7 @@ public final class PluginPool {
         try {
             threads.execute(new Waiting(task, time.nanoseconds()));
         } catch (RejectedExecutionException e) {
-            refuse(task, threads.isShutdown() ? "are stopped" : "have " + MAX_WAITING + " waiting tasks");
+            refuse(task, threads.isShutdown() ? "are stopped" : "have " + size.maxWaiting() + " waiting tasks");
         }
     }
 
@@ -79,7 +99,7 @@ public final class PluginPool {
             }
 
             @Override
-            boolean isLogged() {
+            protected boolean isLogged() {
                 return isLogged;
             }
         });
@@ -89,7 +109,8 @@ public final class PluginPool {
     /** Fails the tasks that have exceeded the time limit. */
     void expire() {
         long nowNs = time.nanoseconds();
-        running.forEach(task -> task.expire(nowNs, limitMs));
+        running.forEach(task -> task.expire(nowNs, limitMs * task.limitFactor()));
+        replaceLostThreads();
         while (threads.getQueue().peek() instanceof Waiting oldest
                 && nowNs - oldest.sinceNs >= TimeUnit.MILLISECONDS.toNanos(limitMs)
                 && threads.remove(oldest)) {
@@ -103,6 +124,19 @@ public final class PluginPool {
             if (waiting.task.holdsUpOthers() && threads.remove(waiting)) {
                 refuse(waiting.task, "are busy, and other requests wait for memory");
             }
+        }
+    }
+
+    private void replaceLostThreads() {
+        long lost = running.stream().filter(task -> task.failure() != null).count();
+        int wanted = size.threads() + (int) Math.min(lost, size.spareThreads());
+        // The core size must never exceed the maximum.
+        if (wanted > threads.getCorePoolSize()) {
+            threads.setMaximumPoolSize(wanted);
+            threads.setCorePoolSize(wanted);
+        } else if (wanted < threads.getCorePoolSize()) {
+            threads.setCorePoolSize(wanted);
+            threads.setMaximumPoolSize(wanted);
         }
     }
 

@@ -53,8 +53,13 @@ public abstract class PluginTask {
         return false;
     }
 
+    /** The time limit of its calls, as a multiple of the pool's. */
+    protected long limitFactor() {
+        return 1;
+    }
+
     /** Whether failures and slow calls are logged. Those of a start are not: it may be slow, and its owner reports a failure. */
-    boolean isLogged() {
+    protected boolean isLogged() {
         return true;
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class PluginPoolTest {
     private final ManualTime time = new ManualTime();
-    private final PluginPool pool = new PluginPool("test", 1, 30_000, new Metrics(), time);
+    private final PluginPool pool = new PluginPool("test", new PluginPool.Size(1, 0, 10), 30_000, new Metrics(), time);
 
     private PluginTask waiting(boolean holdsUpOthers) {
         PluginTask task = new PluginTask() {
