@@ -282,9 +282,10 @@ has_agent() {
   return 1
 }
 
-# names_plugin_of_apache ARGUMENT...: Apache's own reporters and SASL handlers are plugins without a jar of their own.
+# names_plugin_of_apache ARGUMENT...: Apache's own reporters and SASL handlers are plugins without a jar of their own, and a remote
+# storage manager has a class path of its own.
 names_plugin_of_apache() {
-  local word line plugin='^[^#!]*(kafka\.metrics\.reporters[ =:]+[^ =:[:cntrl:]]|(Unsecured[[:alpha:]]*|Client)CallbackHandler)'
+  local word line plugin='^[^#!]*((kafka\.metrics\.reporters|remote\.log\.storage\.manager\.class\.name)[ =:]+[^ =:[:cntrl:]]|(Unsecured[[:alpha:]]*|Client)CallbackHandler)'
   for word; do
     [[ ! $word =~ $plugin ]] || return 0
     # The files of other commands can be large.

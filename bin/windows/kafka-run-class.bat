@@ -71,8 +71,12 @@ if "%BARNABAS_SERVER%"=="zookeeper" goto without_plugins
 if not exist "%plugins%\pom.xml" goto without_plugins
 fc "%plugins%\pom.xml" "%base_dir%\config\components\plugins.xml" > nul
 if errorlevel 1 goto without_plugins
+rem A remote storage manager has a class path of its own, so only the settings show it.
+set "names_store="
+for %%i in (%*) do if /i "%%~xi"==".properties" findstr /r /c:"^ *remote\.log\.storage\.manager\.class\.name" "%%~i" > nul 2>&1 && set "names_store=1"
+for %%i in (%*) do if "%%~i"=="remote.log.storage.manager.class.name" set "names_store=1"
 set | findstr /c:"-javaagent:" > nul
-if errorlevel 1 if %other_jars%==0 if not defined CLASSPATH goto without_plugins
+if errorlevel 1 if %other_jars%==0 if not defined CLASSPATH if not defined names_store goto without_plugins
 set "class_path=%class_path%;%libs%\adapters\*;%plugins%\*"
 :without_plugins
 if not %other_jars%==0 set "class_path=%class_path%;%libs%\*"

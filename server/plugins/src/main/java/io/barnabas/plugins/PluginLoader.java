@@ -44,9 +44,15 @@ public final class PluginLoader {
      * @throws ConfigException if it is missing, has another type, or has no public constructor without parameters
      */
     public static <T> Constructor<? extends T> constructor(String setting, String className, Class<T> type) {
+        return constructor(setting, className, type, PluginLoader.class.getClassLoader());
+    }
+
+    /** As {@link #constructor(String, String, Class)}, from a class loader of the plugin's own. */
+    public static <T> Constructor<? extends T> constructor(
+            String setting, String className, Class<T> type, ClassLoader loader) {
         String start = setting + " names the class " + className;
         try {
-            Class<?> found = Class.forName(className, false, PluginLoader.class.getClassLoader());
+            Class<?> found = Class.forName(className, false, loader);
             if (!type.isAssignableFrom(found)) {
                 throw new ConfigException(start + ", which does not implement " + type.getName() + ".");
             }

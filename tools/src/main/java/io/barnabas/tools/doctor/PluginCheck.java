@@ -27,7 +27,7 @@ record PluginCheck(KafkaConfig config, List<Finding> findings) {
                 .forEach((setting, className) -> findings.add(Finding.ok(className + " of " + setting + " works")));
         for (PluginSetting plugin : PluginSetting.of(config)) {
             if (plugin.kind().isSupported()) {
-                report(plugin.name(), plugin.className(), inspector -> inspector.inspect(plugin));
+                report(plugin.name(), plugin.className(), inspector -> inspector.inspect(plugin, config));
             }
         }
         Set<String> sections = new TreeSet<>();

@@ -8,7 +8,7 @@ import java.util.Optional;
  * signatures name, but that is missing. It throws a {@link ConfigException} if the plugin cannot be created at all.
  */
 public interface PluginInspector {
-    Optional<String> inspect(PluginSetting plugin);
+    Optional<String> inspect(PluginSetting plugin, KafkaConfig config);
 
     /**
      * Checks the class of a JAAS login module.

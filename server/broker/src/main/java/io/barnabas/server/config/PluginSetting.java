@@ -1,5 +1,6 @@
 package io.barnabas.server.config;
 
+import io.barnabas.server.config.keys.RemoteLogConfigs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +24,7 @@ public record PluginSetting(Kind kind, String name, String className) {
         LOGIN_CALLBACK_HANDLER("sasl.login.callback.handler.class"),
         CLIENT_CALLBACK_HANDLER("sasl.client.callback.handler.class"),
         LOGIN("sasl.login.class"),
+        REMOTE_STORAGE_MANAGER("remote.log.storage.manager.class.name"),
         TLS_ENGINE("ssl.engine.factory.class"),
         SECURITY_PROVIDER("security.providers"),
         REPLICA_SELECTOR("replica.selector.class");
@@ -80,6 +82,9 @@ public record PluginSetting(Kind kind, String name, String className) {
                 }
             }
         });
+        if (!config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
+            found.removeIf(setting -> setting.kind == Kind.REMOTE_STORAGE_MANAGER);
+        }
         return found;
     }
 

@@ -2,8 +2,11 @@ package io.barnabas.plugins.config;
 
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.plugins.PluginLoader;
+import io.barnabas.plugins.tier.StorageManagerLoader;
+import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PluginInspector;
 import io.barnabas.server.config.PluginSetting;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.util.Optional;
 import javax.security.auth.spi.LoginModule;
@@ -13,6 +16,7 @@ import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
 import org.apache.kafka.common.security.auth.KafkaPrincipalBuilder;
 import org.apache.kafka.common.security.auth.Login;
 import org.apache.kafka.server.authorizer.Authorizer;
+import org.apache.kafka.server.log.remote.storage.RemoteStorageManager;
 import org.apache.kafka.server.policy.AlterConfigPolicy;
 import org.apache.kafka.server.policy.CreateTopicPolicy;
 import org.apache.kafka.server.quota.ClientQuotaCallback;
@@ -20,7 +24,7 @@ import org.apache.kafka.server.quota.ClientQuotaCallback;
 /** Compares the classes of plugins with Apache's interfaces. It does not initialize them. */
 public final class ClassInspector implements PluginInspector {
     @Override
-    public Optional<String> inspect(PluginSetting plugin) {
+    public Optional<String> inspect(PluginSetting plugin, KafkaConfig config) {
         Class<?> type =
                 switch (plugin.kind()) {
                     case AUTHORIZER -> Authorizer.class;
@@ -33,21 +37,27 @@ public final class ClassInspector implements PluginInspector {
                     case SERVER_CALLBACK_HANDLER, LOGIN_CALLBACK_HANDLER, CLIENT_CALLBACK_HANDLER ->
                         AuthenticateCallbackHandler.class;
                     case LOGIN -> Login.class;
+                    case REMOTE_STORAGE_MANAGER -> RemoteStorageManager.class;
                     case TLS_ENGINE, SECURITY_PROVIDER, REPLICA_SELECTOR ->
                         throw new IllegalArgumentException(plugin.name() + " is not supported");
                 };
-        return check(plugin.name(), plugin.className(), type);
+        return check(
+                plugin.name(),
+                type == RemoteStorageManager.class
+                        ? StorageManagerLoader.constructor(config)
+                        : PluginLoader.constructor(plugin.name(), plugin.className(), type));
     }
 
     @Override
     public Optional<String> inspectLoginModule(String source, String className) {
-        return check(source, className, LoginModule.class);
+        return check(source, PluginLoader.constructor(source, className, LoginModule.class));
     }
 
-    private static Optional<String> check(String setting, String className, Class<?> type) {
-        Class<?> plugin = PluginLoader.constructor(setting, className, type).getDeclaringClass();
+    private static Optional<String> check(String setting, Constructor<?> constructor) {
+        Class<?> plugin = constructor.getDeclaringClass();
         if (Modifier.isAbstract(plugin.getModifiers()) || !Modifier.isPublic(plugin.getModifiers())) {
-            throw new ConfigException(setting + " names the class " + className + ", which is abstract or not public.");
+            throw new ConfigException(
+                    setting + " names the class " + plugin.getName() + ", which is abstract or not public.");
         }
         return PluginLoader.missingClass(plugin);
     }
