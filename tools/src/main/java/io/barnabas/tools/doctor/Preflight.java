@@ -18,6 +18,7 @@ import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.BrokerSecrets;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
+import io.barnabas.server.config.keys.RemoteLogConfigs;
 import io.barnabas.server.replica.TieredTopics;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import io.barnabas.server.security.plugin.LoginAdapter;
@@ -31,7 +32,7 @@ import java.util.function.Consumer;
 
 /**
  * Checks whether Barnabas can replace a broker that may be running. It follows the start of a broker and calls the same checks, but
- * takes no lock, opens no port and writes nothing. An instance runs once.
+ * takes no lock, opens no port and writes nothing but a test segment in a remote store. An instance runs once.
  */
 final class Preflight {
     /** Set by kafka-doctor.sh: the command that kafka-server-start.sh would run, one word per line. */
@@ -84,6 +85,13 @@ final class Preflight {
         boolean known = cluster != null && brokerId != null;
         check("stored", known, "the settings in ZooKeeper can be used", this::storedSettings);
         check("plugins", config != null, "none is configured", found -> new PluginCheck(config, found).run());
+        if (config != null && config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
+            check(
+                    "store",
+                    known && config.refusals().isEmpty(),
+                    "a test segment was written, read and deleted",
+                    found -> new StoreCheck(config, brokerId, cluster.clusterId()).run(found));
+        }
         check(
                 "listeners",
                 config != null && config.refusals().isEmpty(),
