@@ -4,7 +4,9 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.PartitionLog;
+import io.barnabas.storage.log.TierStart;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A partition's log while this broker is a follower in one leader epoch. It appends the leader's records. It truncates
@@ -167,6 +169,20 @@ public final class FollowerLog {
         // The leader has deleted these offsets on purpose, so only records that are in doubt are kept.
         log.setAsideFrom(log.highWatermark());
         log.truncateFullyAndStartAt(offset);
+        return truncation;
+    }
+
+    /** Finds where this log can continue, after the leader has responded that the next records are only in tiered storage. */
+    public CompletableFuture<TierStart> findTierStart() {
+        return partition.log().findTierStart(partition.state().leaderId(), leaderEpoch);
+    }
+
+    /** Deletes all records and continues after a remote segment, which ends above the end of this log. */
+    public Truncation startFromTier(long leaderLogStartOffset, TierStart start) {
+        PartitionLog log = partition.log();
+        Truncation truncation = new Truncation(log.logEndOffset(), start.offset(), log.highWatermark(), true);
+        log.setAsideFrom(log.highWatermark());
+        log.startFromTier(leaderLogStartOffset, start);
         return truncation;
     }
 

@@ -17,6 +17,7 @@ import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -314,9 +315,13 @@ public final class Partition {
                 return new LogReadInfo(null, diverging, highWatermark, lastStableOffset, logStartOffset);
             }
         }
-        long limit = limitOf(current, position.isolation());
+        if (position.replicaId() >= 0
+                && position.fetchOffset() < current.localStartOffset()
+                && position.fetchOffset() >= current.logStartOffset()) {
+            throw Errors.OFFSET_MOVED_TO_TIERED_STORAGE.exception();
+        }
         FetchDataInfo data = null;
-        if (position.fetchOffset() != limit) {
+        if (position.fetchOffset() != current.limit(position.isolation())) {
             data = current.tryRead(
                     position.fetchOffset(), maxBytes, position.isolation(), minOneMessage, position.prepareBytes());
         }
@@ -326,7 +331,7 @@ public final class Partition {
     /** Whether there are records for a reader at this position, without using the disk. */
     public boolean hasRecordsFor(ReadPosition position) {
         PartitionLog current = log;
-        return current != null && limitOf(current, position.isolation()) > position.fetchOffset();
+        return current != null && current.limit(position.isolation()) > position.fetchOffset();
     }
 
     /**
@@ -336,21 +341,21 @@ public final class Partition {
      */
     public TimestampAndOffset latestOffset(FetchIsolation isolation, int currentLeaderEpoch, boolean leaderOnly) {
         PartitionLog current = readableLog(currentLeaderEpoch, leaderOnly);
-        long latest = limitOf(current, isolation);
+        long latest = current.limit(isolation);
         throwIfLagging(latest, isolation);
         return new TimestampAndOffset(-1, latest, state.leaderEpoch());
     }
 
-    /** The oldest offset there is. */
-    public TimestampAndOffset earliestOffset(int currentLeaderEpoch, boolean leaderOnly) {
-        return readableLog(currentLeaderEpoch, leaderOnly).offsetForTimestamp(OffsetQuery.EARLIEST);
+    /** The offset for {@link OffsetQuery#EARLIEST}, {@link OffsetQuery#EARLIEST_LOCAL} or {@link OffsetQuery#LATEST_TIERED}. */
+    public TimestampAndOffset boundary(long query, int currentLeaderEpoch, boolean leaderOnly) {
+        return readableLog(currentLeaderEpoch, leaderOnly).offsetForTimestamp(query);
     }
 
-    /** The first record at or after a time (ms) that a reader of that isolation may see. */
-    public TimestampAndOffset offsetForTimestamp(
+    /** The first record at or after a time (ms) that a reader of that isolation may see. See {@link PartitionLog#search}. */
+    public CompletableFuture<TimestampAndOffset> offsetForTimestamp(
             long timestamp, FetchIsolation isolation, int currentLeaderEpoch, boolean leaderOnly) {
         PartitionLog current = readableLog(currentLeaderEpoch, leaderOnly);
-        return visible(current, current.offsetForTimestamp(timestamp), isolation);
+        return current.search(timestamp).thenApply(found -> visible(current, found, isolation));
     }
 
     /** As {@link PartitionLog#boundariesBefore}, with the high watermark in place of what a consumer may not see. */
@@ -562,14 +567,6 @@ public final class Partition {
         return diverges ? end : null;
     }
 
-    private static long limitOf(PartitionLog log, FetchIsolation isolation) {
-        return switch (isolation) {
-            case LOG_END -> log.logEndOffset();
-            case HIGH_WATERMARK -> log.highWatermark();
-            case TXN_COMMITTED -> log.lastStableOffset();
-        };
-    }
-
     /** A new leader's high watermark may lag. It must not be reported as the end until it reaches the start of the epoch. */
     private void throwIfLagging(long limit, FetchIsolation isolation) {
         if (isolation != FetchIsolation.LOG_END
@@ -584,7 +581,7 @@ public final class Partition {
     }
 
     private TimestampAndOffset visible(PartitionLog log, TimestampAndOffset found, FetchIsolation isolation) {
-        long limit = limitOf(log, isolation);
+        long limit = log.limit(isolation);
         if (found.offset() >= 0 && found.offset() < limit) {
             return found;
         }

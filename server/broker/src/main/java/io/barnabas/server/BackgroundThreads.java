@@ -40,6 +40,7 @@ final class BackgroundThreads {
     private final ScheduledThreadPoolExecutor transactionLoader = named("transaction-log-manager-0");
     private final ScheduledThreadPoolExecutor conversions = named("fetch-down-conversion");
     private final ScheduledThreadPoolExecutor balancer = named("balancer");
+    private final ScheduledThreadPoolExecutor tier = named("tiered-storage");
     private final ScheduledThreadPoolExecutor logRewriter = named("log-rewriter");
     /**
      * The threads that compute group assignments. There are two, so that one large group or slow expression does not hold up all others.
@@ -81,6 +82,7 @@ final class BackgroundThreads {
                 unpackers,
                 assignors,
                 balancer,
+                tier,
                 networkThreads);
     }
 
@@ -130,6 +132,7 @@ final class BackgroundThreads {
                 unpackers,
                 assignors,
                 balancer,
+                tier,
                 logRewriter));
     }
 

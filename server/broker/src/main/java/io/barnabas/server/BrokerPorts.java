@@ -4,6 +4,7 @@ import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.ClusterCoordination;
+import io.barnabas.feature.tier.StoreCalls;
 import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.handler.RequestObserver;
 import io.barnabas.server.link.BrokerLinks;
@@ -33,6 +34,7 @@ import java.util.function.Supplier;
  * @param auditor sees changes, denials and failed logins
  * @param metrics the registry for the metrics of its components
  * @param plugins third-party code that takes part in requests
+ * @param store the remote store of tiered storage; null if that is off
  */
 public record BrokerPorts(
         ClusterCoordination coordination,
@@ -49,4 +51,5 @@ public record BrokerPorts(
         RequestObserver observer,
         Auditor auditor,
         Metrics metrics,
-        BrokerPlugins plugins) {}
+        BrokerPlugins plugins,
+        StoreCalls store) {}

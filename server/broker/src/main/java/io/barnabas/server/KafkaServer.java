@@ -18,6 +18,7 @@ import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.LogCleanerConfigs;
+import io.barnabas.server.config.keys.RemoteLogConfigs;
 import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.metadata.MetadataCache;
@@ -195,7 +196,9 @@ public final class KafkaServer {
                 logManager.updateTopicConfig(topic, configs);
             }
         }));
-        TieredTopics.throwIfStoredIn(config.logDirs(), overrides);
+        if (!config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
+            TieredTopics.throwIfStoredIn(config.logDirs(), overrides);
+        }
         logManager.lockLogDirs();
         identity.remember(brokerId, clusterId, logManager.logDirs());
         logManager.register(monitoring.metrics());
@@ -285,7 +288,8 @@ public final class KafkaServer {
                         monitoring.observer(config, time),
                         auditor,
                         monitoring.metrics(),
-                        loaded));
+                        loaded,
+                        null));
         links.followAddresses(broker::endPointOf);
         socketServer =
                 new SocketServer(Listeners.socketServerConfig(brokerId, config, security), broker.handlers(), time);

@@ -14,6 +14,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.FetchIsolation;
+import io.barnabas.storage.log.OffsetQuery;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import java.util.List;
@@ -202,7 +203,7 @@ class PartitionTest {
         assertError(Errors.FENCED_LEADER_EPOCH, () -> partition.read(new Position(0).epoch(4), 100, true));
         assertError(Errors.UNKNOWN_LEADER_EPOCH, () -> partition.read(new Position(0).epoch(6), 100, true));
         assertNull(partition.read(new Position(0).epoch(5), 100, true).data());
-        assertError(Errors.FENCED_LEADER_EPOCH, () -> partition.earliestOffset(4, true));
+        assertError(Errors.FENCED_LEADER_EPOCH, () -> partition.boundary(OffsetQuery.EARLIEST, 4, true));
         assertError(Errors.UNKNOWN_LEADER_EPOCH, () -> partition.endOffsetForLeaderEpoch(6, 5, true));
     }
 
@@ -295,14 +296,18 @@ class PartitionTest {
                 0,
                 partition
                         .offsetForTimestamp(50, FetchIsolation.HIGH_WATERMARK, -1, true)
+                        .join()
                         .offset());
         assertEquals(
                 TimestampAndOffset.NOT_FOUND,
-                partition.offsetForTimestamp(150, FetchIsolation.HIGH_WATERMARK, -1, true));
+                partition
+                        .offsetForTimestamp(150, FetchIsolation.HIGH_WATERMARK, -1, true)
+                        .join());
         assertEquals(
                 1,
                 partition
                         .offsetForTimestamp(150, FetchIsolation.LOG_END, -1, true)
+                        .join()
                         .offset());
         assertEquals(
                 1,

@@ -9,6 +9,7 @@ import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.config.keys.EncryptedTopicConfigs;
 import io.barnabas.server.config.keys.LogConfigs;
 import io.barnabas.server.config.keys.MasterKeyConfigs;
+import io.barnabas.server.config.keys.RemoteLogConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.config.keys.TopicConfigDef;
 import io.barnabas.storage.log.LogConfigKeys;
@@ -45,6 +46,9 @@ public final class TopicConfigs {
         putTimestampLimit(defaults, "message.timestamp.before.max.ms");
         putTimestampLimit(defaults, "message.timestamp.after.max.ms");
         defaults.put("message.format.version", messageFormatVersion(config));
+        if (config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
+            defaults.put(LogConfigKeys.REMOTE_STORAGE_SYSTEM_ENABLE, "true");
+        }
         if (config.get(MasterKeyConfigs.REQUIRED)) {
             defaults.put(LogConfigKeys.ENCRYPTION, "true");
             defaults.put(LogConfigKeys.ENCRYPTION_REQUIRED, "true");

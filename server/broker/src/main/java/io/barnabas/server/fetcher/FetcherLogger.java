@@ -135,6 +135,18 @@ final class FetcherLogger {
                 leaderStart);
     }
 
+    /** Warns of the first failure, and then of one in 64. */
+    void restoreFailed(FollowedPartition partition, Throwable failure) {
+        if (partition.failures % 64 == 0) {
+            LOG.warn(
+                    "{}The leader has offset {} of {} only in tiered storage, and this replica could not start from there. It tries again: {}",
+                    ident,
+                    partition.fetchOffset(),
+                    partition.topicPartition(),
+                    failure.getMessage());
+        }
+    }
+
     void applyFailed(FollowedPartition partition, RuntimeException failure) {
         Errors error = FollowedPartition.errorOf(failure);
         if (failure instanceof DiskFullException) {

@@ -10,7 +10,9 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Records;
 import io.barnabas.partition.FollowerLog;
 import io.barnabas.server.replica.OwnedPartition;
+import io.barnabas.storage.log.TierStart;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A partition that follows a leader in one epoch. It belongs to its fetcher's loop. While it begins or applies an
@@ -19,6 +21,7 @@ import io.barnabas.storage.log.epoch.EpochEndOffset;
  *
  * <pre>
  *   TRUNCATING -- the leader said where its epoch ends --&gt; FETCHING &lt;--&gt; SEEKING_END, SEEKING_START (out of range)
+ *                                                         FETCHING &lt;--&gt; RESTORING (moved to tiered storage)
  *        any state -- epoch fenced, disk failed, role changed --&gt; STOPPED, until there is a new role
  * </pre>
  */
@@ -33,6 +36,8 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
         SEEKING_END,
         /** Requests the leader's log start offset (ListOffsets), which may be above this log's end. */
         SEEKING_START,
+        /** Needs no request while it reads its leader epochs and producers from tiered storage (KIP-405). */
+        RESTORING,
         /** Needs no request until there is a new role. */
         STOPPED
     }
@@ -44,7 +49,8 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
         DIVERGENCE,
         LEADER_END,
         LEADER_START,
-        RESTART
+        RESTART,
+        RESTORE
     }
 
     private final TopicPartition topicPartition;
@@ -72,6 +78,7 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
     private PartitionData response;
     private EpochEndOffset leaderEpochEnd;
     private long leaderOffset;
+    private TierStart tierStart;
     private RuntimeException failure;
     private FollowerLog.Truncation truncation;
 
@@ -218,6 +225,33 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
         hand(Task.LEADER_START);
     }
 
+    /**
+     * Continues after the remote segment below the leader's local start offset. {@link ReplicaFetcher#onRestored} follows, unless the
+     * returned future fails.
+     */
+    CompletableFuture<Void> restore(long leaderLogStartOffset) {
+        phase = Phase.RESTORING;
+        leaderOffset = Math.max(0, leaderLogStartOffset);
+        return CompletableFuture.completedFuture(log)
+                .thenCompose(FollowerLog::findTierStart)
+                .thenAccept(start -> {
+                    if (start.offset() <= fetchOffset) {
+                        // The same request would get the same response.
+                        throw new IllegalStateException(
+                                "The remote segment for " + this + " ends below offset " + start.offset());
+                    }
+                    tierStart = start;
+                    hand(Task.RESTORE);
+                });
+    }
+
+    private void startFromTier() {
+        TierStart start = tierStart;
+        tierStart = null;
+        phase = Phase.FETCHING;
+        truncation = log.startFromTier(leaderOffset, start);
+    }
+
     private void hand(Task next) {
         task = next;
         if (next == Task.APPEND) {
@@ -265,6 +299,8 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
             }
             if (current == Task.BEGIN) {
                 fetcher.add(this);
+            } else if (current == Task.RESTORE) {
+                fetcher.onRestored(this);
             } else {
                 fetcher.onApplied();
             }
@@ -288,6 +324,7 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
             case LEADER_END -> settleLeaderEnd();
             case LEADER_START -> settleLeaderStart();
             case RESTART -> truncation = log.truncateFullyAndStartAt(fetchOffset);
+            case RESTORE -> startFromTier();
         }
     }
 

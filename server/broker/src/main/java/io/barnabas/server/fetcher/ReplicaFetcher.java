@@ -3,6 +3,7 @@ package io.barnabas.server.fetcher;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.concurrent.Backoff;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchResponseData;
@@ -367,7 +368,9 @@ final class ReplicaFetcher {
             return;
         }
         partition.outOfRange = 0;
-        if (error != Errors.NONE) {
+        if (error == Errors.OFFSET_MOVED_TO_TIERED_STORAGE) {
+            restore(partition, response.logStartOffset());
+        } else if (error != Errors.NONE) {
             onError(partition, error);
         } else if (!suits(partition.owned())) {
             // Its next fetcher asks for the same records again.
@@ -395,6 +398,26 @@ final class ReplicaFetcher {
             delay(partition, partition.outOfRange);
         }
         partition.outOfRange++;
+    }
+
+    /** Lets the partition start from tiered storage. The other partitions do not wait for the store. */
+    private void restore(FollowedPartition partition, long leaderLogStartOffset) {
+        session.remove(partition);
+        var unused = partition.restore(leaderLogStartOffset).exceptionally(failure -> {
+            command(() -> {
+                if (!partition.isReleased()) {
+                    log.restoreFailed(partition, Futures.cause(failure));
+                    partition.phase(Phase.FETCHING);
+                    delay(partition);
+                }
+            });
+            return null;
+        });
+    }
+
+    /** Continues with a partition whose owner has started its log from tiered storage, or has failed to. Called on any thread. */
+    void onRestored(FollowedPartition partition) {
+        command(() -> settle(partition));
     }
 
     private void endApplying(boolean pause) {
@@ -465,6 +488,7 @@ final class ReplicaFetcher {
                 }
             }
             case TRUNCATING, SEEKING_END, SEEKING_START -> offsetRequests.add(partition);
+            case RESTORING -> {}
             case STOPPED -> stop(partition);
         }
     }

@@ -34,8 +34,8 @@ final class DuplicateSearch {
     /** Returns the append result of the original batch, or null if it was not found. Waits for the disk. */
     LogAppendInfo run() throws IOException {
         long end = wanted.maxOffset() + 1;
-        for (long range = 1; isOpen() && end > log.logStartOffset(); range *= 2) {
-            long start = Math.max(log.logStartOffset(), end - range);
+        for (long range = 1; isOpen() && end > log.localStartOffset(); range *= 2) {
+            long start = Math.max(log.localStartOffset(), end - range);
             nextOffset = start;
             while (isOpen() && nextOffset < end) {
                 long before = nextOffset;

@@ -72,7 +72,8 @@ public class LogManagerLogs implements PartitionLogs {
         }
         // A log that was open before its topic became tiered knows its true start.
         if (TieredTopics.isTiered(overrides.apply(topicPartition.topic()))
-                && logManager.getLog(topicPartition).isEmpty()) {
+                && logManager.getLog(topicPartition).isEmpty()
+                && logManager.logDirs().stream().allMatch(dir -> dir.tier() == null)) {
             // This error makes the controller treat the replica as offline.
             throw new ApiException(Errors.KAFKA_STORAGE_ERROR, TieredTopics.refusal(topicPartition.topic()));
         }
@@ -109,6 +110,16 @@ public class LogManagerLogs implements PartitionLogs {
     @Override
     public void delete(TopicPartition topicPartition) {
         logManager.asyncDelete(topicPartition);
+    }
+
+    @Override
+    public void onTopicDeleted(TopicPartition topicPartition) {
+        logManager
+                .getLog(topicPartition)
+                .filter(log -> log.tier().isTiered() && log.logDir().tier() != null)
+                .ifPresent(log -> {
+                    var unused = log.logDir().tier().onTopicDeleted(log);
+                });
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.barnabas.storage.log.FetchDataInfo;
  * The result of reading one partition for a fetch.
  *
  * @param error NONE, or why nothing was read
- * @param info what was found; null with an error
+ * @param info what was found; null with an error, except for {@link #movedToTier}
  * @param preferredReadReplica the broker that should be asked instead, -1 for this one (KIP-392)
  * @param isExpectedSoon whether the partition is missing but may arrive in a moment. It then neither ends the wait nor appears in
  *     the response
@@ -24,6 +24,12 @@ public record PartitionRead(Errors error, LogReadInfo info, int preferredReadRep
 
     static PartitionRead failed(Errors error) {
         return new PartitionRead(error, null, RackAwareReplicaSelector.NONE, false);
+    }
+
+    /** The result for a follower whose next records are only in tiered storage. It needs the log start offset (KIP-405). */
+    static PartitionRead movedToTier(long logStartOffset) {
+        LogReadInfo info = new LogReadInfo(null, null, -1, -1, logStartOffset);
+        return new PartitionRead(Errors.OFFSET_MOVED_TO_TIERED_STORAGE, info, RackAwareReplicaSelector.NONE, false);
     }
 
     /**

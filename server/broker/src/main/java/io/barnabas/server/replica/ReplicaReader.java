@@ -171,7 +171,9 @@ final class ReplicaReader {
         } catch (ApiException e) {
             LOG.debug(
                     "Fetch of {} at offset {}: {}", partition.topicPartition(), position.fetchOffset(), e.getMessage());
-            return PartitionRead.failed(e.error());
+            return e.error() == Errors.OFFSET_MOVED_TO_TIERED_STORAGE
+                    ? PartitionRead.movedToTier(partition.log().logStartOffset())
+                    : PartitionRead.failed(e.error());
         } catch (RuntimeException | Error e) {
             LOG.error(
                     "Error processing fetch with offset {} on partition {}",

@@ -38,7 +38,7 @@ final class UnifiedLogMove implements LogMove {
     @Override
     public MemoryRecords read(int maxBytes) {
         long from = future.logEndOffset();
-        if (from >= present.logEndOffset() || from < present.logStartOffset()) {
+        if (from >= present.logEndOffset() || from < present.localStartOffset()) {
             return MemoryRecords.EMPTY;
         }
         try {
@@ -47,7 +47,7 @@ final class UnifiedLogMove implements LogMove {
             return whole(records instanceof FileRecords file ? file.toMemory() : (MemoryRecords) records);
         } catch (ApiException e) {
             // Retention or a truncation has removed the offset. The next append starts at the log's start.
-            if (e.error() == Errors.OFFSET_OUT_OF_RANGE) {
+            if (e.error() == Errors.OFFSET_OUT_OF_RANGE || e.error() == Errors.OFFSET_MOVED_TO_TIERED_STORAGE) {
                 return MemoryRecords.EMPTY;
             }
             throw e;
@@ -74,8 +74,8 @@ final class UnifiedLogMove implements LogMove {
             truncateCopy();
             return 0;
         }
-        if (future.logEndOffset() < present.logStartOffset()) {
-            future.truncateFullyAndStartAt(present.logStartOffset());
+        if (future.logEndOffset() < present.localStartOffset()) {
+            restartCopy();
             return 0;
         }
         if (records.sizeInBytes() == 0) {
@@ -94,6 +94,20 @@ final class UnifiedLogMove implements LogMove {
         return records.sizeInBytes();
     }
 
+    /** Empties the copy. It gets the leader epochs and producers of the records that are only in tiered storage. */
+    private void restartCopy() {
+        long start = present.logStartOffset();
+        if (start >= present.localStartOffset()) {
+            future.truncateFullyAndStartAt(start);
+            return;
+        }
+        try {
+            future.startFromTier(start, present.tier().start());
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read " + present, e);
+        }
+    }
+
     /** Whether the log was truncated since the last append to the copy. */
     private boolean isTruncated() {
         truncatedTo = Math.min(truncatedTo, present.takeTruncation());
@@ -101,8 +115,8 @@ final class UnifiedLogMove implements LogMove {
     }
 
     private void truncateCopy() {
-        if (truncatedTo <= future.logStartOffset()) {
-            future.truncateFullyAndStartAt(present.logStartOffset());
+        if (truncatedTo <= future.localStartOffset()) {
+            restartCopy();
         } else if (truncatedTo < future.logEndOffset()) {
             future.truncateTo(truncatedTo);
         }
@@ -126,6 +140,7 @@ final class UnifiedLogMove implements LogMove {
         future.updateConfig(present.config());
         future.updateHighWatermark(present.highWatermark());
         future.maybeIncrementLogStartOffset(present.logStartOffset());
+        future.tier().setCopiedEnd(present.tier().copiedEnd(), future.truncations());
         present.repair().passMarkTo(future.repair());
         // The original may have been on the device for months. A power failure must not take that back.
         flush();

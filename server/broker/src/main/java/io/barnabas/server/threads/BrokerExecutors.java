@@ -21,6 +21,7 @@ import java.util.function.Function;
  * @param unpackers unpacks batches that are too large for a network thread: may take long. Several tasks at a time
  * @param assignors computes the assignments of groups, and matches regular expressions: may take long. Two tasks at a time
  * @param balancer measures the cluster and plans moves: may compute for seconds
+ * @param tier the loop of tiered storage: nothing on it waits for the disk or the remote store
  * @param networkThreads runs a task on the current network thread, after the connections that are ready; otherwise on
  *     any network thread
  */
@@ -38,4 +39,5 @@ public record BrokerExecutors(
         Executor unpackers,
         Executor assignors,
         ScheduledExecutorService balancer,
+        ScheduledExecutorService tier,
         Executor networkThreads) {}

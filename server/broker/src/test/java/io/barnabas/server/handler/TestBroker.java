@@ -257,6 +257,7 @@ public final class TestBroker implements AutoCloseable {
                 scheduler,
                 scheduler,
                 scheduler,
+                scheduler,
                 scheduler);
         return new BrokerPorts(
                 coordination(),
@@ -280,7 +281,8 @@ public final class TestBroker implements AutoCloseable {
                 RequestObserver.NONE,
                 Auditor.NONE,
                 new Metrics(),
-                BrokerPlugins.NONE);
+                BrokerPlugins.NONE,
+                null);
     }
 
     private ClusterCoordination coordination() {

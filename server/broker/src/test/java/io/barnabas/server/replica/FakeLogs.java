@@ -24,6 +24,7 @@ import java.util.function.Predicate;
 
 /** Logs in memory. */
 final class FakeLogs implements PartitionLogs {
+    final List<TopicPartition> deletedTopics = new ArrayList<>();
     final Map<TopicPartition, InMemoryLog> logs = new HashMap<>();
     final Set<TopicPartition> broken = new HashSet<>();
     final Set<TopicPartition> loading = new HashSet<>();
@@ -69,6 +70,11 @@ final class FakeLogs implements PartitionLogs {
     @Override
     public void prioritize(TopicPartition topicPartition) {
         wanted.add(topicPartition);
+    }
+
+    @Override
+    public void onTopicDeleted(TopicPartition topicPartition) {
+        deletedTopics.add(topicPartition);
     }
 
     @Override

@@ -279,7 +279,7 @@ final class LocalLog {
     List<LogSegment> truncateFullyAndStartAt(long offset) throws IOException {
         marks.removeAbove(directory, -1);
         // Until the old segments are gone, recovery must not take the distance to the new one for a gap of compaction.
-        marks.add(directory, offset);
+        marks.add(directory, offset < segments.first().baseOffset() ? offset + 1 : offset);
         List<LogSegment> gone = new ArrayList<>(segments.all());
         LogSegment replaced = segments.floor(offset);
         if (replaced != null && replaced.baseOffset() == offset) {
@@ -295,7 +295,7 @@ final class LocalLog {
 
     /** Removes the roll mark of {@link #truncateFullyAndStartAt}, after the segments that it has returned are deleted. */
     void onRestarted(long offset) throws IOException {
-        marks.removeUpTo(directory, offset);
+        marks.removeUpTo(directory, offset + 1);
     }
 
     /** The configuration of a new segment. */

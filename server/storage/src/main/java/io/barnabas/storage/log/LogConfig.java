@@ -15,6 +15,7 @@ import java.util.Map;
 public final class LogConfig {
     private static final long WEEK_MS = 604_800_000L;
     private static final long DAY_MS = 86_400_000L;
+    private static final long AS_TOTAL_RETENTION = -2;
 
     private final Map<String, String> defaults;
     private final Map<String, String> overrides;
@@ -28,6 +29,8 @@ public final class LogConfig {
     private final long flushMs;
     private final long retentionBytes;
     private final long retentionMs;
+    private final boolean brokerHasTier;
+    private final boolean tiered;
     private final int maxMessageBytes;
     private final long fileDeleteDelayMs;
     private final boolean compact;
@@ -67,6 +70,8 @@ public final class LogConfig {
         List<String> policies = listValue(LogConfigKeys.CLEANUP_POLICY, "delete");
         compact = policies.contains("compact");
         delete = policies.contains("delete");
+        brokerHasTier = Boolean.parseBoolean(defaults.get(LogConfigKeys.REMOTE_STORAGE_SYSTEM_ENABLE));
+        tiered = brokerHasTier && !compact && booleanValue(LogConfigKeys.REMOTE_STORAGE_ENABLE, false);
         minCleanableDirtyRatio = doubleValue(LogConfigKeys.MIN_CLEANABLE_DIRTY_RATIO, 0.5);
         minCompactionLagMs = longValue(LogConfigKeys.MIN_COMPACTION_LAG_MS, 0L);
         maxCompactionLagMs = longValue(LogConfigKeys.MAX_COMPACTION_LAG_MS, Long.MAX_VALUE);
@@ -172,6 +177,27 @@ public final class LogConfig {
     /** {@code retention.ms}: the age after which a segment is deleted; -1 for no limit. */
     public long retentionMs() {
         return retentionMs;
+    }
+
+    /** Whether the broker has tiered storage, and {@code remote.storage.enable} asks for it. A compacted topic is never tiered. */
+    public boolean tiered() {
+        return tiered;
+    }
+
+    boolean brokerHasTier() {
+        return brokerHasTier;
+    }
+
+    /** {@code local.retention.bytes}: the size above which the oldest copied segments are deleted locally; -1 for no limit. */
+    long localRetentionBytes() {
+        long bytes = longValue(LogConfigKeys.LOCAL_RETENTION_BYTES, AS_TOTAL_RETENTION);
+        return bytes == AS_TOTAL_RETENTION ? retentionBytes : bytes;
+    }
+
+    /** {@code local.retention.ms}: the age after which a copied segment is deleted locally; -1 for no limit. */
+    long localRetentionMs() {
+        long ms = longValue(LogConfigKeys.LOCAL_RETENTION_MS, AS_TOTAL_RETENTION);
+        return ms == AS_TOTAL_RETENTION ? retentionMs : ms;
     }
 
     /** {@code max.message.bytes}: the largest batch, in bytes. */

@@ -20,6 +20,8 @@ public final class LogConfigKeys {
      */
     public static final String KEY_SCHEMA_VALIDATION = "confluent.key.schema.validation";
 
+    public static final String LOCAL_RETENTION_BYTES = "local.retention.bytes";
+    public static final String LOCAL_RETENTION_MS = "local.retention.ms";
     public static final String MAX_COMPACTION_LAG_MS = "max.compaction.lag.ms";
     public static final String MAX_MESSAGE_BYTES = "max.message.bytes";
     public static final String MESSAGE_DOWNCONVERSION_ENABLE = "message.downconversion.enable";
@@ -32,6 +34,10 @@ public final class LogConfigKeys {
     public static final String MIN_IN_SYNC_REPLICAS = "min.insync.replicas";
     public static final String PREALLOCATE = "preallocate";
     public static final String REMOTE_STORAGE_ENABLE = "remote.storage.enable";
+
+    /** The setting that says that the broker has tiered storage. Only the broker's defaults can have it. */
+    public static final String REMOTE_STORAGE_SYSTEM_ENABLE = "remote.log.storage.system.enable";
+
     public static final String RETENTION_BYTES = "retention.bytes";
     public static final String RETENTION_MS = "retention.ms";
     public static final String SEGMENT_BYTES = "segment.bytes";

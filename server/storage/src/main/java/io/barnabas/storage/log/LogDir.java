@@ -67,6 +67,7 @@ public final class LogDir implements AutoCloseable {
 
     private volatile Consumer<LogDir> onFailure = dir -> {};
     private volatile KeyFiles keys;
+    private volatile RemoteTier tier;
     private volatile FileChannel lockChannel;
 
     /**
@@ -91,6 +92,15 @@ public final class LogDir implements AutoCloseable {
 
     public void share(KeyFiles ofBroker) {
         keys = ofBroker;
+    }
+
+    /** The way to its logs' remote segments; null on a broker without tiered storage. */
+    public RemoteTier tier() {
+        return tier;
+    }
+
+    public void useTier(RemoteTier ofBroker) {
+        tier = ofBroker;
     }
 
     public StrayDirs strays() {

@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.FileBatchCursor;
@@ -195,8 +196,7 @@ public final class LogLoader {
             recovery.rebuildIndexes(segment);
         }
         long logEndOffset = recovery.recover(progress);
-        long logStartOffset =
-                Math.max(checkpoint.logStartOffset(), segments.first().baseOffset());
+        long logStartOffset = logStartOffset(segments.first().baseOffset());
         if (logEndOffset < logStartOffset) {
             LOG.warn(
                     "{} Deleting all segments because logEndOffset ({}) is smaller than logStartOffset {}. Check"
@@ -215,6 +215,25 @@ public final class LogLoader {
         return assemble(logEndOffset);
     }
 
+    /**
+     * The start of the log whose local records begin at this offset. That of a tiered log may be too low after a crash, and tiered storage
+     * corrects it. One that is too high would delete remote segments.
+     */
+    private long logStartOffset(long firstLocalOffset) {
+        long earliest = firstLocalOffset;
+        if (LogState.isTierEnabled(context.topicPartition().topic(), config)) {
+            earliest = 0;
+        } else if (config.brokerHasTier() && !epochs.epochEntries().isEmpty() && !isInternal()) {
+            // Apache Kafka stores remote.storage.enable=false for a tiered topic. Only the epochs show the tier then.
+            earliest = Math.min(earliest, epochs.epochEntries().get(0).startOffset());
+        }
+        return Math.max(checkpoint.logStartOffset(), earliest);
+    }
+
+    private boolean isInternal() {
+        return InternalTopics.contains(context.topicPartition().topic());
+    }
+
     /** Closes what is open after a load that failed or was cancelled. */
     public void abandon() throws IOException {
         for (LogSegment segment : segments.all()) {
@@ -231,7 +250,7 @@ public final class LogLoader {
         } else if (recovery.hasErasedBatches()) {
             local.emptyBatches().expectBelow(directory, logEndOffset);
         }
-        long logStartOffset = Math.max(checkpoint.logStartOffset(), local.gaps().firstOffset());
+        long logStartOffset = logStartOffset(local.gaps().firstOffset());
         local.gaps().removeBelow(directory, logStartOffset);
         marks.removeAbove(directory, logEndOffset);
         local.updateLogEndOffset(logEndOffset);
@@ -242,6 +261,9 @@ public final class LogLoader {
                         : Math.min(Math.max(checkpoint.recoveryPoint(), 0L), logEndOffset));
         segments.last().prepareForAppends();
         UnifiedLog log = new UnifiedLog(local, topicId, epochs, producers, logStartOffset);
+        if (logStartOffset < local.gaps().firstOffset()) {
+            log.state.offsets.moveLocalStartOffset(local.gaps().firstOffset());
+        }
         log.updateHighWatermark(Math.min(checkpoint.highWatermark(), logEndOffset));
         log.repair().onLoaded(names);
         return log;

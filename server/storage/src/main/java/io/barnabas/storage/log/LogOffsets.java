@@ -14,6 +14,10 @@ final class LogOffsets {
     private final ProducerStateManager producers;
     private final LogReader reader;
     private volatile long logStartOffset;
+
+    /** The offset below which the records that are not deleted are only in tiered storage. 0 in a log that was never tiered. */
+    private volatile long remoteEnd;
+
     private final AtomicReference<LogOffsetMetadata> highWatermark;
 
     /** The first unstable offset; null while no transaction holds back {@code read_committed}. */
@@ -35,6 +39,23 @@ final class LogOffsets {
         return logStartOffset;
     }
 
+    long localStartOffset() {
+        return Math.max(logStartOffset, remoteEnd);
+    }
+
+    /** Whether the offset lies between the log start offset and the local start offset. */
+    boolean isOnlyRemote(long offset) {
+        return offset < remoteEnd && offset >= logStartOffset;
+    }
+
+    /** Moves the local start offset, up or down; the high watermark is never below it. */
+    void moveLocalStartOffset(long offset) {
+        remoteEnd = offset;
+        if (highWatermark.get().messageOffset() < offset) {
+            updateHighWatermark(new LogOffsetMetadata(offset));
+        }
+    }
+
     LogOffsetMetadata highWatermark() {
         return highWatermark.get();
     }
@@ -50,8 +71,8 @@ final class LogOffsets {
     long updateHighWatermark(LogOffsetMetadata offset) {
         LogOffsetMetadata end = local.logEndOffset();
         LogOffsetMetadata next = offset;
-        if (offset.messageOffset() < logStartOffset) {
-            next = new LogOffsetMetadata(logStartOffset);
+        if (offset.messageOffset() < localStartOffset()) {
+            next = new LogOffsetMetadata(localStartOffset());
         } else if (offset.messageOffset() >= end.messageOffset()) {
             next = end;
         }

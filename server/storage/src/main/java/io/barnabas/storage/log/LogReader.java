@@ -109,9 +109,6 @@ final class LogReader {
             long end = log.logEndOffset().messageOffset();
             return new TimestampAndOffset(-1L, end, epochs.latestEpoch().orElse(-1));
         }
-        if (timestamp == OffsetQuery.LATEST_TIERED) {
-            return TimestampAndOffset.NOT_FOUND;
-        }
         if (timestamp == OffsetQuery.MAX_TIMESTAMP) {
             // It may be in any segment. A damaged replica relies on this to find a whole one.
             log.gaps().throwIfAnyBetween(start, Long.MAX_VALUE);
@@ -185,7 +182,9 @@ final class LogReader {
     /** The aborted transactions that touch the offsets from {@code startOffset} up to {@code upperBound}. */
     List<AbortedTxn> abortedTxns(long startOffset, long upperBound) throws IOException {
         List<AbortedTxn> found = new ArrayList<>();
-        LogSegment segment = log.segments().floor(startOffset);
+        // The offset may lie in tiered storage.
+        LogSegment segment = log.segments()
+                .floor(Math.max(startOffset, log.segments().first().baseOffset()));
         while (segment != null && !segment.txnIndex().collectAbortedTxns(startOffset, upperBound, found)) {
             segment = log.segments().higher(segment.baseOffset());
         }

@@ -95,7 +95,7 @@ public final class LogRepair {
     /** The offset before the first segment, if {@link #skipMissingStart} would pass it; otherwise -1. */
     public long lastOffsetOfMissingStart() {
         long first = local.segments().first().baseOffset();
-        return first > log.logStartOffset() && !log.isInternal() ? first - 1 : -1;
+        return first > log.localStartOffset() && !log.isInternal() ? first - 1 : -1;
     }
 
     /** Requests the role from the controller again within a second, and then with a growing backoff. */
@@ -112,7 +112,15 @@ public final class LogRepair {
         log.lock.lock();
         try {
             long first = lastOffsetOfMissingStart() + 1;
-            if (first > 0) {
+            if (first > 0 && (log.isTierEnabled() || log.hasRemoteRecords())) {
+                // A higher log start offset would delete all remote segments, which may even have these offsets.
+                LOG.warn(
+                        "{} No in-sync replica has the offsets {} to {}. They are read from tiered storage from now on",
+                        local.logIdent(),
+                        log.localStartOffset(),
+                        first - 1);
+                log.moveLocalStartOffset(first);
+            } else if (first > 0) {
                 LOG.warn(
                         "{} No in-sync replica has the offsets {} to {}. The log starts at {} from now on",
                         local.logIdent(),

@@ -9,6 +9,7 @@ import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,8 +20,10 @@ final class LogRetention {
     private final LogState log;
     private final LocalLog local;
     private final SegmentDeleter deleter;
+    private final LogAppender appender;
 
-    LogRetention(LogState log, SegmentDeleter deleter) {
+    LogRetention(LogState log, SegmentDeleter deleter, LogAppender appender) {
+        this.appender = appender;
         this.log = log;
         this.local = log.local;
         this.deleter = deleter;
@@ -52,29 +55,38 @@ final class LogRetention {
     /**
      * Deletes segments from the oldest on, until one must stay. Segments below the log start offset are always deleted,
      * and others by size and age only if {@code cleanup.policy} contains delete.
+     *
+     * <p>While older records are in tiered storage, its expiry moves the log start. Local retention then deletes only copied segments.
+     *
+     * @param copiedEnd gives the offset up to which tiered storage has the log's records. It is called with the lock
      */
-    int deleteOldSegments() throws IOException {
+    int deleteOldSegments(LongSupplier copiedEnd) throws IOException {
         LogConfig config = local.config();
         int deleted = 0;
         // Only the share coordinator knows which of its records are obsolete, whatever log.retention.bytes says.
         if (config.delete()
                 && !InternalTopics.SHARE_GROUP_STATE.equals(log.topicPartition().topic())) {
-            deleted += deleteByTime(config.retentionMs());
-            deleted += deleteBySize(config.retentionBytes());
+            deleted += deleteByTime(config.retentionMs(), this::deleteUnlessRemoteIsOlder);
+            deleted += deleteBySize(config.retentionBytes(), this::deleteUnlessRemoteIsOlder);
+        }
+        if (log.isTierEnabled()) {
+            Deletion locally = (goes, reason) -> deleteCopied(goes, "local " + reason, copiedEnd);
+            deleted += deleteByTime(config.localRetentionMs(), locally);
+            deleted += deleteBySize(config.localRetentionBytes(), locally);
         }
         long start = log.logStartOffset();
         deleted += delete(segment -> local.endOf(segment) <= start, "log start offset " + start + " breach");
         return deleted;
     }
 
-    private int deleteByTime(long retentionMs) throws IOException {
+    private int deleteByTime(long retentionMs, Deletion deletion) throws IOException {
         if (retentionMs < 0) {
             return 0;
         }
         long now = local.context().time().milliseconds();
         String reason =
                 "log retention time " + retentionMs + "ms breach based on the largest record timestamp in the segment";
-        return delete(
+        return deletion.run(
                 segment ->
                         now - segment.largestTimestamp() > retentionMs && !hasRecordSince(segment, now - retentionMs),
                 reason);
@@ -96,18 +108,48 @@ final class LogRetention {
         }
     }
 
-    private int deleteBySize(long retentionBytes) throws IOException {
+    private int deleteBySize(long retentionBytes, Deletion deletion) throws IOException {
         long[] surplus = {local.segments().sizeInBytes() - retentionBytes};
         if (retentionBytes < 0 || surplus[0] <= 0) {
             return 0;
         }
-        return delete(
+        return deletion.run(
                 segment -> {
                     boolean goes = surplus[0] - segment.size() >= 0;
                     surplus[0] -= goes ? segment.size() : 0;
                     return goes;
                 },
                 "log retention size " + retentionBytes + " breach");
+    }
+
+    private int deleteUnlessRemoteIsOlder(SegmentPredicate goes, String reason) throws IOException {
+        return delete(segment -> !log.hasRemoteRecords() && goes.test(segment), reason);
+    }
+
+    /** Deletes segments that tiered storage has, and keeps the log start. If the active one is due, it is rolled so that it can be copied. */
+    private int deleteCopied(SegmentPredicate goes, String reason, LongSupplier copiedEnd) throws IOException {
+        log.lock.lock();
+        try {
+            List<LogSegment> due = log.isClosed() ? List.of() : deletable(goes);
+            long end = copiedEnd.getAsLong();
+            LogSegment active = local.segments().last();
+            List<LogSegment> copied = due.stream()
+                    .takeWhile(segment -> segment != active && local.endOf(segment) <= end)
+                    .toList();
+            if (!copied.isEmpty()) {
+                LOG.info("{} Deleting segments due to {}: {}", local.logIdent(), reason, copied);
+                // First, so that a read which misses the files turns to the tier (KAFKA-16073).
+                log.moveLocalStartOffset(local.endOf(copied.get(copied.size() - 1)));
+                local.removeSegments(copied);
+                deleter.delete(copied);
+            }
+            if (due.size() > copied.size() && due.get(copied.size()) == active) {
+                appender.roll(log.logEndOffset());
+            }
+            return copied.size();
+        } finally {
+            log.lock.unlock();
+        }
     }
 
     /** Deletes segments from the oldest on, until the predicate keeps one. */
@@ -151,6 +193,12 @@ final class LogRetention {
             deletable.add(segment);
         }
         return deletable;
+    }
+
+    /** One of the two ways to delete segments: for good, or only locally. */
+    @FunctionalInterface
+    private interface Deletion {
+        int run(SegmentPredicate goes, String reason) throws IOException;
     }
 
     /** A predicate on a segment that may read its files. */

@@ -6,9 +6,12 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.log.index.CorruptIndexException;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +21,8 @@ import org.slf4j.LoggerFactory;
  */
 final class LogState {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
+
+    private static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
 
     final LogLock lock;
     final LocalLog local;
@@ -54,6 +59,49 @@ final class LogState {
 
     long logStartOffset() {
         return offsets.logStartOffset();
+    }
+
+    long localStartOffset() {
+        return offsets.localStartOffset();
+    }
+
+    /** Whether some records are only in tiered storage. */
+    boolean hasRemoteRecords() {
+        return logStartOffset() < localStartOffset();
+    }
+
+    /** Whether the log's segments should be copied to tiered storage. */
+    boolean isTierEnabled() {
+        return isTierEnabled(topicPartition().topic(), local.config());
+    }
+
+    static boolean isTierEnabled(String topic, LogConfig config) {
+        return config.tiered() && !InternalTopics.contains(topic) && !topic.equals(REMOTE_LOG_METADATA);
+    }
+
+    /**
+     * The leader epochs, of which the first also covers the local offsets before it. Those have no records after a compaction, or are in a
+     * format without epochs. Tiered storage finds a segment by its epoch.
+     */
+    List<EpochEntry> epochsFromLocalStart() {
+        long start = localStartOffset();
+        List<EpochEntry> known = epochs.epochEntries();
+        if (known.isEmpty() || known.get(0).startOffset() <= start) {
+            return known;
+        }
+        List<EpochEntry> extended = new ArrayList<>(known);
+        extended.set(0, new EpochEntry(known.get(0).epoch(), start));
+        return extended;
+    }
+
+    /** Moves the local start past records that stay in tiered storage. The log start offset and the leader epochs stay. */
+    void moveLocalStartOffset(long offset) throws IOException {
+        List<EpochEntry> covering = epochsFromLocalStart();
+        if (!covering.equals(epochs.epochEntries())) {
+            epochs.restore(covering);
+        }
+        offsets.moveLocalStartOffset(offset);
+        local.gaps().removeBelow(local.directory(), offset);
     }
 
     long logEndOffset() {
@@ -100,13 +148,28 @@ final class LogState {
 
     /** See {@link PartitionLog#read}. */
     FetchDataInfo read(long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage) {
-        return readFiles("reading from", () -> {
-            throwIfBelowStart(startOffset);
-            return reader.read(startOffset, maxBytes, minOneMessage, offsets.readLimit(isolation), isolation);
-        });
+        try {
+            return readFiles("reading from", () -> {
+                throwIfBelowStart(startOffset);
+                return reader.read(startOffset, maxBytes, minOneMessage, offsets.readLimit(isolation), isolation);
+            });
+        } catch (ApiException e) {
+            // Local retention may have deleted the segment during the read.
+            throwIfOnlyRemote(startOffset);
+            throw e;
+        }
+    }
+
+    private void throwIfOnlyRemote(long offset) {
+        if (offsets.isOnlyRemote(offset)) {
+            throw new ApiException(
+                    Errors.OFFSET_MOVED_TO_TIERED_STORAGE,
+                    "Offset " + offset + " of " + topicPartition() + " is only in tiered storage");
+        }
     }
 
     void throwIfBelowStart(long offset) {
+        throwIfOnlyRemote(offset);
         if (offset < logStartOffset()) {
             throw new ApiException(
                     Errors.OFFSET_OUT_OF_RANGE,

@@ -4,11 +4,18 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.epoch.EpochEntry;
+import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.log.segment.LogSegment;
+import io.barnabas.storage.producer.CorruptSnapshotException;
+import io.barnabas.storage.producer.ProducerSnapshotFile;
+import io.barnabas.storage.producer.ProducerStateEntry;
 import io.barnabas.storage.space.FileDescriptors;
 import io.barnabas.storage.space.NoSpace;
 import io.barnabas.storage.space.NoSpace.ForceFailedException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -116,10 +123,12 @@ final class LogTruncation {
                 // Throws at damage, before anything has changed.
                 last.translateOffset(targetOffset);
             }
-            lowerRecoveryPoint(targetOffset);
-            LOG.info("{} Truncating to offset {}", local.logIdent(), targetOffset);
+            // A log that started at an offset in the tier would delete the older remote segments as a leader.
+            long restartOffset = log.offsets.isOnlyRemote(targetOffset) ? log.logStartOffset() : targetOffset;
+            lowerRecoveryPoint(restartOffset);
+            LOG.info("{} Truncating to offset {}", local.logIdent(), restartOffset);
             if (local.segments().first().baseOffset() > targetOffset) {
-                restartAt(targetOffset);
+                restartAt(restartOffset);
                 return;
             }
             removeSegmentsAbove(targetOffset, tail);
@@ -149,6 +158,62 @@ final class LogTruncation {
             throw failed("Error while truncating the entire log for " + log.topicPartition(), e);
         } finally {
             log.lock.unlock();
+        }
+    }
+
+    /** See {@link PartitionLog#startFromTier}. After a crash the log is the old one, an empty one, or the new one. */
+    void startFromTier(long logStartOffset, TierStart start) {
+        List<ProducerStateEntry> producers = producersOf(start);
+        List<EpochEntry> epochs = new ArrayList<>(start.epochs());
+        epochs.removeIf(entry -> entry.startOffset() >= start.offset());
+        LeaderEpochFileCache.raiseStart(epochs, logStartOffset);
+        log.lock.lock();
+        try {
+            truncateFullyAndStartAt(logStartOffset);
+            if (start.offset() <= logStartOffset) {
+                return;
+            }
+            // A start removes the snapshot and the epochs again while they lie above the end of the empty log.
+            PlatformFiles.flushDirectory(local.directory());
+            log.producers.snapshots().put(start.offset(), producers);
+            log.epochs.restore(epochs);
+            log.epochs.flush();
+            PlatformFiles.flushDirectory(local.directory());
+            List<LogSegment> gone = local.truncateFullyAndStartAt(start.offset());
+            log.offsets.moveLocalStartOffset(start.offset());
+            deleter.delete(gone);
+            local.onRestarted(start.offset());
+            onTruncated(0);
+            LOG.info(
+                    "{} Continuing at offset {}. The older records are in tiered storage",
+                    local.logIdent(),
+                    start.offset());
+        } catch (IOException e) {
+            // The log must not go on with epochs for records that it does not have.
+            forgetEpochsAboveEnd(e);
+            throw failed("Error while starting the log of " + log.topicPartition() + " from tiered storage", e);
+        } finally {
+            log.lock.unlock();
+        }
+    }
+
+    private List<ProducerStateEntry> producersOf(TierStart start) {
+        try {
+            ByteBuffer snapshot = start.producerSnapshot();
+            return snapshot.hasRemaining() ? ProducerSnapshotFile.parse(snapshot.slice()) : List.of();
+        } catch (CorruptSnapshotException e) {
+            throw new ApiException(
+                    Errors.CORRUPT_MESSAGE,
+                    "The producer snapshot for offset " + start.offset() + " is damaged: " + e.getMessage());
+        }
+    }
+
+    private void forgetEpochsAboveEnd(IOException failure) {
+        try {
+            log.epochs.truncateFromEnd(log.logEndOffset());
+            log.producers.rebuild(local.segments(), log.logEndOffset());
+        } catch (IOException e) {
+            failure.addSuppressed(e);
         }
     }
 
@@ -215,6 +280,7 @@ final class LogTruncation {
         local.onRestarted(newOffset);
         log.producers.snapshots().truncateFullyAndStartAt(log.producers.manager(), newOffset);
         log.offsets.moveLogStartOffset(newOffset);
+        log.offsets.moveLocalStartOffset(0);
         onTruncated(0);
     }
 

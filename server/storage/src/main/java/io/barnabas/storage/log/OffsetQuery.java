@@ -14,7 +14,7 @@ public final class OffsetQuery {
     /** Requests the start of the local log (KIP-405). Without tiered storage, this is the start of the log. */
     public static final long EARLIEST_LOCAL = -4L;
 
-    /** Requests the last offset in tiered storage (KIP-1005). There is none. */
+    /** Requests the last offset in tiered storage (KIP-1005), which is -1 if there is none. */
     public static final long LATEST_TIERED = -5L;
 
     private OffsetQuery() {}

@@ -11,6 +11,7 @@ import io.barnabas.storage.validation.SchemaFields;
 import io.barnabas.storage.validation.ValidatedRecords;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
@@ -91,21 +92,40 @@ public interface PartitionLog {
      *
      * @param maxBytes limit in bytes
      * @param minOneMessage whether the first batch is returned even when larger than the limit
-     * @throws io.barnabas.common.protocol.ApiException OFFSET_OUT_OF_RANGE outside log start offset and log end
+     * @throws io.barnabas.common.protocol.ApiException OFFSET_OUT_OF_RANGE outside log start offset and log end;
+     *     OFFSET_MOVED_TO_TIERED_STORAGE below the local start offset
      */
     FetchDataInfo read(long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage);
 
     /**
      * Reads like {@link #read}, but never waits for the disk. If the records may not be in the page cache, the result is {@link
      * FetchDataInfo#pending pending}. Another thread then prepares them and calls the {@link #setReadListener listener}, after which the
-     * caller tries again. That attempt throws what the preparation has thrown.
+     * caller tries again. That attempt throws what the preparation has thrown. Records in tiered storage are read in the same way.
      *
      * @param prepareBytes a further byte limit for records that need a preparation, and so for the read-ahead; 0 to start no preparation
      */
     FetchDataInfo tryRead(
             long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepareBytes);
 
+    /** Deletes all records, and continues after a remote segment with its leader epochs and producers. Waits for the disk. */
+    void startFromTier(long logStartOffset, TierStart start);
+
+    /** See {@link RemoteTier#findStart}. It throws on a broker without tiered storage. */
+    CompletableFuture<TierStart> findTierStart(int leaderId, int leaderEpoch);
+
     long logStartOffset();
+
+    /** The first offset on this broker's disk. The records from the log start offset up to it are only in tiered storage (KIP-405). */
+    long localStartOffset();
+
+    /** The offset below which a reader of this isolation may read. */
+    default long limit(FetchIsolation isolation) {
+        return switch (isolation) {
+            case LOG_END -> logEndOffset();
+            case HIGH_WATERMARK -> highWatermark();
+            case TXN_COMMITTED -> lastStableOffset();
+        };
+    }
 
     long logEndOffset();
 
@@ -128,8 +148,14 @@ public interface PartitionLog {
      */
     EpochEndOffset endOffsetForEpoch(int leaderEpoch);
 
-    /** The first record at or after a time stamp (ms), {@link TimestampAndOffset#NOT_FOUND} when there is none. */
+    /**
+     * The first local record at or after a time stamp (ms), {@link TimestampAndOffset#NOT_FOUND} when there is none. Or the offset for a
+     * special value of {@link OffsetQuery}.
+     */
     TimestampAndOffset offsetForTimestamp(long timestamp);
+
+    /** Like {@link #offsetForTimestamp} for a time stamp, but also in tiered storage. It waits for the disk, but not for the tier. */
+    CompletableFuture<TimestampAndOffset> search(long timestamp);
 
     /**
      * Returns the start offsets of the segments that were last written at {@code timestamp} (ms) or before, latest

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A log's producers together with their snapshot files and the segments they can be rebuilt from. */
 final class ProducerState {
@@ -44,8 +45,11 @@ final class ProducerState {
     static ProducerState before(LogSegment segment, LogSegments segments, LogContext context) throws IOException {
         Path directory = segment.logFile().getParent();
         long base = segment.baseOffset();
-        boolean hasSnapshot = Files.exists(directory.resolve(ProducerSnapshots.fileName(base)));
-        ProducerState producers = new ProducerState(context, directory, hasSnapshot ? List.of(base) : List.of());
+        // The first segment's is the only trace of the producers whose records are all in tiered storage.
+        List<Long> snapshots = Stream.of(segments.first().baseOffset(), base)
+                .filter(offset -> Files.exists(directory.resolve(ProducerSnapshots.fileName(offset))))
+                .toList();
+        ProducerState producers = new ProducerState(context, directory, snapshots);
         producers.rebuild(segments, base);
         return producers;
     }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
@@ -53,6 +54,7 @@ public final class UnifiedLog implements PartitionLog {
     private final LogEncryption encryption;
     private final LogRepair repair;
     private final NonBlockingReader nonBlocking;
+    private final LogTier tier;
     private volatile Runnable readListener = () -> {};
 
     /** Assembles a log from the parts that {@link LogLoader} has loaded. */
@@ -68,7 +70,7 @@ public final class UnifiedLog implements PartitionLog {
         this.flush = new LogFlush(state, topicId);
         this.appender = new LogAppender(state, flush);
         SegmentDeleter deleter = new SegmentDeleter(state);
-        this.retention = new LogRetention(state, deleter);
+        this.retention = new LogRetention(state, deleter, appender);
         this.replacements = new SegmentReplacements(state, deleter, appender);
         this.encryption = new LogEncryption(state);
         this.truncation = new LogTruncation(state, deleter, replacements);
@@ -76,6 +78,7 @@ public final class UnifiedLog implements PartitionLog {
         this.lifecycle = new LogLifecycle(state, topicId, replacements);
         this.repair = new LogRepair(state, topicId, flush, replacements);
         this.nonBlocking = new NonBlockingReader(state, () -> readListener.run());
+        this.tier = new LogTier(state, truncation, () -> readListener.run());
         state.setMissingFileListener(repair::schedule);
     }
 
@@ -178,6 +181,11 @@ public final class UnifiedLog implements PartitionLog {
         return state.logStartOffset();
     }
 
+    @Override
+    public long localStartOffset() {
+        return state.localStartOffset();
+    }
+
     /** The offset the next record gets. */
     @Override
     public long logEndOffset() {
@@ -248,7 +256,19 @@ public final class UnifiedLog implements PartitionLog {
     @Override
     public FetchDataInfo tryRead(
             long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepareBytes) {
-        return nonBlocking.read(startOffset, maxBytes, isolation, minOneMessage, prepareBytes);
+        try {
+            if (!state.offsets.isOnlyRemote(startOffset)) {
+                return nonBlocking.read(startOffset, maxBytes, isolation, minOneMessage, prepareBytes);
+            }
+        } catch (ApiException e) {
+            // Local retention may have deleted the segment during the read.
+            if (!state.offsets.isOnlyRemote(startOffset)) {
+                throw e;
+            }
+        }
+        return startOffset >= limit(isolation)
+                ? LogReader.empty(isolation == FetchIsolation.TXN_COMMITTED)
+                : tier.remote().tryRead(this, startOffset, maxBytes, isolation, minOneMessage, prepareBytes);
     }
 
     /** The header of the last batch; null if the log has no records. */
@@ -258,17 +278,31 @@ public final class UnifiedLog implements PartitionLog {
         return last == null || last.lastOffset() < logStartOffset() ? null : last;
     }
 
-    /** Finds the first record at or after a time stamp (ms), or the offset for a special value of {@link OffsetQuery}. */
     @Override
     public TimestampAndOffset offsetForTimestamp(long timestamp) {
+        if (timestamp == OffsetQuery.LATEST_TIERED) {
+            return tier.latestOffset();
+        }
         boolean isSearch = timestamp >= 0 || timestamp == OffsetQuery.MAX_TIMESTAMP;
         if (isSearch && logDir().watch().state().isStalled()) {
             // Searches share their threads with other directories. KAFKA_STORAGE_ERROR would mean missing segments.
             throw new ApiException(Errors.NOT_LEADER_OR_FOLLOWER, "Log directory " + logDir() + " does not respond");
         }
-        return state.readFiles(
-                "searching for timestamp " + timestamp + " in",
-                () -> state.reader.search(timestamp, logStartOffset(), state.epochs));
+        return state.readFiles("searching for timestamp " + timestamp + " in", () -> {
+            long start = timestamp == OffsetQuery.EARLIEST_LOCAL ? localStartOffset() : logStartOffset();
+            return state.reader.search(timestamp, start, state.epochs);
+        });
+    }
+
+    @Override
+    public CompletableFuture<TimestampAndOffset> search(long timestamp) {
+        // The local log first: the search of the tier then covers what local retention has deleted meanwhile.
+        TimestampAndOffset onDisk = offsetForTimestamp(timestamp);
+        return state.hasRemoteRecords()
+                ? tier.remote()
+                        .search(this, timestamp, localStartOffset())
+                        .thenApply(found -> found.offset() < 0 ? onDisk : found)
+                : CompletableFuture.completedFuture(onDisk);
     }
 
     @Override
@@ -333,7 +367,7 @@ public final class UnifiedLog implements PartitionLog {
     public int deleteOldSegments() {
         long start = logStartOffset();
         try {
-            return retention.deleteOldSegments();
+            return retention.deleteOldSegments(tier::copiedEnd);
         } catch (IOException e) {
             throw state.failed("Error while deleting segments of " + topicPartition(), e);
         } finally {
@@ -373,6 +407,16 @@ public final class UnifiedLog implements PartitionLog {
     @Override
     public void truncateFullyAndStartAt(long newOffset) {
         truncation.truncateFullyAndStartAt(newOffset);
+    }
+
+    @Override
+    public void startFromTier(long logStartOffset, TierStart start) {
+        truncation.startFromTier(logStartOffset, start);
+    }
+
+    @Override
+    public CompletableFuture<TierStart> findTierStart(int leaderId, int leaderEpoch) {
+        return tier.remote().findStart(this, leaderId, leaderEpoch);
     }
 
     /**
@@ -475,6 +519,10 @@ public final class UnifiedLog implements PartitionLog {
     /** Handles an error of code that uses the segments itself, and returns the exception for it. */
     public ApiException failed(String what, IOException cause) {
         return state.failed(what, cause);
+    }
+
+    public LogTier tier() {
+        return tier;
     }
 
     public LogEncryption encryption() {

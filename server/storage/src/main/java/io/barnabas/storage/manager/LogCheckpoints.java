@@ -147,13 +147,13 @@ final class LogCheckpoints {
         recoveryPoints.write(Set.copyOf(unsettled), () -> offsets(logs.get(), UnifiedLog::recoveryPoint));
     }
 
-    /** Writes the log start offsets that are above the base offset of their first segment. */
+    /** Writes the log start offsets that are above the base offset of their first segment, and those of tiered logs. */
     void writeLogStartOffsets(Supplier<Collection<UnifiedLog>> logs) throws IOException {
         logStartOffsets.write(Set.copyOf(unsettled), () -> {
             Map<TopicPartition, Long> starts = new HashMap<>();
             for (UnifiedLog log : logs.get()) {
                 long start = log.logStartOffset();
-                if (start > log.logSegments().get(0).baseOffset()) {
+                if (start > log.logSegments().get(0).baseOffset() || log.tier().isTiered()) {
                     starts.put(log.topicPartition(), start);
                     flushEpochs(log);
                 }

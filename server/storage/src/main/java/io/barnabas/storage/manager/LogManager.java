@@ -13,6 +13,7 @@ import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogContext;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.LogLoader;
+import io.barnabas.storage.log.RemoteTier;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
@@ -140,6 +141,10 @@ public final class LogManager implements AutoCloseable {
     /** Sets the log cleaner. It compacts logs and applies the retention of compacted logs. */
     public void useCleaning(LogCleaning cleaner) {
         cleaning = cleaner;
+    }
+
+    public void useTier(RemoteTier tier) {
+        logDirs().forEach(dir -> dir.useTier(tier));
     }
 
     public LogDirWatcher watcher() {

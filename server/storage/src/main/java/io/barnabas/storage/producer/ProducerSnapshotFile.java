@@ -33,7 +33,15 @@ public final class ProducerSnapshotFile {
      * @throws CorruptSnapshotException when version, checksum or length are wrong
      */
     public static List<ProducerStateEntry> read(Path file) throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
+        return parse(ByteBuffer.wrap(Files.readAllBytes(file)));
+    }
+
+    /**
+     * Parses the content of a snapshot file, which begins at index 0 of the buffer.
+     *
+     * @throws CorruptSnapshotException when version, checksum or length are wrong
+     */
+    public static List<ProducerStateEntry> parse(ByteBuffer bytes) throws CorruptSnapshotException {
         if (bytes.limit() < HEADER_SIZE) {
             throw new CorruptSnapshotException(
                     "Snapshot failed schema validation: " + bytes.limit() + " bytes are too few");

@@ -107,6 +107,14 @@ public final class ProducerSnapshots {
         return Optional.of(file);
     }
 
+    /** Writes the snapshot of an offset from other producers than the log's own, and forces it to the device. */
+    public Path put(long offset, Collection<ProducerStateEntry> producers) throws IOException {
+        Path file = directory.resolve(fileName(offset));
+        ProducerSnapshotFile.write(file, producers, true);
+        files.put(offset, file);
+        return file;
+    }
+
     /** Like {@link #take}, for an offset inside a segment. It replaces the previous snapshot of this kind. */
     public void takeWithinSegment(ProducerStateManager producers) throws IOException {
         long before = withinSegment;

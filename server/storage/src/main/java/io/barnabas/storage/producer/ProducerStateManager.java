@@ -271,7 +271,7 @@ public final class ProducerStateManager {
     }
 
     /** The producers that a snapshot contains: the known ones, and those that have expired last. */
-    List<ProducerStateEntry> snapshotEntries() {
+    public List<ProducerStateEntry> snapshotEntries() {
         List<ProducerStateEntry> entries = expired.entries();
         entries.addAll(producers.values());
         return entries;

@@ -2,18 +2,33 @@ package io.barnabas.storage.log;
 
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.compression.UnpackBudget;
+import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.SchemaFields;
 import io.barnabas.storage.validation.ValidatedRecords;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /** The base of fake logs: default settings, no producers and no limits. */
 public abstract class FakePartitionLog implements PartitionLog {
     private volatile Executor slowDisk;
     private volatile Executor diskThreads = Runnable::run;
     private volatile boolean isTailInDoubt;
+    private volatile long localStartOffset;
+    private volatile Supplier<CompletableFuture<TierStart>> tierStarts = CompletableFuture::new;
+
+    /** Pretends that the records below this offset are only in tiered storage. */
+    public void setLocalStartOffset(long offset) {
+        localStartOffset = offset;
+    }
+
+    /** Sets the results of {@link #findTierStart}. */
+    public void useTier(Supplier<CompletableFuture<TierStart>> starts) {
+        tierStarts = starts;
+    }
 
     /** From now on appends may block, and belong on these threads. Null makes the disk healthy again. */
     public void slowDisk(Executor threads) {
@@ -27,6 +42,27 @@ public abstract class FakePartitionLog implements PartitionLog {
 
     @Override
     public void setAsideFrom(long offset) {}
+
+    @Override
+    public void startFromTier(long logStartOffset, TierStart start) {
+        truncateFullyAndStartAt(start.offset());
+        start.epochs().forEach(entry -> assignEpochStartOffset(entry.epoch(), entry.startOffset()));
+    }
+
+    @Override
+    public CompletableFuture<TierStart> findTierStart(int leaderId, int leaderEpoch) {
+        return tierStarts.get();
+    }
+
+    @Override
+    public long localStartOffset() {
+        return Math.max(logStartOffset(), localStartOffset);
+    }
+
+    @Override
+    public CompletableFuture<TimestampAndOffset> search(long timestamp) {
+        return CompletableFuture.completedFuture(offsetForTimestamp(timestamp));
+    }
 
     @Override
     public void doubtTail() {

@@ -378,6 +378,7 @@ public final class SimBroker {
                 thread("record-unpacker"),
                 thread("group-assignor"),
                 thread("balancer"),
+                thread("tiered-storage"),
                 // Run directly: a role change waits for the partition's events, and here both share one thread.
                 Runnable::run);
         logFeatures = BrokerFeatures.ofLogs(storageContext(executors));
@@ -396,7 +397,8 @@ public final class SimBroker {
                 RequestObserver.NONE,
                 Auditor.NONE,
                 new Metrics(),
-                BrokerPlugins.NONE);
+                BrokerPlugins.NONE,
+                null);
     }
 
     private StorageContext storageContext(BrokerExecutors executors) {

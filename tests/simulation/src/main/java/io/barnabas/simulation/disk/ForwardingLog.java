@@ -7,6 +7,7 @@ import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.log.PartitionLog;
+import io.barnabas.storage.log.TierStart;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.producer.ProducerStateEntry;
@@ -15,6 +16,7 @@ import io.barnabas.storage.validation.SchemaFields;
 import io.barnabas.storage.validation.ValidatedRecords;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** Passes every call to another log. A group of appends is passed one by one, so that a subclass sees each. */
@@ -53,6 +55,26 @@ public class ForwardingLog implements PartitionLog {
     @Override
     public void setAsideFrom(long offset) {
         log.setAsideFrom(offset);
+    }
+
+    @Override
+    public void startFromTier(long logStartOffset, TierStart start) {
+        log.startFromTier(logStartOffset, start);
+    }
+
+    @Override
+    public CompletableFuture<TierStart> findTierStart(int leaderId, int leaderEpoch) {
+        return log.findTierStart(leaderId, leaderEpoch);
+    }
+
+    @Override
+    public long localStartOffset() {
+        return log.localStartOffset();
+    }
+
+    @Override
+    public CompletableFuture<TimestampAndOffset> search(long timestamp) {
+        return log.search(timestamp);
     }
 
     @Override

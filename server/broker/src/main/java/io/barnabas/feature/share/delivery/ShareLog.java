@@ -129,6 +129,7 @@ final class ShareLog {
         return CompletableFuture.supplyAsync(
                         () -> partition.offsetForTimestamp(timestamp, isolation(), ANY_EPOCH, true),
                         partition.log().diskThreads())
+                .thenCompose(search -> search)
                 .thenApply(found -> found.offset() < 0 ? latest : found.offset());
     }
 

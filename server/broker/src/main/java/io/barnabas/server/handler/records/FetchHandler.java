@@ -321,7 +321,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
                 return false;
             }
             LogReadInfo info = read.info();
-            if (info == null || info.divergingEpoch() != null) {
+            if (read.error() != Errors.NONE || info.divergingEpoch() != null) {
                 partition.onError();
                 return true;
             }
@@ -352,7 +352,8 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
             Errors refusal = oldVersions.refusal(version, partition, params().isFromFollower());
             Errors error = refusal == Errors.NONE ? read.error() : refusal;
             if (error != Errors.NONE) {
-                return failed(response, error);
+                boolean isMoved = error == Errors.OFFSET_MOVED_TO_TIERED_STORAGE;
+                return failed(isMoved ? response.setLogStartOffset(read.info().logStartOffset()) : response, error);
             }
             LogReadInfo info = read.info();
             try {

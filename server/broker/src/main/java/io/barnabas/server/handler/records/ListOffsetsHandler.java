@@ -6,6 +6,7 @@ import io.barnabas.common.Failures;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.ListOffsetsRequestData;
 import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsTopic;
@@ -25,9 +26,12 @@ import io.barnabas.server.replica.UnpackingQueue;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.OffsetQuery;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,7 +80,7 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
                 : Permissions.allowed(
                         context, AclOperation.DESCRIBE, ResourceType.TOPIC, request.topics(), ListOffsetsTopic::name);
         if (request.topics().stream().noneMatch(topic -> allowed.test(topic.name()) && hasSearch(topic))) {
-            context.respond(response(request, context.apiVersion(), allowed));
+            respond(context, request, allowed);
             return;
         }
         unpackingQueue.execute(ProduceHandler.userOf(context), () -> {
@@ -85,7 +89,7 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
                 return;
             }
             try {
-                context.respond(response(request, context.apiVersion(), allowed));
+                respond(context, request, allowed);
             } catch (RuntimeException | Error e) {
                 context.fail(Failures.triage(e));
             }
@@ -97,7 +101,29 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
                 .anyMatch(asked -> asked.timestamp() >= 0 || asked.timestamp() == OffsetQuery.MAX_TIMESTAMP);
     }
 
-    private ListOffsetsResponseData response(ListOffsetsRequestData request, short version, Predicate<String> allowed) {
+    /** Responds when all searches have ended. Those in tiered storage hold no thread meanwhile (KAFKA-15859). */
+    private void respond(RequestContext context, ListOffsetsRequestData request, Predicate<String> allowed) {
+        List<CompletableFuture<?>> searches = new ArrayList<>(0);
+        ListOffsetsResponseData response = response(request, context.apiVersion(), allowed, searches);
+        if (searches.isEmpty()) {
+            context.respond(response);
+        } else {
+            var unused = Futures.all(searches).whenComplete((done, failure) -> {
+                if (failure == null) {
+                    context.respond(response);
+                } else {
+                    context.fail(Failures.triage(Futures.cause(failure)));
+                }
+            });
+        }
+    }
+
+    /** @param searches receives the futures that still complete the response */
+    private ListOffsetsResponseData response(
+            ListOffsetsRequestData request,
+            short version,
+            Predicate<String> allowed,
+            List<CompletableFuture<?>> searches) {
         Set<TopicPartition> duplicates = duplicatesOf(request);
         ListOffsetsResponseData response = new ListOffsetsResponseData();
         for (ListOffsetsTopic topic : request.topics()) {
@@ -115,7 +141,7 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
                         .add(
                                 twice
                                         ? failed(asked, Errors.INVALID_REQUEST)
-                                        : partitionResponse(request, topic.name(), asked, version));
+                                        : partitionResponse(request, topic.name(), asked, version, searches));
             }
         }
         return response;
@@ -162,47 +188,64 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
     }
 
     private ListOffsetsPartitionResponse partitionResponse(
-            ListOffsetsRequestData request, String topic, ListOffsetsPartition asked, short version) {
+            ListOffsetsRequestData request,
+            String topic,
+            ListOffsetsPartition asked,
+            short version,
+            List<CompletableFuture<?>> searches) {
+        ListOffsetsPartitionResponse response =
+                new ListOffsetsPartitionResponse().setPartitionIndex(asked.partitionIndex());
         try {
             if (asked.timestamp() < oldestSpecialTimestamp(version)) {
                 throw new ApiException(Errors.UNSUPPORTED_VERSION);
             }
-            ListOffsetsPartitionResponse response =
-                    new ListOffsetsPartitionResponse().setPartitionIndex(asked.partitionIndex());
             if (version == 0) {
                 return response.setOldStyleOffsets(boundaries(request, topic, asked));
             }
-            TimestampAndOffset found = find(request, topic, asked);
-            response.setTimestamp(found.timestamp()).setOffset(found.offset());
-            return version >= 4 ? response.setLeaderEpoch(found.leaderEpoch()) : response;
+            Partition partition = replicaManager.partition(topic, asked.partitionIndex());
+            boolean leaderOnly = request.replicaId() != DEBUGGING_CONSUMER_ID;
+            if (asked.timestamp() < 0) {
+                return fill(response, find(partition, asked, isolationOf(request), leaderOnly), version);
+            }
+            searches.add(partition
+                    .offsetForTimestamp(asked.timestamp(), isolationOf(request), asked.currentLeaderEpoch(), leaderOnly)
+                    .handle((found, failure) -> failure == null
+                            ? fill(response, found, version)
+                            : fail(response, topic, Futures.cause(failure), version)));
+            return response;
         } catch (ApiException e) {
-            LOG.debug("ListOffsets of {}-{}: {}", topic, asked.partitionIndex(), e.getMessage());
-            // Clients before version 5 do not know the newer error, which means the same to them.
-            boolean unknownError = e.error() == Errors.OFFSET_NOT_AVAILABLE && version < 5;
-            return failed(asked, unknownError ? Errors.LEADER_NOT_AVAILABLE : e.error());
+            return fail(response, topic, e, version);
         }
     }
 
-    private TimestampAndOffset find(ListOffsetsRequestData request, String topic, ListOffsetsPartition asked) {
-        long timestamp = asked.timestamp();
-        Partition partition = replicaManager.partition(topic, asked.partitionIndex());
-        boolean leaderOnly = request.replicaId() != DEBUGGING_CONSUMER_ID;
-        FetchIsolation isolation = isolationOf(request);
+    private static ListOffsetsPartitionResponse fill(
+            ListOffsetsPartitionResponse response, TimestampAndOffset found, short version) {
+        response.setTimestamp(found.timestamp()).setOffset(found.offset());
+        return version >= 4 ? response.setLeaderEpoch(found.leaderEpoch()) : response;
+    }
+
+    private static ListOffsetsPartitionResponse fail(
+            ListOffsetsPartitionResponse response, String topic, Throwable failure, short version) {
+        if (!(failure instanceof ApiException known)) {
+            throw new CompletionException(failure);
+        }
+        LOG.debug("ListOffsets of {}-{}: {}", topic, response.partitionIndex(), known.getMessage());
+        // Clients before version 5 do not know the newer error, which means the same to them.
+        boolean unknownError = known.error() == Errors.OFFSET_NOT_AVAILABLE && version < 5;
+        Errors error = unknownError ? Errors.LEADER_NOT_AVAILABLE : known.error();
+        return response.setErrorCode(error.code()).setTimestamp(NO_TIMESTAMP).setOffset(INVALID_OFFSET);
+    }
+
+    /** Finds the offset for a special value of {@link OffsetQuery}. */
+    private static TimestampAndOffset find(
+            Partition partition, ListOffsetsPartition asked, FetchIsolation isolation, boolean leaderOnly) {
         int epoch = asked.currentLeaderEpoch();
-        if (timestamp == OffsetQuery.LATEST) {
+        if (asked.timestamp() == OffsetQuery.LATEST) {
             return partition.latestOffset(isolation, epoch, leaderOnly);
         }
-        if (timestamp == OffsetQuery.EARLIEST || timestamp == OffsetQuery.EARLIEST_LOCAL) {
-            return partition.earliestOffset(epoch, leaderOnly);
-        }
-        if (timestamp == OffsetQuery.MAX_TIMESTAMP) {
-            return partition.offsetOfMaxTimestamp(isolation, epoch, leaderOnly);
-        }
-        if (timestamp == OffsetQuery.LATEST_TIERED) {
-            partition.earliestOffset(epoch, leaderOnly);
-            return TimestampAndOffset.NOT_FOUND;
-        }
-        return partition.offsetForTimestamp(timestamp, isolation, epoch, leaderOnly);
+        return asked.timestamp() == OffsetQuery.MAX_TIMESTAMP
+                ? partition.offsetOfMaxTimestamp(isolation, epoch, leaderOnly)
+                : partition.boundary(asked.timestamp(), epoch, leaderOnly);
     }
 
     private static FetchIsolation isolationOf(ListOffsetsRequestData request) {

@@ -46,11 +46,16 @@ public final class LeaderEpochCheckpointFile implements LeaderEpochCheckpoint {
 
     @Override
     public void write(List<Line> entries) throws IOException {
+        file.write(format(entries), false);
+    }
+
+    /** The text of a file with these entries. */
+    public static String format(List<Line> entries) {
         List<String> lines = new ArrayList<>(entries.size());
         for (Line entry : entries) {
             lines.add(entry.epoch() + " " + entry.startOffset());
         }
-        file.write(CheckpointLines.format(lines), false);
+        return CheckpointLines.format(lines);
     }
 
     @Override

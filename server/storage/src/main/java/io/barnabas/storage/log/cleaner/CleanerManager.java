@@ -217,7 +217,7 @@ final class CleanerManager {
 
     private long firstDirtyOffset(UnifiedLog log) {
         TopicPartition tp = log.topicPartition();
-        long start = log.logStartOffset();
+        long start = log.localStartOffset();
         OptionalLong known = checkpoints.get(log.logDir(), tp);
         if (known.isEmpty()) {
             return start;

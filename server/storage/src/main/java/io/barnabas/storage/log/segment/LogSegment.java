@@ -429,6 +429,14 @@ public final class LogSegment {
         appended = false;
     }
 
+    /** Makes the index files of a rolled segment equal to their entries. A crash or a full disk may have prevented that. */
+    public void trimIndexes() throws IOException {
+        offsetIndex.entries();
+        offsetIndex.trimToValidSize();
+        timeIndex.entries();
+        timeIndex.trimToValidSize();
+    }
+
     /** Forces batches and index entries to the device. */
     public void flush() throws IOException {
         log.force();

@@ -1,0 +1,282 @@
+package io.barnabas.storage.log;
+
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.CorruptRecordException;
+import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint.Line;
+import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpointFile;
+import io.barnabas.storage.log.epoch.EpochEntry;
+import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
+import io.barnabas.storage.log.segment.LogSegment;
+import io.barnabas.storage.log.segment.SegmentScan;
+import io.barnabas.storage.log.segment.TimestampAndOffset;
+import io.barnabas.storage.producer.CorruptSnapshotException;
+import io.barnabas.storage.producer.ProducerSnapshotFile;
+import io.barnabas.storage.producer.ProducerSnapshots;
+import io.barnabas.storage.producer.ProducerStateEntry;
+import io.barnabas.storage.tier.SegmentFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A log's side of tiered storage (KIP-405): it hands out segments to copy, and learns how far they are copied. Thread-safe.
+ *
+ * <pre>log start &lt;= local start &lt;= copied end &lt;= last stable</pre>
+ */
+public final class LogTier {
+    private final LogState log;
+    private final LocalLog local;
+    private final LogTruncation truncation;
+    private final Runnable readListener;
+
+    private volatile Copied copied = new Copied(0, 0);
+
+    /** An end of the copied records. It counts until the next truncation, after which the log may have other records there. */
+    private record Copied(long end, int truncations) {}
+
+    /**
+     * A rolled segment that is ready to be copied.
+     *
+     * @param endOffset inclusive: the base offset of the next segment, minus 1
+     * @param epochs the leader epochs of its offsets from the log start on
+     * @param truncations {@link UnifiedLog#truncations} before its files were checked
+     */
+    public record SegmentCopy(
+            long startOffset,
+            long endOffset,
+            long maxTimestampMs,
+            int sizeBytes,
+            List<EpochEntry> epochs,
+            SegmentFiles files,
+            int truncations) {}
+
+    LogTier(LogState log, LogTruncation truncation, Runnable readListener) {
+        this.log = log;
+        this.local = log.local;
+        this.truncation = truncation;
+        this.readListener = readListener;
+    }
+
+    /** Whether the log's segments should be copied. Those of internal topics never are. */
+    public boolean isEnabled() {
+        return log.isTierEnabled();
+    }
+
+    /** Whether it is enabled, or has records that are only in the tier although its setting is off. */
+    public boolean isTiered() {
+        return isEnabled() || log.hasRemoteRecords();
+    }
+
+    public long localStartOffset() {
+        return log.localStartOffset();
+    }
+
+    /** The offset after the last one that is known to be copied; 0 if unknown. Local retention deletes only below it. */
+    public long copiedEnd() {
+        Copied known = copied;
+        return known.truncations() == truncation.truncations() ? known.end() : 0;
+    }
+
+    /**
+     * Sets the end of the unbroken run of remote segments that have this log's records from the local start offset on.
+     *
+     * @param truncations {@link UnifiedLog#truncations} before the caller has read the {@link #epochs}
+     */
+    public void setCopiedEnd(long offset, int truncations) {
+        copied = new Copied(offset, truncations);
+    }
+
+    /** The result of ListOffsets for {@link OffsetQuery#LATEST_TIERED}. */
+    TimestampAndOffset latestOffset() {
+        long last = Math.max(copiedEnd(), localStartOffset()) - 1;
+        return last < log.logStartOffset()
+                ? TimestampAndOffset.NOT_FOUND
+                : new TimestampAndOffset(
+                        -1, last, log.epochs.epochForOffset(last).orElse(-1));
+    }
+
+    /** The leader epochs, oldest first. They begin at the log start offset, or at the latest at the local start offset if some are lost. */
+    public List<EpochEntry> epochs() {
+        return log.epochsFromLocalStart();
+    }
+
+    /**
+     * Puts lost leader epochs before the known ones. It waits for the disk.
+     *
+     * @param older ascending. Those that do not precede the known ones are left out
+     * @param truncations {@link UnifiedLog#truncations} before the caller has read the {@link #epochs}. Nothing happens if it has changed
+     */
+    public void restoreEpochs(List<EpochEntry> older, int truncations) {
+        log.lock.lock();
+        try {
+            if (truncations != truncation.truncations() || log.isClosed()) {
+                return;
+            }
+            List<EpochEntry> known = epochs();
+            EpochEntry first = known.isEmpty() ? new EpochEntry(Integer.MAX_VALUE, log.logEndOffset()) : known.get(0);
+            List<EpochEntry> all = new ArrayList<>(older);
+            all.removeIf(entry -> entry.epoch() > first.epoch() || entry.startOffset() >= first.startOffset());
+            int last = all.isEmpty() ? -1 : all.get(all.size() - 1).epoch();
+            known.stream().filter(entry -> entry.epoch() > last).forEach(all::add);
+            LeaderEpochFileCache.raiseStart(all, log.logStartOffset());
+            log.epochs.restore(all);
+            log.epochs.flush();
+        } catch (IOException e) {
+            throw log.failed("Error while writing leader epochs of " + log.topicPartition(), e);
+        } finally {
+            log.lock.unlock();
+        }
+    }
+
+    /**
+     * Prepares the copy of the segment that contains an offset. It reads the whole segment: after the copy, all replicas delete theirs, so
+     * it must not be a damaged one.
+     *
+     * @return null if that segment is not rolled, or ends above the last stable offset
+     * @throws ApiException if the segment is encrypted, damaged or without a leader epoch, or if the disk fails
+     */
+    public @Nullable SegmentCopy prepareCopy(long fromOffset) {
+        int truncations = truncation.truncations();
+        LogSegment segment = local.segments().floor(fromOffset);
+        LogSegment next = segment == null ? null : local.segments().higher(segment.baseOffset());
+        if (next == null || next.baseOffset() > log.offsets.lastStableOffset() || log.isClosed()) {
+            return null;
+        }
+        if (segment.isEncrypted() || local.config().encrypted()) {
+            throw new ApiException(
+                    Errors.INVALID_CONFIG, "The log is encrypted, and tiered storage does not take encrypted logs");
+        }
+        local.gaps().throwIfAnyBetween(fromOffset, next.baseOffset());
+        try {
+            new SegmentScan(segment).throwIfDamaged();
+            segment.trimIndexes();
+            segment.flush();
+            return describe(segment, next.baseOffset(), snapshotAt(next, truncations), truncations);
+        } catch (IOException | CorruptRecordException e) {
+            // Without the lock, a deletion or a move looks like a failure of the disk. A real one is found by the next
+            // append or read.
+            if (truncations != truncation.truncations()
+                    || log.isClosed()
+                    || !local.segments().all().contains(segment)) {
+                return null;
+            }
+            throw new ApiException(
+                    Errors.KAFKA_STORAGE_ERROR, "Could not read " + segment.logFile() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private SegmentCopy describe(LogSegment segment, long end, Path snapshot, int truncations) throws IOException {
+        List<EpochEntry> epochs = new ArrayList<>(epochs());
+        epochs.removeIf(entry -> entry.startOffset() >= end);
+        if (epochs.isEmpty()) {
+            throw new ApiException(
+                    Errors.INVALID_RECORD, segment.logFile() + " has no leader epoch, which tiered storage needs");
+        }
+        String checkpoint = LeaderEpochCheckpointFile.format(epochs.stream()
+                .map(entry -> new Line(entry.epoch(), entry.startOffset()))
+                .toList());
+        LeaderEpochFileCache.raiseStart(epochs, segment.baseOffset());
+        SegmentFiles files = new SegmentFiles(
+                segment.logFile(),
+                segment.offsetIndex().file(),
+                segment.timeIndex().file(),
+                segment.txnIndex().entries() > 0 ? segment.txnIndex().file() : null,
+                snapshot,
+                ByteBuffer.wrap(checkpoint.getBytes(StandardCharsets.UTF_8)));
+        return new SegmentCopy(
+                segment.baseOffset(),
+                end - 1,
+                segment.largestTimestamp(),
+                segment.size(),
+                List.copyOf(epochs),
+                files,
+                truncations);
+    }
+
+    /** Returns the producer snapshot at a segment's base. A full disk or a crash may have left none, or a torn one (KAFKA-16209). */
+    private Path snapshotAt(LogSegment segment, int truncations) throws IOException {
+        Path file = local.directory().resolve(ProducerSnapshots.fileName(segment.baseOffset()));
+        if (isValidSnapshot(file)) {
+            return file;
+        }
+        List<ProducerStateEntry> producers = ProducerState.before(segment, local.segments(), local.context())
+                .manager()
+                .snapshotEntries();
+        log.lock.lock();
+        try {
+            if (truncations != truncation.truncations() || log.isClosed()) {
+                throw new IOException("The log has changed");
+            }
+            return log.producers.snapshots().put(segment.baseOffset(), producers);
+        } finally {
+            log.lock.unlock();
+        }
+    }
+
+    private static boolean isValidSnapshot(Path file) throws IOException {
+        try {
+            ProducerSnapshotFile.read(file);
+            return true;
+        } catch (NoSuchFileException | CorruptSnapshotException e) {
+            return false;
+        }
+    }
+
+    /** Whether the files of a copy have stayed as they were checked. */
+    public boolean isIntact(SegmentCopy copy) {
+        LogSegment segment = local.segments().floor(copy.startOffset());
+        return copy.truncations() == truncation.truncations()
+                && !log.isClosed()
+                && segment != null
+                && segment.logFile().equals(copy.files().log())
+                && segment.size() == copy.sizeBytes()
+                && !segment.isEncrypted()
+                && !local.config().encrypted();
+    }
+
+    /** The state at the local start offset, from which a copy of this log in another directory can start. It waits for the disk. */
+    public TierStart start() throws IOException {
+        long offset = localStartOffset();
+        Path file = local.directory().resolve(ProducerSnapshots.fileName(offset));
+        return new TierStart(
+                offset, epochs(), ByteBuffer.wrap(isValidSnapshot(file) ? Files.readAllBytes(file) : new byte[0]));
+    }
+
+    /** The bytes of the rolled segments that end above an offset. */
+    public long bytesFrom(long offset) {
+        return rolledFrom(offset).mapToLong(LogSegment::size).sum();
+    }
+
+    /** The number of rolled segments that end above an offset. */
+    public int segmentsFrom(long offset) {
+        return (int) rolledFrom(offset).count();
+    }
+
+    private Stream<LogSegment> rolledFrom(long offset) {
+        List<LogSegment> all = local.segments().between(offset, Long.MAX_VALUE);
+        return all.stream().limit(Math.max(0, all.size() - 1));
+    }
+
+    /** Wakes the waiting fetches, after a download or a move of the log start offset. */
+    public void notifyReaders() {
+        readListener.run();
+    }
+
+    RemoteTier remote() {
+        RemoteTier remote = log.logDir().tier();
+        if (remote == null) {
+            throw new ApiException(
+                    Errors.REPLICA_NOT_AVAILABLE,
+                    "The records of " + log.topicPartition() + " are in tiered storage, which is off on this broker");
+        }
+        return remote;
+    }
+}
