@@ -12,6 +12,7 @@ import io.barnabas.feature.Feature;
 import io.barnabas.feature.StorageContext;
 import io.barnabas.feature.audit.BrokerAuditor;
 import io.barnabas.feature.encryption.MasterKeys;
+import io.barnabas.feature.tier.StoreCalls;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.BrokerConfigs;
@@ -103,6 +104,9 @@ public final class KafkaServer {
 
     private Auditor auditor = Auditor.NONE;
     private PluginHost plugins;
+    /** The remote store; null without tiered storage. */
+    private StoreCalls store;
+
     private NettyBrokerLinks links;
     private SocketServer socketServer;
 
@@ -165,6 +169,9 @@ public final class KafkaServer {
             }
             plugins = new PluginHost(brokerId, clusterId, config, monitoring.metrics(), time);
             monitoring.startReporters(plugins, brokerConfigs.fileConfig(), threads.scheduler());
+            if (config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
+                store = BrokerStore.open(plugins, monitoring.metrics(), time);
+            }
             TopicOverrides overrides = loadLogs(identity, brokerId, clusterId);
             serve(brokerId, clusterId, overrides);
         } catch (CoordinationException e) {
@@ -289,7 +296,7 @@ public final class KafkaServer {
                         auditor,
                         monitoring.metrics(),
                         loaded,
-                        null));
+                        store));
         links.followAddresses(broker::endPointOf);
         socketServer =
                 new SocketServer(Listeners.socketServerConfig(brokerId, config, security), broker.handlers(), time);
