@@ -177,7 +177,9 @@ final class Preflight {
         config.refusals().stream()
                 .filter(refusal -> !file.refusals().contains(refusal))
                 .forEach(refusal -> findings.add(Finding.fail(refusal)));
-        TieredTopics.throwIfStoredIn(config.logDirs(), topic -> cluster.config(ConfigEntity.topic(topic)));
+        if (!config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
+            TieredTopics.throwIfStoredIn(config.logDirs(), topic -> cluster.config(ConfigEntity.topic(topic)));
+        }
     }
 
     /** Connects as a follower does. The newest version of Fetch tells the releases apart well enough. */

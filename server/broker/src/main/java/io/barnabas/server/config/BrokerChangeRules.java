@@ -8,7 +8,6 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.config.keys.BrokerConfigDef;
 import io.barnabas.server.config.keys.LogCleanerConfigs;
 import io.barnabas.server.config.keys.LogConfigs;
-import io.barnabas.server.config.keys.LogRetentionConfigs;
 import io.barnabas.server.config.keys.NetworkConfigs;
 import io.barnabas.server.config.keys.ReplicationConfigs;
 import io.barnabas.server.config.keys.ServerConfigs;
@@ -59,13 +58,7 @@ final class BrokerChangeRules {
             TlsChangeRules.throwIfInvalid(before, after);
             throwIfThreadsJump(before, after);
             throwIfNoConnections(after, touched);
-            throwIfLocalExceedsTotal(
-                    LogRetentionConfigs.LOG_LOCAL_RETENTION_MS, "log.retention.ms", after.logRetentionTimeMs(), after);
-            throwIfLocalExceedsTotal(
-                    LogRetentionConfigs.LOG_LOCAL_RETENTION_BYTES,
-                    "log.retention.bytes",
-                    after.get(LogRetentionConfigs.LOG_RETENTION_BYTES),
-                    after);
+            TierRules.throwIfLocalExceedsTotal(after);
         } catch (ConfigException e) {
             throw new ApiException(Errors.INVALID_REQUEST, e.getMessage());
         }
@@ -184,23 +177,6 @@ final class BrokerChangeRules {
     private static void throwIfNoConnections(KafkaConfig after, Collection<String> touched) {
         if (touched.contains("max.connections") && after.get(NetworkConfigs.MAX_CONNECTIONS) <= 0) {
             throw new ConfigException("Invalid max.connections " + after.get(NetworkConfigs.MAX_CONNECTIONS));
-        }
-    }
-
-    /** Checks that the local retention of tiered storage does not exceed the total retention. -1 means no limit, -2 the total retention. */
-    private static void throwIfLocalExceedsTotal(
-            ConfigKey<Long> localKey, String totalKey, long total, KafkaConfig after) {
-        long local = after.get(localKey);
-        if (total == -1 || local == -2) {
-            return;
-        }
-        if (local == -1) {
-            throw ConfigException.invalidValue(
-                    localKey.name(), local, "Value must not be -1 as " + totalKey + " value is set as " + total + ".");
-        }
-        if (local > total) {
-            throw ConfigException.invalidValue(
-                    localKey.name(), local, "Value must not be more than " + totalKey + " property value: " + total);
         }
     }
 }

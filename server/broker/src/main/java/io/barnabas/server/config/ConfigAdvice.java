@@ -128,12 +128,7 @@ final class ConfigAdvice {
      */
     static List<String> refusals(KafkaConfig config, List<PluginSetting> plugins) {
         List<String> refusals = new ArrayList<>();
-        if (config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
-            refusals.add(
-                    "remote.log.storage.system.enable=true asks for tiered storage, which this release does not have."
-                            + " As a leader, this broker would make the cluster delete its remote segments. Keep Apache Kafka on"
-                            + " all brokers while a topic has remote.storage.enable=true.");
-        }
+        TierRules.addRefusals(config, refusals);
         if (config.get(ZkConfigs.ZOOKEEPER_METADATA_MIGRATION_ENABLE)) {
             refusals.add("zookeeper.metadata.migration.enable=true asks for a migration to KRaft, in which this release"
                     + " cannot take part. The KRaft controller would wait for this broker for ever. Run Apache Kafka on"

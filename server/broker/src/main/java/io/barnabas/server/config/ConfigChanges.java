@@ -42,6 +42,7 @@ public final class ConfigChanges {
         return withPrefixedErrors("TOPIC", topic, () -> {
             Map<String, String> changed = apply(TopicConfigDef.DEF, current, ops);
             TopicConfigs.throwIfInvalid(config, changed);
+            TierRules.throwIfTurnedOff(topic, current, changed);
             Map<String, String> added = new HashMap<>(changed);
             added.entrySet().removeAll(current.entrySet());
             TopicConfigs.throwIfWithoutRegistry(config, added);
@@ -52,14 +53,17 @@ public final class ConfigChanges {
     /**
      * Applies AlterConfigs to a topic. A setting that is not named goes back to its default.
      *
+     * @param current the overrides the topic has
      * @throws ApiException INVALID_REQUEST, INVALID_CONFIG or POLICY_VIOLATION if the change is refused
      */
-    public static Map<String, String> replaceTopic(KafkaConfig config, String topic, Map<String, String> replacement) {
+    public static Map<String, String> replaceTopic(
+            KafkaConfig config, String topic, Map<String, String> current, Map<String, String> replacement) {
         throwIfNull(replacement);
         throwIfNotTopic(topic);
         replacement.forEach((name, value) -> TopicConfigs.throwIfEndsEncryption(config, name, value));
         return withPrefixedErrors("TOPIC", topic, () -> {
             TopicConfigs.throwIfInvalid(config, replacement);
+            TierRules.throwIfTurnedOff(topic, current, replacement);
             TopicConfigs.throwIfWithoutRegistry(config, replacement);
             return Map.copyOf(replacement);
         });

@@ -135,7 +135,7 @@ public final class TopicConfigs {
                     "conflict topic config setting min.compaction.lag.ms (" + minLag + ") > max.compaction.lag.ms ("
                             + maxLag + ")");
         }
-        throwIfTiered(values);
+        TierRules.throwIfInvalid(config, values);
     }
 
     /** Refuses new settings that need a schema registry. */
@@ -172,20 +172,6 @@ public final class TopicConfigs {
                     settings.get(LogConfigKeys.ENCRYPTION),
                     "all brokers must agree on it. Remove it here, and set it for the running cluster with"
                             + " kafka-encryption.sh");
-        }
-    }
-
-    /** Refuses the settings of tiered storage, which this broker does not have. */
-    private static void throwIfTiered(Map<String, Object> values) {
-        if ((Boolean) values.get("remote.log.delete.on.disable") || (Boolean) values.get("remote.log.copy.disable")) {
-            throw new ApiException(
-                    Errors.INVALID_CONFIG,
-                    "It is invalid to set `remote.log.delete.on.disable` or `remote.log.copy.disable` under"
-                            + " Zookeeper's mode.");
-        }
-        if ((Boolean) values.get("remote.storage.enable")) {
-            throw new ConfigException("Tiered Storage functionality is disabled in the broker."
-                    + " Remove remote.storage.enable or set it to false.");
         }
     }
 }

@@ -29,8 +29,9 @@ public final class TieredTopics {
 
     static String refusal(String topic) {
         return "The topic " + topic
-                + " has remote.storage.enable=true, and this release has no tiered storage. Serving it"
-                + " would make the cluster delete its remote segments. Keep its replicas on brokers of Apache Kafka.";
+                + " has remote.storage.enable=true, but this broker has no remote store. Serving it"
+                + " would make the cluster delete its remote segments. Give this broker the store of the others: see"
+                + " docs/tiered-storage.md.";
     }
 
     /**

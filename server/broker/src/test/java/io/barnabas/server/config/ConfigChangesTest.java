@@ -57,7 +57,7 @@ class ConfigChangesTest {
                 "+min.compaction.lag.ms=10;+max.compaction.lag.ms=5|INVALID_CONFIG|conflict topic config setting"
                         + " min.compaction.lag.ms (10) > max.compaction.lag.ms (5)",
                 "+remote.storage.enable=true|INVALID_CONFIG|P:Tiered Storage functionality is disabled in the broker."
-                        + " Remove remote.storage.enable or set it to false.",
+                        + " Give all brokers a store first: see docs/tiered-storage.md.",
                 "+preallocate=yes|INVALID_CONFIG|P:Invalid value yes for configuration preallocate: Expected"
                         + " value to be either true or false",
                 "+min.cleanable.dirty.ratio=1.5|INVALID_CONFIG|P:Invalid value 1.5 for configuration"
@@ -72,10 +72,11 @@ class ConfigChangesTest {
 
     @Test
     void shouldReplaceTheWholeTopicConfiguration() {
-        assertEquals(map("retention.ms=77"), ConfigChanges.replaceTopic(CONFIG, "plain", map("retention.ms=77")));
+        assertEquals(
+                map("retention.ms=77"), ConfigChanges.replaceTopic(CONFIG, "plain", Map.of(), map("retention.ms=77")));
         assertEquals(
                 "Default topic resources are not allowed.",
-                assertThrows(ApiException.class, () -> ConfigChanges.replaceTopic(CONFIG, "", Map.of()))
+                assertThrows(ApiException.class, () -> ConfigChanges.replaceTopic(CONFIG, "", Map.of(), Map.of()))
                         .getMessage());
     }
 

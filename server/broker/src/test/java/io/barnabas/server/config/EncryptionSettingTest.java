@@ -101,19 +101,19 @@ class EncryptionSettingTest {
 
         for (Executable request : List.<Executable>of(
                 () -> TopicConfigs.validate(config, OFF),
-                () -> ConfigChanges.replaceTopic(config, "t", OFF),
+                () -> ConfigChanges.replaceTopic(config, "t", Map.of(), OFF),
                 () -> ConfigChanges.alterTopic(config, "t", OFF, off),
                 () -> ConfigChanges.replaceBroker(required, 0, "", OFF),
                 () -> ConfigChanges.alterBroker(required, 0, "", ON, off),
                 () -> ConfigChanges.alterBroker(required, 0, "", ON, delete),
                 () -> ConfigChanges.replaceBroker(required, 0, "", Map.of(REQUIRED, "false")),
-                () -> ConfigChanges.replaceTopic(config, "t", Map.of(REQUIRED, "false")))) {
+                () -> ConfigChanges.replaceTopic(config, "t", Map.of(), Map.of(REQUIRED, "false")))) {
             String message = assertThrows(ApiException.class, request).getMessage();
             assertTrue(message.contains(REQUIRED), message);
         }
 
         assertEquals(Map.of(), ConfigChanges.alterTopic(config, "t", OFF, delete));
-        assertEquals(ON, ConfigChanges.replaceTopic(config, "t", ON));
+        assertEquals(ON, ConfigChanges.replaceTopic(config, "t", Map.of(), ON));
         assertEquals(Map.of(), ConfigChanges.replaceBroker(required, 0, "", Map.of()));
     }
 

@@ -48,7 +48,10 @@ public final class AlterConfigsHandler implements RequestHandler<AlterConfigsReq
             byte type = resource.resourceType();
             String name = resource.resourceName();
             return new Wanted(
-                    type, name, replacement, present -> keepEncryption(present, replace(type, name, replacement)));
+                    type,
+                    name,
+                    replacement,
+                    present -> keepEncryption(present, replace(type, name, present, replacement)));
         });
         alteration.alter(context, wanted, request.validateOnly()).thenAccept(outcomes -> {
             AlterConfigsResponseData response = new AlterConfigsResponseData();
@@ -84,11 +87,12 @@ public final class AlterConfigsHandler implements RequestHandler<AlterConfigsReq
         return kept;
     }
 
-    private Map<String, String> replace(byte resourceType, String name, Map<String, String> replacement) {
+    private Map<String, String> replace(
+            byte resourceType, String name, Map<String, String> present, Map<String, String> replacement) {
         BrokerConfigs configs = brokerConfigs.get();
         return switch (ConfigResourceType.forId(resourceType)) {
             case BROKER -> ConfigChanges.replaceBroker(configs, alteration.brokerId(), name, replacement);
-            case TOPIC -> ConfigChanges.replaceTopic(configs.effective(), name, replacement);
+            case TOPIC -> ConfigChanges.replaceTopic(configs.effective(), name, present, replacement);
             case GROUP -> ConfigChanges.replaceGroup(configs.effective(), replacement);
             default -> throw ConfigAlteration.notServed(resourceType);
         };

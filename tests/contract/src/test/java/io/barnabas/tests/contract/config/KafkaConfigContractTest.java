@@ -12,11 +12,13 @@ import io.barnabas.server.config.TopicConfigs;
 import io.barnabas.tests.contract.RootLocale;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -254,8 +256,51 @@ class KafkaConfigContractTest {
         Optional<String> ours = ApacheConfigs.refusal(() -> TopicConfigs.validate(KafkaConfig.of(settings), overrides));
 
         // The advice after the first sentence is ours.
-        String advice = "Remove remote.storage.enable or set it to false.";
+        String advice = "Give all brokers a store first: see docs/tiered-storage.md.";
         assertEquals(theirs.map(message -> message.replaceFirst("Topic cannot .*", advice)), ours);
+    }
+
+    @Test
+    void shouldRefuseTheSettingsOfTieredTopicsInTheSameWords() {
+        List<String> limits = List.of("-2", "-1", "0", "5", "6");
+        List<String> topics = new ArrayList<>(List.of(
+                "cleanup.policy=delete",
+                "cleanup.policy=compact",
+                "cleanup.policy=delete,compact",
+                "cleanup.policy=compact;retention.ms=1;local.retention.ms=2",
+                "retention.ms=1;local.retention.ms=2;retention.bytes=1;local.retention.bytes=2",
+                "remote.log.copy.disable=true",
+                "remote.log.delete.on.disable=true"));
+        for (String key : List.of("retention.ms=", "retention.bytes=")) {
+            for (String total : limits) {
+                topics.add(key + total);
+                limits.forEach(local -> topics.add(key + total + ";local." + key + local));
+            }
+        }
+        Set<Optional<String>> answers = new HashSet<>();
+        for (String broker :
+                List.of("", ";log.local.retention.ms=6;log.local.retention.bytes=-1", ";log.cleanup.policy=compact")) {
+            Map<String, String> settings = settings("remote.log.storage.system.enable=true" + broker);
+            Map<String, Object> defaults = ApacheConfigs.config(settings).extractLogConfigMap();
+            KafkaConfig config = KafkaConfig.of(settings);
+            for (String topic : topics) {
+                for (boolean isTiered : List.of(true, false)) {
+                    Map<String, String> overrides =
+                            new HashMap<>(settings(topic + ";remote.storage.enable=" + isTiered));
+                    overrides.remove("zookeeper.connect");
+
+                    Optional<String> theirs = ApacheConfigs.refusal(() ->
+                            LogConfig.validate(Map.of(), ApacheConfigs.properties(overrides), defaults, true, true));
+
+                    assertEquals(
+                            theirs,
+                            ApacheConfigs.refusal(() -> TopicConfigs.validate(config, overrides)),
+                            overrides + broker);
+                    answers.add(theirs);
+                }
+            }
+        }
+        assertTrue(answers.contains(Optional.empty()) && answers.size() > 10, answers::toString);
     }
 
     @Test

@@ -1,0 +1,134 @@
+package io.barnabas.server.config;
+
+import static io.barnabas.server.config.keys.RemoteLogConfigs.REMOTE_LOG_METADATA_MANAGER_CLASS_NAME;
+import static io.barnabas.server.config.keys.RemoteLogConfigs.REMOTE_LOG_STORAGE_MANAGER_CLASS_NAME;
+import static io.barnabas.server.config.keys.RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE;
+import static io.barnabas.storage.log.LogConfigKeys.REMOTE_STORAGE_ENABLE;
+
+import io.barnabas.common.MetadataVersion;
+import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.config.keys.LogRetentionConfigs;
+import java.util.List;
+import java.util.Map;
+
+/** Checks the settings of tiered storage (KIP-405), with the errors of Apache Kafka 3.9. */
+final class TierRules {
+    private static final long UNLIMITED = -1;
+    private static final long AS_TOTAL = -2;
+
+    private TierRules() {}
+
+    /** Adds the reasons why a broker cannot start with tiered storage. */
+    static void addRefusals(KafkaConfig config, List<String> refusals) {
+        if (!config.get(REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
+            return;
+        }
+        if (config.get(REMOTE_LOG_STORAGE_MANAGER_CLASS_NAME) == null) {
+            refusals.add(
+                    REMOTE_LOG_STORAGE_SYSTEM_ENABLE.name() + "=true asks for tiered storage, but no store is set. Set "
+                            + REMOTE_LOG_STORAGE_MANAGER_CLASS_NAME.name() + ".");
+        }
+        String metadataManager = config.get(REMOTE_LOG_METADATA_MANAGER_CLASS_NAME);
+        if (!metadataManager.equals(REMOTE_LOG_METADATA_MANAGER_CLASS_NAME.defaultValue())) {
+            refusals.add(REMOTE_LOG_METADATA_MANAGER_CLASS_NAME.name() + "=" + metadataManager
+                    + " is not supported. This broker would look for remote segments only in __remote_log_metadata, and"
+                    + " miss those that the class has stored elsewhere. Keep Apache Kafka on all brokers.");
+        }
+        if (config.interBrokerProtocolVersion().isLessThan(MetadataVersion.IBP_3_5_IV0)) {
+            refusals.add("Tiered storage needs inter.broker.protocol.version 3.5 or newer, not "
+                    + config.interBrokerProtocolVersion().shortVersion()
+                    + ". With an older one, a new replica cannot start from the remote store.");
+        }
+        try {
+            throwIfLocalExceedsTotal(config);
+        } catch (ConfigException e) {
+            refusals.add(e.explanation());
+        }
+    }
+
+    /**
+     * Checks the settings of a topic.
+     *
+     * @param values the parsed value of each key, with the broker's defaults
+     * @throws ApiException INVALID_CONFIG for a setting that needs KRaft
+     * @throws ConfigException for values that do not fit each other or the broker
+     */
+    static void throwIfInvalid(KafkaConfig config, Map<String, Object> values) {
+        if ((Boolean) values.get("remote.log.delete.on.disable") || (Boolean) values.get("remote.log.copy.disable")) {
+            throw new ApiException(
+                    Errors.INVALID_CONFIG,
+                    "It is invalid to set `remote.log.delete.on.disable` or `remote.log.copy.disable` under"
+                            + " Zookeeper's mode.");
+        }
+        if (!(Boolean) values.get(REMOTE_STORAGE_ENABLE)) {
+            return;
+        }
+        if (!config.get(REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
+            throw new ConfigException("Tiered Storage functionality is disabled in the broker."
+                    + " Give all brokers a store first: see docs/tiered-storage.md.");
+        }
+        if (((List<?>) values.get("cleanup.policy")).contains("compact")) {
+            throw new ConfigException("Remote log storage is unsupported for the compacted topics");
+        }
+        for (String total : List.of("retention.bytes", "retention.ms")) {
+            String local = "local." + total;
+            throwIfExceeds(local, (Long) values.get(local), total, (Long) values.get(total));
+        }
+    }
+
+    /**
+     * Refuses a change of a topic's overrides that ends its tiering. Apache Kafka stores it, and then only logs that it is invalid.
+     *
+     * @throws ApiException INVALID_CONFIG for such a change
+     */
+    static void throwIfTurnedOff(String topic, Map<String, String> before, Map<String, String> after) {
+        if (isEnabled(before) && !isEnabled(after)) {
+            throw new ApiException(
+                    Errors.INVALID_CONFIG,
+                    "Tiered storage cannot be turned off for the topic " + topic
+                            + ", because its old records may be only in the"
+                            + " remote store. Keep " + REMOTE_STORAGE_ENABLE
+                            + "=true. To keep new records on the brokers"
+                            + " too, set local.retention.ms and local.retention.bytes to -2.");
+        }
+    }
+
+    private static boolean isEnabled(Map<String, String> overrides) {
+        return Boolean.parseBoolean(
+                overrides.getOrDefault(REMOTE_STORAGE_ENABLE, "").trim());
+    }
+
+    /**
+     * Checks a broker's defaults of the local retention.
+     *
+     * @throws ConfigException if one exceeds the total retention
+     */
+    static void throwIfLocalExceedsTotal(KafkaConfig config) {
+        throwIfExceeds(
+                LogRetentionConfigs.LOG_LOCAL_RETENTION_MS.name(),
+                config.get(LogRetentionConfigs.LOG_LOCAL_RETENTION_MS),
+                "log.retention.ms",
+                config.logRetentionTimeMs());
+        throwIfExceeds(
+                LogRetentionConfigs.LOG_LOCAL_RETENTION_BYTES.name(),
+                config.get(LogRetentionConfigs.LOG_LOCAL_RETENTION_BYTES),
+                "log.retention.bytes",
+                config.get(LogRetentionConfigs.LOG_RETENTION_BYTES));
+    }
+
+    private static void throwIfExceeds(String localKey, long local, String totalKey, long total) {
+        if (total <= UNLIMITED || local == AS_TOTAL) {
+            return;
+        }
+        if (local == UNLIMITED) {
+            throw ConfigException.invalidValue(
+                    localKey, local, "Value must not be -1 as " + totalKey + " value is set as " + total + ".");
+        }
+        if (local > total) {
+            throw ConfigException.invalidValue(
+                    localKey, local, "Value must not be more than " + totalKey + " property value: " + total);
+        }
+    }
+}
