@@ -4,9 +4,11 @@ import io.barnabas.common.InternalTopics;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.RemoteLogMetadataConfig;
 import io.barnabas.server.config.keys.OffsetsConfigs;
 import io.barnabas.server.config.keys.ShareCoordinatorConfigs;
 import io.barnabas.server.config.keys.TransactionConfigs;
+import io.barnabas.storage.tier.MetadataRecords;
 import java.util.Map;
 
 /** The configuration of topics that the broker creates itself. */
@@ -47,8 +49,30 @@ public final class NewTopics {
                                                 .toString(),
                                 "unclean.leader.election.enable", "false"));
             case InternalTopics.SHARE_GROUP_STATE -> shareGroupState(config);
+            case MetadataRecords.TOPIC -> remoteLogMetadata(config);
             default -> new NewTopic(topic, BROKER_DEFAULT, (short) BROKER_DEFAULT, Map.of(), Map.of());
         };
+    }
+
+    /**
+     * Returns the configuration of {@code __remote_log_metadata}. A record of it is the only way to a remote segment, so no default of the
+     * broker may let it be lost.
+     */
+    private static NewTopic remoteLogMetadata(KafkaConfig config) {
+        RemoteLogMetadataConfig topic = RemoteLogMetadataConfig.of(config);
+        int minIsr = topic.replicas() >= 3 ? 2 : Math.min(topic.replicas(), config.minInsyncReplicas());
+        return new NewTopic(
+                MetadataRecords.TOPIC,
+                topic.partitions(),
+                topic.replicas(),
+                Map.of(),
+                Map.of(
+                        "cleanup.policy", "delete",
+                        "min.insync.replicas", Integer.toString(minIsr),
+                        "remote.storage.enable", "false",
+                        "retention.bytes", "-1",
+                        "retention.ms", Long.toString(topic.retentionMs()),
+                        "unclean.leader.election.enable", "false"));
     }
 
     /**

@@ -22,6 +22,9 @@ public final class Permissions {
     /** The client id of a broker's own Produce requests. */
     public static final String BROKER_PRODUCE_ID = "share-group-dead-letters";
 
+    /** The client id with which a broker reads and writes {@code __remote_log_metadata}. */
+    public static final String BROKER_METADATA_ID = "remote-log-metadata";
+
     private static final Predicate<String> EVERY_NAME = name -> true;
 
     private Permissions() {}

@@ -165,6 +165,11 @@ public final class BrokerClient implements AutoCloseable {
         closeIf(peer -> !peer.endPoint.equals(endPoints.apply(peer.brokerId)));
     }
 
+    /** Closes the link to a broker. Its open requests fail, and the next one gets a new link without a backoff. */
+    public void disconnect(int brokerId) {
+        closeIf(peer -> peer.brokerId == brokerId);
+    }
+
     /** Closes the links. Open and later requests fail. */
     @Override
     public void close() {

@@ -109,7 +109,10 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
             fetch = new FetchContext(
                     FetchContext.Kind.SESSIONLESS, Errors.NONE, null, fetch.subscription(), fetch.wanted());
             replicaManager.fetchRecords(new Operation(context, fetch, FetchAccess.Fixed.NOTHING, params));
-        } else if (params.isFromFollower() || !Permissions.areChecked(context)) {
+        } else if (params.isFromFollower()
+                || !Permissions.areChecked(context)
+                || Permissions.isBroker(context, Permissions.BROKER_METADATA_ID)) {
+            // ClusterAction lets a broker fetch every partition as a follower anyway.
             replicaManager.fetchRecords(new Operation(context, fetch, FetchAccess.Fixed.EVERYTHING, params));
         } else {
             FetchAccess access = new FetchAccess.ByTopic(

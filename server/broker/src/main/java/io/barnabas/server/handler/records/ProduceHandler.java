@@ -29,6 +29,7 @@ import io.barnabas.server.replica.TransactionCheck;
 import io.barnabas.server.replica.TransactionVerifier;
 import io.barnabas.server.replica.UnpackingQueue;
 import io.barnabas.server.security.KafkaPrincipal;
+import io.barnabas.storage.tier.MetadataRecords;
 import io.barnabas.storage.validation.ProduceRequestRecords;
 import io.barnabas.storage.validation.RecordError;
 import io.barnabas.storage.validation.RecordValidationException;
@@ -125,7 +126,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
             }
         }
         operation.refuseIfNoProperTransaction(request.transactionalId());
-        if (Permissions.areChecked(context) && !hasDeadLettersOfBroker(context, request)) {
+        if (Permissions.areChecked(context) && !hasRecordsOfBroker(context, request)) {
             operation.refuseUnauthorized(request);
         }
         if (request.transactionalId() != null && verifies.getAsBoolean()) {
@@ -155,13 +156,20 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
     }
 
     /**
-     * Whether a broker writes dead letters with this request. A broker may have no other permission than ClusterAction. That lets it write
-     * only to topics with the prefix.
+     * Whether a broker writes dead letters or the metadata of remote segments with this request. A broker may have no other permission than
+     * ClusterAction. That lets it write only to those topics.
      */
-    private boolean hasDeadLettersOfBroker(RequestContext context, ProduceRequestData request) {
-        return Permissions.isBroker(context, Permissions.BROKER_PRODUCE_ID)
-                && request.transactionalId() == null
-                && request.topicData().stream().allMatch(topic -> topic.name().startsWith(deadLetterPrefix));
+    private boolean hasRecordsOfBroker(RequestContext context, ProduceRequestData request) {
+        Predicate<String> isOpen;
+        if (Permissions.isBroker(context, Permissions.BROKER_PRODUCE_ID)) {
+            isOpen = topic -> topic.startsWith(deadLetterPrefix);
+        } else if (Permissions.isBroker(context, Permissions.BROKER_METADATA_ID)) {
+            isOpen = MetadataRecords.TOPIC::equals;
+        } else {
+            return false;
+        }
+        return request.transactionalId() == null
+                && request.topicData().stream().allMatch(topic -> isOpen.test(topic.name()));
     }
 
     /** The user whose limits apply. Anonymous ones are told apart by their address. */
