@@ -1,0 +1,80 @@
+package io.barnabas.storage.tier;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.barnabas.common.config.ConfigException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StoreSettingsTest {
+    private static final String APACHE = "remote.log.storage.system.enable=true remote.log.storage.manager.class.name="
+            + StoreSettings.MANAGER_CLASS + " rsm.config.url=s3://bucket/a/b";
+
+    @Test
+    void shouldReadOurSettingsAndThoseForApache() {
+        Optional<StoreSettings> expected = Optional.of(new StoreSettings("s3://bucket/a/b", "", "", false));
+
+        assertEquals(expected, of("barnabas.tier.url=s3://bucket/a/b/"));
+        assertEquals(expected, of(APACHE));
+        assertEquals(expected, of(APACHE + " barnabas.tier.url=s3://bucket/a/b"));
+        assertEquals(Optional.empty(), of(APACHE.replace("true", "false")));
+        assertEquals(Optional.empty(), of("remote.log.storage.manager.class.name=Other"));
+    }
+
+    @Test
+    void shouldUseThePathStyleWithAnEndpointUnlessItIsSwitchedOff() {
+        String settings = "barnabas.tier.url=s3://b barnabas.tier.s3.endpoint=http://[::1]:9000";
+
+        assertEquals(Optional.of(new StoreSettings("s3://b", "http://[::1]:9000", "", true)), of(settings));
+        assertFalse(of(settings + " barnabas.tier.s3.path.style=false")
+                .orElseThrow()
+                .pathStyle());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"file:///mnt/a b", "file:///mnt/a%20b/", "file:///mnt/x/../a b"})
+    void shouldFindTheFolder(String url) {
+        assertEquals(
+                Optional.of(Path.of("/mnt/a b")),
+                StoreSettings.parse(Map.of("url", url), "").folder());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "barnabas.tier.url=s3://id:SECRET@bucket",
+                "barnabas.tier.url=s3://id:a/SECRET@bucket",
+                "barnabas.tier.url=s3://bucket?key=SECRET",
+                "barnabas.tier.url=s3://bucket/../other",
+                "barnabas.tier.url=file://mnt/tier",
+                "barnabas.tier.url=file:///mnt/%",
+                "barnabas.tier.url=/mnt/tier",
+                "barnabas.tier.s3.region=eu-west-1",
+                "barnabas.tier.url=file:///mnt barnabas.tier.s3.region=eu-west-1",
+                "barnabas.tier.url=s3://b barnabas.tier.s3.endpoint=https://id:SECRET@host",
+                "barnabas.tier.url=s3://b barnabas.tier.s3.endpoint=host:9000",
+                "barnabas.tier.url=s3://b barnabas.tier.s3.path.style=yes",
+                "barnabas.tier.url=s3://b remote.log.storage.manager.class.name=Other",
+                "barnabas.tier.url=s3://b " + APACHE
+            })
+    void shouldRefuseWithoutShowingASecret(String settings) {
+        String message = assertThrows(ConfigException.class, () -> of(settings)).getMessage();
+
+        assertFalse(message.contains("SECRET"), message);
+    }
+
+    private static Optional<StoreSettings> of(String settings) {
+        Map<String, String> map = new HashMap<>();
+        for (String setting : settings.split(" ", -1)) {
+            map.put(setting.split("=", 2)[0], setting.split("=", 2)[1]);
+        }
+        return StoreSettings.ofBroker(map);
+    }
+}
