@@ -39,6 +39,9 @@ final class DumpLogOptions {
     @Option(names = "--transaction-log-decoder", description = "Decode the records of __transaction_state.")
     boolean transactionDecoder;
 
+    @Option(names = "--remote-log-metadata-decoder", description = "Decode the records of __remote_log_metadata.")
+    boolean remoteMetadataDecoder;
+
     @Option(
             names = "--key-decoder-class",
             paramLabel = "CLASS",
@@ -88,31 +91,26 @@ final class DumpLogOptions {
             description = "Refused: a cluster with ZooKeeper has no KRaft metadata log.")
     boolean clusterMetadataDecoder;
 
-    @Option(names = "--remote-log-metadata-decoder", description = "Refused: the brokers have no tiered storage.")
-    boolean remoteMetadataDecoder;
-
-    /** @throws UsageException for decoders of records that a cluster with ZooKeeper does not have, and for two master keys */
+    /** @throws UsageException for the decoder of KRaft's records, and for two master keys */
     void check() {
         if (keyFile != null && brokerConfig != null) {
             throw new UsageException("Give either --key-file or --broker-config");
         }
         if (clusterMetadataDecoder) {
-            throw refused("--cluster-metadata-decoder reads the metadata log of KRaft's controllers");
+            throw new UsageException(
+                    "--cluster-metadata-decoder reads the metadata log of KRaft's controllers, which this cluster with"
+                            + " ZooKeeper does not have",
+                    "--print-data-log shows the contents as text.");
         }
-        if (remoteMetadataDecoder) {
-            throw refused("--remote-log-metadata-decoder reads the metadata topic of tiered storage");
-        }
-    }
-
-    private static UsageException refused(String what) {
-        return new UsageException(
-                what + ", which this cluster with ZooKeeper does not have",
-                "--print-data-log shows the contents as text.");
     }
 
     LogDump.Depth depth() {
-        boolean contents =
-                printData || offsetsDecoder || transactionDecoder || keyDecoder != null || valueDecoder != null;
+        boolean contents = printData
+                || offsetsDecoder
+                || transactionDecoder
+                || remoteMetadataDecoder
+                || keyDecoder != null
+                || valueDecoder != null;
         return new LogDump.Depth(contents || deepIteration, contents, skipMetadata);
     }
 }

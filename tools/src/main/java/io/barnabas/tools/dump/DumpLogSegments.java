@@ -158,6 +158,9 @@ public final class DumpLogSegments extends Tool {
         if (options.transactionDecoder) {
             return new TransactionLogDecoder();
         }
+        if (options.remoteMetadataDecoder) {
+            return new RemoteMetadataDecoder();
+        }
         text.flush();
         DecoderClass values = decoderClass(options.valueDecoder);
         return new PlainDecoder(decoderClass(options.keyDecoder), values);
