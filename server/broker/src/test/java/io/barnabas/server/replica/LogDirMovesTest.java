@@ -13,6 +13,7 @@ import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.Header;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
+import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogConfig;
@@ -128,6 +129,41 @@ class LogDirMovesTest {
                     .sorted()
                     .toList();
         }
+    }
+
+    /** KAFKA-16711. */
+    @Test
+    void shouldCarryTheStartEpochsAndProducersOfTheTierOver() {
+        // Given
+        log.appendAsLeader(
+                new RecordBatchBuilder(Compression.NONE)
+                        .producerState(7, (short) 0, 0)
+                        .append(System.currentTimeMillis(), (byte[]) null, new byte[1])
+                        .build(),
+                0);
+        append(0, 30);
+        append(3, 60);
+        log.maybeIncrementLogStartOffset(10);
+        log.updateConfig(LogConfig.of(Map.of("remote.log.storage.system.enable", "true"))
+                .withOverrides(
+                        Map.of("remote.storage.enable", "true", "retention.ms", "-1", "local.retention.bytes", "1")));
+        log.tier().setCopiedEnd(60, log.truncations());
+        log.deleteOldSegments();
+        long localStart = log.localStartOffset();
+        List<String> before = contents();
+        LogMove move = beginMove();
+
+        // When
+        while (!move.maybeFinish()) {
+            move.append(move.read(500));
+        }
+
+        // Then
+        assertEquals(there, log.logDir().path());
+        assertTrue(localStart > 31);
+        assertEquals(localStart, log.localStartOffset());
+        assertEquals(before, contents());
+        assertTrue(log.hasProducer(7));
     }
 
     @Test

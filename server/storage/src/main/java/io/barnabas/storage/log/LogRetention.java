@@ -9,7 +9,6 @@ import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,8 +20,10 @@ final class LogRetention {
     private final LocalLog local;
     private final SegmentDeleter deleter;
     private final LogAppender appender;
+    private final LogTier tier;
 
-    LogRetention(LogState log, SegmentDeleter deleter, LogAppender appender) {
+    LogRetention(LogState log, SegmentDeleter deleter, LogAppender appender, LogTier tier) {
+        this.tier = tier;
         this.appender = appender;
         this.log = log;
         this.local = log.local;
@@ -57,10 +58,8 @@ final class LogRetention {
      * and others by size and age only if {@code cleanup.policy} contains delete.
      *
      * <p>While older records are in tiered storage, its expiry moves the log start. Local retention then deletes only copied segments.
-     *
-     * @param copiedEnd gives the offset up to which tiered storage has the log's records. It is called with the lock
      */
-    int deleteOldSegments(LongSupplier copiedEnd) throws IOException {
+    int deleteOldSegments() throws IOException {
         LogConfig config = local.config();
         int deleted = 0;
         // Only the share coordinator knows which of its records are obsolete, whatever log.retention.bytes says.
@@ -70,7 +69,7 @@ final class LogRetention {
             deleted += deleteBySize(config.retentionBytes(), this::deleteUnlessRemoteIsOlder);
         }
         if (log.isTierEnabled()) {
-            Deletion locally = (goes, reason) -> deleteCopied(goes, "local " + reason, copiedEnd);
+            Deletion locally = (goes, reason) -> deleteCopied(goes, "local " + reason);
             deleted += deleteByTime(config.localRetentionMs(), locally);
             deleted += deleteBySize(config.localRetentionBytes(), locally);
         }
@@ -127,15 +126,29 @@ final class LogRetention {
     }
 
     /** Deletes segments that tiered storage has, and keeps the log start. If the active one is due, it is rolled so that it can be copied. */
-    private int deleteCopied(SegmentPredicate goes, String reason, LongSupplier copiedEnd) throws IOException {
+    private int deleteCopied(SegmentPredicate goes, String reason) throws IOException {
+        List<LogSegment> due;
         log.lock.lock();
         try {
-            List<LogSegment> due = log.isClosed() ? List.of() : deletable(goes);
-            long end = copiedEnd.getAsLong();
-            LogSegment active = local.segments().last();
-            List<LogSegment> copied = due.stream()
-                    .takeWhile(segment -> segment != active && local.endOf(segment) <= end)
-                    .toList();
+            due = log.isClosed() ? List.of() : deletable(goes);
+        } finally {
+            log.lock.unlock();
+        }
+        if (due.isEmpty()) {
+            return 0;
+        }
+        LogSegment active = local.segments().last();
+        List<LogSegment> copied = due.stream().takeWhile(this::isCopied).toList();
+        if (!copied.isEmpty()) {
+            tier.keepProducersAt(local.endOf(copied.get(copied.size() - 1)));
+        }
+        log.lock.lock();
+        try {
+            if (log.isClosed()
+                    || !local.segments().all().containsAll(due)
+                    || !copied.stream().allMatch(this::isCopied)) {
+                return 0;
+            }
             if (!copied.isEmpty()) {
                 LOG.info("{} Deleting segments due to {}: {}", local.logIdent(), reason, copied);
                 // First, so that a read which misses the files turns to the tier (KAFKA-16073).
@@ -143,13 +156,20 @@ final class LogRetention {
                 local.removeSegments(copied);
                 deleter.delete(copied);
             }
-            if (due.size() > copied.size() && due.get(copied.size()) == active) {
+            if (due.contains(active)
+                    && local.segments().first() == active
+                    && local.segments().last() == active
+                    && active.size() > 0) {
                 appender.roll(log.logEndOffset());
             }
             return copied.size();
         } finally {
             log.lock.unlock();
         }
+    }
+
+    private boolean isCopied(LogSegment segment) {
+        return segment != local.segments().last() && local.endOf(segment) <= tier.copiedEnd();
     }
 
     /** Deletes segments from the oldest on, until the predicate keeps one. */

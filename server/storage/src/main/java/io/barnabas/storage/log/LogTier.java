@@ -3,6 +3,7 @@ package io.barnabas.storage.log;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.CorruptRecordException;
+import io.barnabas.storage.log.checkpoint.AtomicFile;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint.Line;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpointFile;
 import io.barnabas.storage.log.epoch.EpochEntry;
@@ -25,6 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A log's side of tiered storage (KIP-405): it hands out segments to copy, and learns how far they are copied. Thread-safe.
@@ -32,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>log start &lt;= local start &lt;= copied end &lt;= last stable</pre>
  */
 public final class LogTier {
+    private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
+
     private final LogState log;
     private final LocalLog local;
     private final LogTruncation truncation;
@@ -199,6 +204,26 @@ public final class LogTier {
                 List.copyOf(epochs),
                 files,
                 truncations);
+    }
+
+    /**
+     * Forces the producer snapshot at a segment's base to the device, before the earlier segments are deleted. A failure does not keep them:
+     * the disk may be full, and the snapshot matters only after a crash.
+     */
+    void keepProducersAt(long baseOffset) {
+        int truncations = truncation.truncations();
+        LogSegment segment = local.segments().floor(baseOffset);
+        try {
+            if (segment != null) {
+                AtomicFile.flush(snapshotAt(segment, truncations));
+            }
+        } catch (IOException | CorruptRecordException e) {
+            LOG.warn(
+                    "{} Could not keep the producer snapshot for offset {}: {}",
+                    local.logIdent(),
+                    baseOffset,
+                    e.toString());
+        }
     }
 
     /** Returns the producer snapshot at a segment's base. A full disk or a crash may have left none, or a torn one (KAFKA-16209). */

@@ -70,7 +70,6 @@ public final class UnifiedLog implements PartitionLog {
         this.flush = new LogFlush(state, topicId);
         this.appender = new LogAppender(state, flush);
         SegmentDeleter deleter = new SegmentDeleter(state);
-        this.retention = new LogRetention(state, deleter, appender);
         this.replacements = new SegmentReplacements(state, deleter, appender);
         this.encryption = new LogEncryption(state);
         this.truncation = new LogTruncation(state, deleter, replacements);
@@ -79,6 +78,7 @@ public final class UnifiedLog implements PartitionLog {
         this.repair = new LogRepair(state, topicId, flush, replacements);
         this.nonBlocking = new NonBlockingReader(state, () -> readListener.run());
         this.tier = new LogTier(state, truncation, () -> readListener.run());
+        this.retention = new LogRetention(state, deleter, appender, tier);
         state.setMissingFileListener(repair::schedule);
     }
 
@@ -367,7 +367,7 @@ public final class UnifiedLog implements PartitionLog {
     public int deleteOldSegments() {
         long start = logStartOffset();
         try {
-            return retention.deleteOldSegments(tier::copiedEnd);
+            return retention.deleteOldSegments();
         } catch (IOException e) {
             throw state.failed("Error while deleting segments of " + topicPartition(), e);
         } finally {
