@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A slice of a segment file. Fetch responses use it, so that the bytes go from the page cache to the socket and bypass the heap.
@@ -15,6 +16,9 @@ public final class FileRecords implements Records {
     private final long position;
     private final int sizeInBytes;
 
+    /** The number of slices of the file that connections are sending. Null if its owner does not need to know. */
+    private final AtomicInteger senders;
+
     /**
      * Creates a slice of an open file.
      *
@@ -23,6 +27,12 @@ public final class FileRecords implements Records {
      * @throws IllegalArgumentException if the position or the size is negative
      */
     public FileRecords(FileChannel channel, long position, int sizeInBytes) {
+        this(channel, position, sizeInBytes, null);
+    }
+
+    /** Creates a slice of a file whose owner keeps it open while it {@link #isBeingSent}. Its further slices share the counter. */
+    public FileRecords(FileChannel channel, long position, int sizeInBytes, AtomicInteger senders) {
+        this.senders = senders;
         this.channel = Objects.requireNonNull(channel, "channel");
         if (position < 0 || sizeInBytes < 0) {
             throw new IllegalArgumentException("Invalid slice: position " + position + ", size " + sizeInBytes);
@@ -33,6 +43,23 @@ public final class FileRecords implements Records {
 
     public FileChannel channel() {
         return channel;
+    }
+
+    /** Returns a part of the slice, from a distance into it. */
+    public FileRecords slice(int from, int bytes) {
+        return new FileRecords(channel, position + from, bytes, senders);
+    }
+
+    /** Reports that a connection begins (1) or ends (-1) to send the slice. */
+    public void countSender(int change) {
+        if (senders != null) {
+            senders.addAndGet(change);
+        }
+    }
+
+    /** Whether a connection is sending a part of the file. Always false without a counter. */
+    public boolean isBeingSent() {
+        return senders != null && senders.get() > 0;
     }
 
     /** Where the slice begins in the file, in bytes. */

@@ -48,9 +48,7 @@ final class ResponseWriter extends MessageWriter {
                     && channel.pipeline().get(FileChunker.class) == null) {
                 channel.pipeline().addBefore("kafka", "files", new FileChunker(false));
             }
-            channel.write(
-                    new SharedFileRegion(records.channel(), records.position(), records.sizeInBytes()),
-                    channel.voidPromise());
+            channel.write(new SharedFileRegion(records), channel.voidPromise());
         }
         if (buffer.isReadable()) {
             channel.write(buffer, channel.voidPromise());

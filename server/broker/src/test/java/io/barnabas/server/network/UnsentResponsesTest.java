@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.ManualTime;
+import io.barnabas.common.record.FileRecords;
 import io.barnabas.server.handler.RequestObserver;
 import io.barnabas.server.network.SocketServerConfig.RequestLimits;
 import io.barnabas.server.security.KafkaPrincipal;
@@ -36,7 +37,7 @@ class UnsentResponsesTest {
     /** Returns whether the connection may stay open. */
     private boolean respond(EmbeddedChannel channel, FileChannel file) {
         var unsent = new UnsentResponses(channel, pools, new ConnectionTimer(RequestObserver.NONE, time));
-        channel.write(new SharedFileRegion(file, 0, FILE_BYTES));
+        channel.write(new SharedFileRegion(new FileRecords(file, 0, FILE_BYTES)));
         unsent.add(0, (int) pools.responseBuffers().share());
         return unsent.flush(KafkaPrincipal.ANONYMOUS);
     }

@@ -181,7 +181,7 @@ final class ShareLog {
             }
             unusedBytes += end == 0 ? 0 : batch.sizeInBytes();
         }
-        return new FileRecords(file.channel(), file.position() + start, end - start);
+        return file.slice(start, end - start);
     }
 
     private static boolean isEmpty(RecordBatch batch) {
