@@ -211,6 +211,7 @@ public abstract class FetchOperation {
         private final Set<FetchPartition> preparing;
 
         private long total;
+        private long diskWaitMs;
 
         DelayedFetch(
                 Wait wait,
@@ -228,6 +229,7 @@ public abstract class FetchOperation {
             this.preparing = wait == Wait.MIN_BYTES ? Set.of() : new HashSet<>();
             for (int i = 0; i < reads.length; i++) {
                 FetchDataInfo.Pending pending = reads[i].pending();
+                diskWaitMs = Math.max(diskWaitMs, pending == null ? 0 : remainingWaitMs(pending));
                 if (reads[i].sizeInBytes() > 0) {
                     count(wanted.get(i), reads[i].sizeInBytes());
                 } else if (pending != null
@@ -237,12 +239,19 @@ public abstract class FetchOperation {
             }
         }
 
+        /** A fetcher that asks for no wait may take an empty response for a result, so it gets no shorter limit for remote records. */
+        private long remainingWaitMs(FetchDataInfo.Pending pending) {
+            return params.maxWaitMs() <= 0 || pending.maxWaitMs() == Integer.MAX_VALUE
+                    ? DISK_WAIT_MS
+                    : (long) pending.maxWaitMs() - params.maxWaitMs();
+        }
+
         void await() {
             long waitMs =
                     switch (wait) {
                         case HAND_OVER -> HAND_OVER_MS;
                         case MIN_BYTES -> params.maxWaitMs();
-                        case DISK -> DISK_WAIT_MS;
+                        case DISK -> diskWaitMs;
                     };
             WaitList ofFollower = awaitedFollowers.fetchesOf(params.replicaId());
             if (!params.isFromFollower()) {

@@ -12,24 +12,27 @@ import io.barnabas.storage.log.FetchDataInfo;
  * @param preferredReadReplica the broker that should be asked instead, -1 for this one (KIP-392)
  * @param isExpectedSoon whether the partition is missing but may arrive in a moment. It then neither ends the wait nor appears in
  *     the response
+ * @param isDelayed whether the error waits like a partition without records
  */
-public record PartitionRead(Errors error, LogReadInfo info, int preferredReadReplica, boolean isExpectedSoon) {
+public record PartitionRead(
+        Errors error, LogReadInfo info, int preferredReadReplica, boolean isExpectedSoon, boolean isDelayed) {
     PartitionRead(LogReadInfo info) {
         this(info, RackAwareReplicaSelector.NONE);
     }
 
     PartitionRead(LogReadInfo info, int preferredReadReplica) {
-        this(Errors.NONE, info, preferredReadReplica, false);
+        this(Errors.NONE, info, preferredReadReplica, false, false);
     }
 
     static PartitionRead failed(Errors error) {
-        return new PartitionRead(error, null, RackAwareReplicaSelector.NONE, false);
+        return new PartitionRead(error, null, RackAwareReplicaSelector.NONE, false, false);
     }
 
     /** The result for a follower whose next records are only in tiered storage. It needs the log start offset (KIP-405). */
     static PartitionRead movedToTier(long logStartOffset) {
         LogReadInfo info = new LogReadInfo(null, null, -1, -1, logStartOffset);
-        return new PartitionRead(Errors.OFFSET_MOVED_TO_TIERED_STORAGE, info, RackAwareReplicaSelector.NONE, false);
+        return new PartitionRead(
+                Errors.OFFSET_MOVED_TO_TIERED_STORAGE, info, RackAwareReplicaSelector.NONE, false, false);
     }
 
     /**
@@ -38,7 +41,12 @@ public record PartitionRead(Errors error, LogReadInfo info, int preferredReadRep
      * @param error the error for a response that must contain the partition
      */
     static PartitionRead expectedSoon(Errors error) {
-        return new PartitionRead(error, null, RackAwareReplicaSelector.NONE, true);
+        return new PartitionRead(error, null, RackAwareReplicaSelector.NONE, true, false);
+    }
+
+    /** The result for records that tiered storage cannot provide now. Consumers retry at once, so only the wait slows them (KAFKA-19599). */
+    static PartitionRead failedInTier(Errors error) {
+        return new PartitionRead(error, null, RackAwareReplicaSelector.NONE, false, true);
     }
 
     /** Bytes of records. */
@@ -59,6 +67,7 @@ public record PartitionRead(Errors error, LogReadInfo info, int preferredReadRep
     /** Whether the fetcher should get a response at once, even without records. */
     boolean isUrgent() {
         return !isExpectedSoon
+                && !isDelayed
                 && (error != Errors.NONE || info.divergingEpoch() != null || isElsewhere() || endsEarly());
     }
 

@@ -11,6 +11,7 @@ import io.barnabas.partition.Partition;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.quota.ReplicationQuotaManager;
 import io.barnabas.storage.log.FetchDataInfo;
+import io.barnabas.storage.log.PartitionLog;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -66,7 +67,7 @@ final class ReplicaReader {
             subscription.listen(position, hosted == null ? null : hosted.fetchWaits(params.isolation()));
             reads[i] = read(hosted, position, Math.min(position.maxBytes(), left), minOneMessage);
             FetchDataInfo.Pending pending = reads[i].pending();
-            position.setPending(pending != null);
+            position.setPending(pending != null || reads[i].isDelayed());
             pendingBytes += pending == null ? 0 : pending.bytes();
             int size = reads[i].sizeInBytes();
             if (size > 0) {
@@ -171,9 +172,15 @@ final class ReplicaReader {
         } catch (ApiException e) {
             LOG.debug(
                     "Fetch of {} at offset {}: {}", partition.topicPartition(), position.fetchOffset(), e.getMessage());
-            return e.error() == Errors.OFFSET_MOVED_TO_TIERED_STORAGE
-                    ? PartitionRead.movedToTier(partition.log().logStartOffset())
-                    : PartitionRead.failed(e.error());
+            return switch (e.error()) {
+                case OFFSET_MOVED_TO_TIERED_STORAGE ->
+                    PartitionRead.movedToTier(partition.log().logStartOffset());
+                case UNKNOWN_SERVER_ERROR, REPLICA_NOT_AVAILABLE ->
+                    isOnlyRemote(partition, position)
+                            ? PartitionRead.failedInTier(e.error())
+                            : PartitionRead.failed(e.error());
+                default -> PartitionRead.failed(e.error());
+            };
         } catch (RuntimeException | Error e) {
             LOG.error(
                     "Error processing fetch with offset {} on partition {}",
@@ -184,6 +191,11 @@ final class ReplicaReader {
             return PartitionRead.failed(
                     e instanceof CorruptRecordException ? Errors.CORRUPT_MESSAGE : Errors.UNKNOWN_SERVER_ERROR);
         }
+    }
+
+    private static boolean isOnlyRemote(Partition partition, FetchPartition position) {
+        PartitionLog log = partition.log();
+        return log != null && position.fetchOffset() < log.localStartOffset();
     }
 
     /**

@@ -33,8 +33,9 @@ public record FetchDataInfo(
      *
      * @param bytes an estimate of the bytes that it waits for; 0 if the reader has allowed no preparation
      * @param isNew whether this read has started the preparation
+     * @param maxWaitMs the time after which a fetch rather responds without the records; the largest int leaves that to the fetch
      */
-    public record Pending(int bytes, boolean isNew) {}
+    public record Pending(int bytes, boolean isNew, int maxWaitMs) {}
 
     public FetchDataInfo(Records records, boolean firstEntryIncomplete, List<AbortedTxn> abortedTransactions) {
         this(records, firstEntryIncomplete, abortedTransactions, Cut.NONE, null);
@@ -42,7 +43,11 @@ public record FetchDataInfo(
 
     /** The result of a read that is not ready yet. It has no records. */
     public static FetchDataInfo notReady(int bytes, boolean isNew) {
-        return new FetchDataInfo(MemoryRecords.EMPTY, false, null, Cut.NONE, new Pending(bytes, isNew));
+        return notReady(new Pending(bytes, isNew, Integer.MAX_VALUE));
+    }
+
+    public static FetchDataInfo notReady(Pending pending) {
+        return new FetchDataInfo(MemoryRecords.EMPTY, false, null, Cut.NONE, pending);
     }
 
     FetchDataInfo endingBeforeUnprepared() {
