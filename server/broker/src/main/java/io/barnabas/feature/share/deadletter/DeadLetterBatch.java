@@ -14,6 +14,7 @@ import io.barnabas.common.record.Records;
 import io.barnabas.feature.share.deadletter.DeadLetterTopics.Target;
 import io.barnabas.feature.share.rules.delivery.PendingDeadLetter;
 import io.barnabas.partition.Partition;
+import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.PartitionLog;
 import java.io.IOException;
@@ -82,8 +83,16 @@ final class DeadLetterBatch {
         PartitionLog log = source.log();
         omitBelow(log.logStartOffset(), "deleted");
         for (long readBytes = 0; wantsMore() && readBytes < MAX_READ_BYTES; ) {
-            Records read =
-                    log.read(nextOffset(), 1, FetchIsolation.LOG_END, true).records();
+            FetchDataInfo data = nextOffset() < log.localStartOffset()
+                    ? log.tryRead(nextOffset(), 1, FetchIsolation.HIGH_WATERMARK, true, 1)
+                    : log.read(nextOffset(), 1, FetchIsolation.LOG_END, true);
+            if (data.pending() != null) {
+                if (done == 0) {
+                    throw new IOException("The record is being downloaded from tiered storage");
+                }
+                break;
+            }
+            Records read = data.records();
             FileBatchCursor cursor = read instanceof FileRecords file ? file.batches(0) : null;
             if (cursor == null || !cursor.next()) {
                 omitBelow(nextOffset() + 1, "deleted");
