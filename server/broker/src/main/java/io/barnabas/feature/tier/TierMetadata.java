@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * The remote segments of the whole cluster, which {@code __remote_log_metadata} lists. Every broker reads all of it, so a new leader or
  * replica has nothing to load. Thread-safe, and no method blocks. Futures complete on the loop.
  */
-public final class TierMetadata {
+public final class TierMetadata implements SegmentSource {
     private final FeatureContext context;
     private final Loop loop;
     private final long maxHeapBytes;
@@ -94,6 +94,7 @@ public final class TierMetadata {
      *
      * @return null until the metadata about the partition was read to its end, and again while it is read anew
      */
+    @Override
     public @Nullable PartitionSegments segments(Uuid topicId, int partition) {
         MetadataPartition source = reader.partitions().get(indexOf(topicId, partition));
         return source.isLoaded() ? source.replay.segments(topicId, partition) : null;
@@ -123,6 +124,7 @@ public final class TierMetadata {
      *
      * @return fails with REPLICA_NOT_AVAILABLE after ten seconds at most
      */
+    @Override
     public CompletableFuture<PartitionSegments> catchUp(Uuid topicId, int partition) {
         return onLoop(() -> awaitEnd(indexOf(topicId, partition)))
                 .thenApply(source -> source.replay.segments(topicId, partition));

@@ -82,7 +82,7 @@ public final class PartitionSegments {
     }
 
     /** The finished segments that include the offset. */
-    List<RemoteSegment> finishedAt(long offset) {
+    public List<RemoteSegment> finishedAt(long offset) {
         List<RemoteSegment> found = new ArrayList<>();
         SegmentTree.collect(tree, offset, found);
         found.removeIf(segment -> segment.state() != State.COPY_FINISHED);

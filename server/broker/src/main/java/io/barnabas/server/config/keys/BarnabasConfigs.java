@@ -55,6 +55,13 @@ public final class BarnabasConfigs {
                     "Free space in bytes that producers cannot use on the volume of a log directory. The"
                             + " reserve is at most a tenth of the volume. 0 disables the reserve.")
             .atLeast(0);
+    public static final ConfigKey<Long> TIER_CACHE_BYTES = int64(
+                    "barnabas.tier.cache.bytes",
+                    1L << 30,
+                    LOW,
+                    "Tiered storage: disk space in bytes for downloaded records, in all log directories together. The"
+                            + " cache takes at most half of a volume's free space.")
+            .atLeast(1);
     public static final ConfigKey<Integer> LOG_DIR_TIMEOUT_MS = int32(
                     "barnabas.log.dir.timeout.ms",
                     30_000,
@@ -161,6 +168,7 @@ public final class BarnabasConfigs {
             FAILURE_DETECTION_PROBE_INTERVAL_MS,
             ELECTION_CANDIDATE_WAIT_MS,
             LOG_DIR_RESERVED_BYTES,
+            TIER_CACHE_BYTES,
             LOG_DIR_TIMEOUT_MS,
             LOG_DIR_UNFLUSHED_BYTES,
             AUTHORIZER_DENIAL_LOG_INTERVAL_MS,

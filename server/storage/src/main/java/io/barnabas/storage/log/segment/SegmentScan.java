@@ -212,7 +212,8 @@ public final class SegmentScan {
         return max[0];
     }
 
-    private static TimestampAndOffset find(RecordBatch batch, long timestamp, long startingOffset) {
+    /** The first record of a batch with at least this time stamp and offset; null if there is none. */
+    public static TimestampAndOffset find(RecordBatch batch, long timestamp, long startingOffset) {
         return firstMatch(batch, record -> record.timestamp() >= timestamp && record.offset() >= startingOffset);
     }
 

@@ -1,0 +1,69 @@
+package io.barnabas.feature.tier;
+
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.storage.log.UnifiedLog;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The state of a chunk in the {@link ChunkCache}, whose lock guards it. It waits, is downloaded, and then is ready or has failed. */
+final class CachedChunk {
+    /** The time in which a reader either hands its records to a connection, or drops them. */
+    private static final long HAND_OVER_MS = 1_000;
+
+    /** The time in which a reader is expected to come back. */
+    static final long RETURN_MS = 10_000;
+
+    /** The time for sending a response. As with a deleted segment, a slower client then loses its connection, and fetches again. */
+    private static final long SEND_MS = 60_000;
+
+    final ChunkRange range;
+    final CacheDir dir;
+    final Path path;
+
+    /** Cancelling it makes the download close its file. */
+    final CompletableFuture<Chunk> download = new CompletableFuture<>();
+
+    /** The log whose readers wait for it. Null while none does, so that the cache keeps no deleted log in memory. */
+    @Nullable
+    UnifiedLog waiter;
+
+    @Nullable
+    Chunk chunk;
+
+    @Nullable
+    ApiException failure;
+
+    /** Whether a reader has asked for it, and not only a read-ahead. */
+    boolean isDemanded;
+
+    /** The number of chunks that were read ahead together with it. */
+    int depth;
+
+    long servedBytes;
+    boolean isServedToEnd;
+
+    /** The time of the last request for it, of the end of its download, or of its failure. */
+    long usedMs;
+
+    long loadedNs;
+    boolean isLoading;
+
+    CachedChunk(ChunkRange range, CacheDir dir, Path path) {
+        this.range = range;
+        this.dir = dir;
+        this.path = path;
+    }
+
+    /** Whether its file may be closed to make room. A chunk that a reader has waited for stays until that reader can have come back. */
+    boolean isEvictable(Need need, long nowMs) {
+        long idleMs = nowMs - usedMs;
+        if (chunk == null || isLoading || (chunk.records().isBeingSent() && idleMs < SEND_MS)) {
+            return false;
+        }
+        if (need == Need.NOW && !isDemanded) {
+            return true;
+        }
+        return idleMs >= ((need == Need.NOW ? servedBytes > 0 : isServedToEnd) ? HAND_OVER_MS : RETURN_MS);
+    }
+}

@@ -1,0 +1,96 @@
+package io.barnabas.feature.tier;
+
+import io.barnabas.common.record.FileBatchCursor;
+import io.barnabas.common.record.FileRecords;
+import io.barnabas.storage.log.index.AbortedTxn;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A part of a remote segment that was downloaded into a file, and checked. It has whole batches, and at least one. Thread-safe.
+ *
+ * @param endOffset the offset after its last batch
+ * @param marks some of its batches, including the first, which shorten searches
+ * @param aborted the transactions that have records and an abort marker in it. Their first offsets are those within the chunk
+ * @param open the transactions that have records but no marker in it: their first offsets within the chunk, by producer id
+ */
+record Chunk(
+        ChunkRange range,
+        FileRecords records,
+        long endOffset,
+        Marks marks,
+        List<AbortedTxn> aborted,
+        Map<Long, Long> open) {
+    private static final int HEAP_PER_MARK = 12;
+    private static final int HEAP_PER_TRANSACTION = 80;
+
+    /** The positions and the last offsets of some batches, in ascending order. */
+    static final class Marks {
+        private final int[] positions;
+        private final long[] lastOffsets;
+
+        Marks(int[] positions, long[] lastOffsets) {
+            this.positions = positions;
+            this.lastOffsets = lastOffsets;
+        }
+
+        private int atOrBeforeOffset(long offset) {
+            return floor(Arrays.binarySearch(lastOffsets, offset));
+        }
+
+        private int atOrBeforePosition(int position) {
+            return floor(Arrays.binarySearch(positions, position));
+        }
+
+        private int floor(int found) {
+            return positions[found >= 0 ? found : Math.max(0, -found - 2)];
+        }
+    }
+
+    /**
+     * Whole batches of a chunk.
+     *
+     * @param endOffset the offset after the last of them
+     * @param isTooLarge whether there are none because the first one exceeds the byte limit
+     */
+    record Slice(FileRecords records, long endOffset, boolean isTooLarge) {}
+
+    /**
+     * Returns the batches from the one that has an offset, or follows it. It reads some headers from the file.
+     *
+     * @param offset below {@link #endOffset}
+     * @param limitOffset batches that reach it are left out
+     */
+    Slice slice(long offset, long limitOffset, int maxBytes, boolean minOneBatch) throws IOException {
+        FileBatchCursor cursor = records.batches(marks.atOrBeforeOffset(offset));
+        do {
+            if (!cursor.next()) {
+                throw new IOException("The cached batches end before offset " + offset);
+            }
+        } while (cursor.header().lastOffset() < offset);
+        int start = cursor.position();
+        long sliceEndOffset = cursor.header().nextOffset();
+        int end = cursor.nextPosition();
+        if (sliceEndOffset > limitOffset || (end - start > maxBytes && !minOneBatch)) {
+            return new Slice(records.slice(start, 0), offset, sliceEndOffset <= limitOffset);
+        }
+        int maxEnd = (int) Math.min(records.sizeInBytes(), (long) start + maxBytes);
+        // The batch before a mark is the last one that is known to fit.
+        int mark = Math.min(marks.atOrBeforePosition(maxEnd), marks.atOrBeforeOffset(limitOffset - 1));
+        cursor = records.batches(Math.max(end, marks.atOrBeforePosition(mark - 1)));
+        while (cursor.next()
+                && cursor.nextPosition() <= maxEnd
+                && cursor.header().nextOffset() <= limitOffset) {
+            end = cursor.nextPosition();
+            sliceEndOffset = cursor.header().nextOffset();
+        }
+        return new Slice(records.slice(start, end - start), sliceEndOffset, false);
+    }
+
+    /** An estimate of its memory. */
+    int heapBytes() {
+        return marks.positions.length * HEAP_PER_MARK + (aborted.size() + open.size()) * HEAP_PER_TRANSACTION;
+    }
+}

@@ -1,0 +1,174 @@
+package io.barnabas.feature.tier;
+
+import io.barnabas.common.Uuid;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.index.AbortedTxn;
+import io.barnabas.storage.producer.ProducerSnapshotFile;
+import io.barnabas.storage.tier.RemoteSegment;
+import io.barnabas.storage.tier.RemoteStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the aborted transactions of a chunk. Its own markers decide most. Indexes are needed only for the transactions that are open at
+ * its end, and only up to the first segment at whose end the producer snapshot shows none of them.
+ */
+final class RemoteAborts {
+    private static final int MAX_SNAPSHOT_BYTES = 1 << 20;
+    private static final int HEAP_PER_TRANSACTION = 56;
+
+    private record InSegment(ChunkRange.Key chunk, Uuid segmentId) {}
+
+    private record InLocalLog(ChunkRange.Key chunk, long localStartOffset, long endOffset, int truncations) {}
+
+    private record SnapshotOf(Uuid segmentId) {}
+
+    /** @param stableOffset all transactions that begin below it have ended in the index that was searched */
+    private record Found(List<AbortedTxn> aborted, long stableOffset) implements IndexCache.Value {
+        @Override
+        public int heapBytes() {
+            return aborted.size() * HEAP_PER_TRANSACTION;
+        }
+    }
+
+    private final ChunkCache chunks;
+
+    RemoteAborts(ChunkCache chunks) {
+        this.chunks = chunks;
+    }
+
+    /**
+     * Returns the aborted transactions with records in a chunk, each producer's in their order. Returns null, and throws, as the methods
+     * of {@link RemoteLog} do.
+     *
+     * @param stableOffset the last stable offset of the log. The result is complete only below it
+     */
+    @Nullable
+    List<AbortedTxn> poll(RemoteLog remote, Chunk chunk, long stableOffset, Need need) {
+        if (chunk.open().isEmpty()) {
+            return chunk.aborted();
+        }
+        List<AbortedTxn> aborted = new ArrayList<>(chunk.aborted());
+        long endOffset = Math.min(chunk.endOffset(), stableOffset);
+        // Segments may overlap, so each search ignores the markers below this offset.
+        long from = chunk.endOffset();
+        while (true) {
+            long localStart = remote.log().localStartOffset();
+            RemoteSegment segment = from >= localStart ? null : remote.segment(from, need);
+            Found found = from >= localStart
+                    ? inLocalLog(remote, chunk, localStart, endOffset, need)
+                    : segment == null ? null : inSegment(remote, chunk, segment, endOffset, need);
+            if (found == null) {
+                return null;
+            }
+            for (AbortedTxn txn : found.aborted()) {
+                if (txn.lastOffset() >= from) {
+                    aborted.add(txn);
+                }
+            }
+            if (segment == null || found.stableOffset() >= endOffset) {
+                return aborted;
+            }
+            from = segment.endOffset() + 1;
+        }
+    }
+
+    private @Nullable Found inSegment(RemoteLog remote, Chunk chunk, RemoteSegment segment, long endOffset, Need need) {
+        Found indexed = segment.txnIndexEmpty()
+                ? new Found(List.of(), -1)
+                : remote.lookUp(
+                        new InSegment(chunk.range().key(), segment.id()),
+                        segment,
+                        need,
+                        store -> searchIndex(store, segment, chunk));
+        if (indexed == null || indexed.stableOffset() >= endOffset) {
+            return indexed;
+        }
+        Found atEnd = remote.lookUp(new SnapshotOf(segment.id()), segment, need, store -> readSnapshot(store, segment));
+        return atEnd == null ? null : new Found(indexed.aborted(), atEnd.stableOffset());
+    }
+
+    private static Found searchIndex(RemoteStore store, RemoteSegment segment, Chunk chunk) throws IOException {
+        List<AbortedTxn> aborted = new ArrayList<>();
+        // The chunk's markers have checksums. An index that lacks one of them may lack others.
+        Map<Long, Long> expected = chunk.aborted().stream()
+                .filter(txn -> txn.firstOffset() >= segment.startOffset() && txn.lastOffset() <= segment.endOffset())
+                .collect(Collectors.toMap(AbortedTxn::lastOffset, AbortedTxn::producerId));
+        long stableOffset = -1;
+        try (IndexEntries entries = new IndexEntries(store, segment, RemoteStore.Index.TRANSACTION, AbortedTxn.SIZE)) {
+            for (long next = segment.startOffset(); entries.hasNext(); ) {
+                ByteBuffer fields = entries.fields();
+                entries.check(fields.getShort() == 0);
+                AbortedTxn txn = new AbortedTxn(fields.getLong(), fields.getLong(), fields.getLong(), fields.getLong());
+                entries.check(txn.lastOffset() >= next && txn.lastOffset() <= segment.endOffset());
+                entries.check(txn.producerId() >= 0 && txn.firstOffset() >= 0 && txn.firstOffset() <= txn.lastOffset());
+                entries.check(txn.lastStableOffset() <= txn.lastOffset() + 1);
+                next = txn.lastOffset() + 1;
+                stableOffset = txn.lastStableOffset();
+                expected.remove(txn.lastOffset(), txn.producerId());
+                if (isOpenIn(chunk, txn)) {
+                    aborted.add(txn);
+                }
+            }
+            entries.check(expected.isEmpty());
+        }
+        return new Found(aborted, stableOffset);
+    }
+
+    private static boolean isOpenIn(Chunk chunk, AbortedTxn txn) {
+        return txn.lastOffset() >= chunk.endOffset()
+                && txn.firstOffset() < chunk.endOffset()
+                && chunk.open().containsKey(txn.producerId());
+    }
+
+    /** The snapshot only shortens the search. Without it, the next segment decides. */
+    private static Found readSnapshot(RemoteStore store, RemoteSegment segment) {
+        try {
+            ByteBuffer snapshot =
+                    StoreReads.readIndex(store, segment, RemoteStore.Index.PRODUCER_SNAPSHOT, MAX_SNAPSHOT_BYTES);
+            return new Found(
+                    List.of(),
+                    ProducerSnapshotFile.parse(snapshot).stream()
+                            .flatMapToLong(producer -> producer.currentTxnFirstOffset().stream())
+                            .min()
+                            .orElse(Long.MAX_VALUE));
+        } catch (IOException e) {
+            return new Found(List.of(), -1);
+        }
+    }
+
+    /** If retention deletes a segment during the search, the local start offset changes, and with it the key of the result. */
+    private @Nullable Found inLocalLog(RemoteLog remote, Chunk chunk, long localStart, long endOffset, Need need) {
+        UnifiedLog log = remote.log();
+        if (log.repair().hasGaps()) {
+            throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "Segments of " + log.topicPartition() + " are missing");
+        }
+        InLocalLog key = new InLocalLog(chunk.range().key(), localStart, endOffset, log.truncations());
+        Found found = remote.poll(
+                key,
+                need,
+                () -> CompletableFuture.supplyAsync(
+                        () -> {
+                            try {
+                                return new Found(
+                                        log.abortedTransactions(localStart, endOffset).stream()
+                                                .filter(txn -> isOpenIn(chunk, txn))
+                                                .toList(),
+                                        endOffset);
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        },
+                        chunks.diskThread(log.logDir())));
+        return log.localStartOffset() == localStart ? found : null;
+    }
+}

@@ -1,0 +1,152 @@
+package io.barnabas.feature.tier;
+
+import static io.barnabas.server.config.keys.RemoteLogConfigs.REMOTE_FETCH_MAX_WAIT_MS;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Loop;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.record.CorruptRecordException;
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.storage.log.FetchDataInfo;
+import io.barnabas.storage.log.FetchIsolation;
+import io.barnabas.storage.log.RemoteTier;
+import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.index.AbortedTxn;
+import io.barnabas.storage.log.segment.TimestampAndOffset;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the records that are only in the tier. It serves them from the {@link ChunkCache}, and reads ahead for sequential readers. No
+ * method but {@link #stop} blocks. Thread-safe.
+ */
+final class RemoteReader {
+    /** Large enough that a store's latency and its price per request matter little, and small enough for a quick first record. */
+    static final int CHUNK_BYTES = 4 << 20;
+
+    private static final int MAX_READ_AHEAD_CHUNKS = 8;
+    private static final Logger LOG = LoggerFactory.getLogger(RemoteReader.class);
+
+    private final Supplier<KafkaConfig> config;
+    private final Loop loop;
+    private final RemoteLog.Services services;
+    private final RemoteAborts aborts;
+
+    RemoteReader(
+            Supplier<KafkaConfig> config,
+            Loop loop,
+            Time time,
+            Function<String, Executor> slowWork,
+            StoreCalls calls,
+            SegmentSource metadata,
+            TierMetrics metrics,
+            int chunkBytes) {
+        this.config = config;
+        this.loop = loop;
+        StoreReads store = new StoreReads(calls, metrics, time);
+        this.services = new RemoteLog.Services(
+                metadata,
+                store,
+                new IndexCache(config, loop),
+                new ChunkCache(config, loop, time, store, slowWork),
+                chunkBytes);
+        this.aborts = new RemoteAborts(services.chunks());
+    }
+
+    /** See {@link RemoteTier#tryRead}. */
+    FetchDataInfo tryRead(
+            UnifiedLog log,
+            long offset,
+            int maxBytes,
+            FetchIsolation isolation,
+            boolean minOneMessage,
+            int prepareBytes) {
+        boolean isCommitted = isolation == FetchIsolation.TXN_COMMITTED;
+        if (maxBytes <= 0 && !minOneMessage) {
+            return new FetchDataInfo(MemoryRecords.EMPTY, false, isCommitted ? List.of() : null);
+        }
+        long limitOffset = isCommitted ? log.lastStableOffset() : log.highWatermark();
+        int limitBytes = prepareBytes > 0 ? Math.min(maxBytes, prepareBytes) : maxBytes;
+        Need need = prepareBytes > 0 ? Need.NOW : Need.NONE;
+        RemoteLog remote = new RemoteLog(services, log);
+        RemoteLog.Place place = remote.locate(offset, need);
+        if (place == null) {
+            return pending(remote, limitBytes, need);
+        }
+        Chunk chunk = place.chunk();
+        if (chunk == null) {
+            return log.tryRead(place.offset(), maxBytes, isolation, minOneMessage, prepareBytes);
+        }
+        List<AbortedTxn> aborted = isCommitted ? aborts.poll(remote, chunk, limitOffset, need) : List.of();
+        if (aborted == null) {
+            return pending(remote, limitBytes, need);
+        }
+        Chunk.Slice slice;
+        try {
+            slice = chunk.slice(place.offset(), limitOffset, limitBytes, minOneMessage);
+        } catch (IOException | CorruptRecordException e) {
+            services.chunks().discard(chunk);
+            throw services.store().onFailure(chunk.range().segment(), e);
+        }
+        int bytes = slice.records().sizeInBytes();
+        int depth = services.chunks().onServed(chunk.range(), bytes, slice.endOffset() == chunk.endOffset());
+        if (need == Need.NOW && bytes > 0) {
+            readAhead(remote, chunk, depth, isCommitted ? limitOffset : -1);
+        }
+        return new FetchDataInfo(
+                slice.records(),
+                slice.isTooLarge(),
+                isCommitted ? within(aborted, offset, slice.endOffset()) : null,
+                // Waiting for fetch.min.bytes would not make the read longer.
+                bytes > 0 || slice.isTooLarge() ? FetchDataInfo.Cut.BEFORE_UNPREPARED : FetchDataInfo.Cut.NONE,
+                null);
+    }
+
+    /** A transaction that has ended before the offset would make the consumer skip its producer's next one. */
+    private static List<AbortedTxn> within(List<AbortedTxn> aborted, long offset, long endOffset) {
+        return aborted.stream()
+                .filter(txn -> txn.lastOffset() >= offset && txn.firstOffset() < endOffset)
+                .toList();
+    }
+
+    private FetchDataInfo pending(RemoteLog remote, int bytes, Need need) {
+        return FetchDataInfo.notReady(new FetchDataInfo.Pending(
+                need == Need.NOW ? Math.max(1, Math.min(bytes, services.chunkBytes())) : 0,
+                remote.isLoading(),
+                config.get().get(REMOTE_FETCH_MAX_WAIT_MS)));
+    }
+
+    /** @param stableOffset -1 if the reader needs no aborted transactions */
+    private void readAhead(RemoteLog remote, Chunk served, int depth, long stableOffset) {
+        try {
+            remote.readAhead(served, Math.min(depth, MAX_READ_AHEAD_CHUNKS), ready -> {
+                if (stableOffset >= 0) {
+                    aborts.poll(remote, ready, stableOffset, Need.AHEAD);
+                }
+            });
+        } catch (ApiException e) {
+            LOG.debug("A read-ahead has failed. The reader gets the error when it needs those records", e);
+        }
+    }
+
+    /** See {@link RemoteTier#search}. */
+    CompletableFuture<TimestampAndOffset> search(UnifiedLog log, long timestamp, long endOffset) {
+        return new RemoteSearch(services, loop, log, timestamp, endOffset).start();
+    }
+
+    /** The disk space that the cache takes. */
+    long cacheBytes() {
+        return services.chunks().usedBytes();
+    }
+
+    void stop() {
+        services.chunks().stop();
+    }
+}

@@ -1,0 +1,96 @@
+package io.barnabas.feature.tier;
+
+import io.barnabas.common.LogLimit;
+import io.barnabas.common.Time;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Futures;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.tier.RemoteSegment;
+import io.barnabas.storage.tier.RemoteStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts the store calls of readers, reports their failures, and remembers which segments have failed. Thread-safe. */
+final class StoreReads {
+    /** The time for which readers get a failure without a new attempt. */
+    static final long FAILURE_LIFETIME_MS = 1_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoreReads.class);
+    private static final int MAX_FAILED_SEGMENTS = 1024;
+
+    private final StoreCalls calls;
+    private final TierMetrics metrics;
+    private final LogLimit warnings;
+
+    /** The number of each segment's last failure, oldest first. */
+    private final Map<Uuid, Long> failed = new LinkedHashMap<>();
+
+    private long failures;
+
+    StoreReads(StoreCalls calls, TierMetrics metrics, Time time) {
+        this.calls = calls;
+        this.metrics = metrics;
+        this.warnings = new LogLimit(time);
+    }
+
+    /** Queues a call that reads a part of a segment. The future fails with UNKNOWN_SERVER_ERROR, after which consumers retry. */
+    <T> CompletableFuture<T> submit(RemoteSegment segment, long bytes, StoreCalls.Call<T> call) {
+        return calls.submit(StoreCalls.Kind.READ, bytes, call).exceptionally(thrown -> {
+            throw onFailure(segment, Futures.cause(thrown));
+        });
+    }
+
+    /** Reports that a segment could not be read, and returns the error for its readers. */
+    ApiException onFailure(RemoteSegment segment, Throwable cause) {
+        synchronized (this) {
+            failed.remove(segment.id());
+            failed.put(segment.id(), ++failures);
+            if (failed.size() > MAX_FAILED_SEGMENTS) {
+                failed.remove(failed.keySet().iterator().next());
+            }
+        }
+        return onFailure(segment.partition().topic(), "Could not read " + segment + ": " + cause);
+    }
+
+    /** Reports a failed read of a topic, and returns the error for its readers. */
+    ApiException onFailure(String topic, String message) {
+        metrics.onFetchError(topic);
+        String end = warnings.admit();
+        if (end != null) {
+            LOG.warn("{}. Its readers will retry{}", message, end);
+        }
+        return new ApiException(Errors.UNKNOWN_SERVER_ERROR, message);
+    }
+
+    void onDownloaded(RemoteSegment segment, int bytes) {
+        metrics.onFetch(segment.partition().topic(), bytes);
+    }
+
+    /** Returns a number that is higher the later the segment has failed, and 0 if it has not. */
+    synchronized long lastFailure(RemoteSegment segment) {
+        return failed.getOrDefault(segment.id(), 0L);
+    }
+
+    /**
+     * Reads a whole index into the heap.
+     *
+     * @throws IOException also if it is larger than the limit
+     */
+    static ByteBuffer readIndex(RemoteStore store, RemoteSegment segment, RemoteStore.Index index, int maxBytes)
+            throws IOException {
+        try (InputStream in = store.readIndex(segment, index)) {
+            byte[] bytes = in.readNBytes(maxBytes);
+            if (in.read() >= 0) {
+                throw new IOException("Its " + index + " index has more than " + maxBytes + " bytes");
+            }
+            return ByteBuffer.wrap(bytes);
+        }
+    }
+}
