@@ -70,7 +70,7 @@ public record Lineage(List<EpochEntry> epochs, long logStartOffset, long logEndO
     }
 
     /** Returns the last epoch that starts at or below the offset. That passes over epochs without records. */
-    private static int epochAt(List<EpochEntry> epochs, long offset) {
+    static int epochAt(List<EpochEntry> epochs, long offset) {
         int low = 0;
         int high = epochs.size();
         while (low < high) {

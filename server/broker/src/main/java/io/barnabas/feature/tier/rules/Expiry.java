@@ -1,0 +1,107 @@
+package io.barnabas.feature.tier.rules;
+
+import io.barnabas.storage.tier.RemoteSegment;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The decision of a leader about the total retention. It moves the log start first, and then deletes the segments in their order.
+ *
+ * @param logStartOffset the new one, or the present one
+ */
+public record Expiry(long logStartOffset, List<RemoteSegment> deletions) {
+    /**
+     * The offsets and the size of a segment.
+     *
+     * @param endOffset inclusive
+     */
+    public record Extent(long startOffset, long endOffset, long sizeBytes) {}
+
+    /**
+     * The limits of an expiry.
+     *
+     * @param retentionMs negative for none
+     * @param retentionBytes negative for none
+     * @param copyMs the time after which an unfinished copy counts as failed
+     */
+    public record Limits(long retentionMs, long retentionBytes, long copyMs) {}
+
+    /**
+     * Decides what has expired.
+     *
+     * @param local the local segments, oldest first
+     */
+    public static Expiry of(
+            TierView view, Inventory inventory, List<Extent> local, long highWatermark, Limits limits, long nowMs) {
+        long keptFrom = keptBySize(inventory.own(), local, highWatermark, limits.retentionBytes());
+        long start = view.logStartOffset();
+        for (RemoteSegment segment : inventory.own()) {
+            // Offsets without a segment stop it too: their age is unknown, and their metadata may be rebuilt.
+            if (segment.startOffset() > start) {
+                break;
+            }
+            if (segment.endOffset() < highWatermark
+                    && (segment.endOffset() < keptFrom || isTooOld(segment, limits, nowMs))) {
+                start = Math.max(start, segment.endOffset() + 1);
+            }
+        }
+        long newStart = start;
+        List<RemoteSegment> deletions = new ArrayList<>(inventory.obsolete());
+        inventory.own().stream().filter(each -> each.endOffset() < newStart).forEach(deletions::add);
+        // So an interrupted expiry leaves no gap between segments.
+        deletions.sort(Comparator.comparingLong(RemoteSegment::startOffset));
+        inventory.foreign().stream()
+                .filter(each -> isTooOld(each, limits, nowMs))
+                .forEach(deletions::add);
+        inventory.unfinished().stream()
+                .filter(each -> hasFailed(each, limits.copyMs(), nowMs) && isNeedless(each, view))
+                .forEach(deletions::add);
+        // Last, so that a segment which the store refuses to delete does not keep the others.
+        deletions.addAll(inventory.deleting());
+        return new Expiry(newStart, deletions);
+    }
+
+    /** Whether an unfinished copy is so old that it will not reach the store after its deletion. */
+    public static boolean hasFailed(RemoteSegment unfinished, long copyMs, long nowMs) {
+        return nowMs - unfinished.eventTimestampMs() > copyMs;
+    }
+
+    /**
+     * Whether no replica could rely on an unfinished copy. A former leader may finish it just before its deletion begins, and a replica
+     * that sees only the first of both records deletes its local segment.
+     */
+    private static boolean isNeedless(RemoteSegment unfinished, TierView view) {
+        long from = Math.max(unfinished.startOffset(), view.logStartOffset());
+        return !view.lineage().contains(unfinished)
+                || view.lineage().copiedEnd(view.segments(), from) > unfinished.endOffset();
+    }
+
+    private static boolean isTooOld(RemoteSegment segment, Limits limits, long nowMs) {
+        long newestMs = segment.maxTimestampMs() < 0 ? segment.eventTimestampMs() : segment.maxTimestampMs();
+        return limits.retentionMs() >= 0 && nowMs - newestMs > limits.retentionMs();
+    }
+
+    /**
+     * Returns an offset from which on the log has at least {@code retentionBytes}, or 0. The size of an overlap is unknown, so a segment
+     * does not count if it overlaps a counted one. Neither does a segment that may still be truncated.
+     */
+    private static long keptBySize(
+            List<RemoteSegment> remote, List<Extent> local, long highWatermark, long retentionBytes) {
+        if (retentionBytes < 0) {
+            return 0;
+        }
+        List<Extent> extents = new ArrayList<>();
+        remote.forEach(each -> extents.add(new Extent(each.startOffset(), each.endOffset(), each.sizeBytes())));
+        extents.addAll(local);
+        long from = highWatermark;
+        long bytes = 0;
+        for (int i = extents.size() - 1; i >= 0 && bytes < retentionBytes; i--) {
+            if (extents.get(i).endOffset() < from) {
+                from = extents.get(i).startOffset();
+                bytes += extents.get(i).sizeBytes();
+            }
+        }
+        return bytes < retentionBytes ? 0 : from;
+    }
+}

@@ -1,0 +1,43 @@
+package io.barnabas.feature.tier.rules;
+
+import io.barnabas.storage.tier.RemoteSegment;
+import io.barnabas.storage.tier.RemoteSegment.State;
+
+/**
+ * A log and the remote segments of its partition at one moment.
+ *
+ * @param isEnabled whether the topic's settings ask for tiered storage
+ * @param truncations how often the log had been truncated before its epochs were read
+ */
+public record TierView(
+        Lineage lineage, long localStartOffset, boolean isEnabled, int truncations, PartitionSegments segments) {
+    public long logStartOffset() {
+        return lineage.logStartOffset();
+    }
+
+    /** Whether some of the log's records are only in the tier. */
+    public boolean hasRemoteRecords() {
+        return logStartOffset() < localStartOffset;
+    }
+
+    /** Whether the log's leader epochs begin above its start, so that it cannot find its oldest remote segments. */
+    public boolean lacksEpochs() {
+        return hasRemoteRecords()
+                && (lineage.epochs().isEmpty() || lineage.epochs().get(0).startOffset() > logStartOffset());
+    }
+
+    /** The first local offset that is not copied. */
+    public long copiedEnd() {
+        return lineage.copiedEnd(segments, localStartOffset);
+    }
+
+    /** Returns the first offset from this one on that the log can read, locally or from the tier. */
+    public long nextReadable(long offset) {
+        for (RemoteSegment segment : segments.all()) {
+            if (segment.endOffset() >= offset && segment.state() == State.COPY_FINISHED && lineage.contains(segment)) {
+                return Math.max(offset, Math.min(segment.startOffset(), localStartOffset));
+            }
+        }
+        return Math.max(offset, localStartOffset);
+    }
+}
