@@ -14,6 +14,7 @@ import io.barnabas.feature.restart.RestartFeature;
 import io.barnabas.feature.share.ShareDeliveryFeature;
 import io.barnabas.feature.share.ShareGroupFeature;
 import io.barnabas.feature.share.ShareStateFeature;
+import io.barnabas.feature.tier.TierFeature;
 import io.barnabas.feature.token.TokenFeature;
 import io.barnabas.feature.transaction.TransactionFeature;
 import io.barnabas.server.config.StoredGroupConfigs;
@@ -76,6 +77,9 @@ public final class BrokerFeatures {
                 new CoreFeatures.ReplicaChecks(context, ports.logs(), ports.logManager()),
                 new RestartFeature(context, ports.logManager()),
                 new BalancerFeature(context)));
+        if (ports.store() != null) {
+            all.add(new TierFeature(context, ports.store(), ports.logManager()));
+        }
         all.addAll(ports.logFeatures().all);
         return new BrokerFeatures(all);
     }

@@ -1,25 +1,98 @@
 package io.barnabas.feature.tier;
 
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Loop;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.feature.Feature;
+import io.barnabas.feature.FeatureContext;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.storage.log.FetchDataInfo;
+import io.barnabas.storage.log.FetchIsolation;
+import io.barnabas.storage.log.RemoteTier;
+import io.barnabas.storage.log.TierStart;
+import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.segment.TimestampAndOffset;
+import io.barnabas.storage.manager.LogManager;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Tiered storage (KIP-405). A broker has this feature only if it has a remote store. */
-public final class TierFeature implements Feature {
+public final class TierFeature implements Feature, RemoteTier {
+    private final Loop loop;
+    private final TierMetadata metadata;
+    private final DeletedTopics deletedTopics;
+    private final TieredReplicas replicas;
+
+    public TierFeature(FeatureContext broker, StoreCalls store, LogManager logs) {
+        this.loop = new Loop(broker.executors().tier(), broker.time());
+        this.metadata = new TierMetadata(broker, loop);
+        var metrics = new TierMetrics(broker.metrics());
+        var context = new TierContext(broker, loop, logs, store, metadata, metrics);
+        var deleter = new RemoteDeleter(context);
+        this.deletedTopics = new DeletedTopics(context, deleter);
+        this.replicas = new TieredReplicas(context, deleter, deletedTopics);
+        logs.useTier(this);
+    }
+
     @Override
     public List<RequestHandler<?>> handlers(ApiServices services) {
         return List.of();
     }
 
+    @Override
+    public void start(ApiServices services) {
+        metadata.start(services);
+        deletedTopics.start();
+        replicas.start();
+    }
+
+    @Override
+    public void stop() {
+        loop.close();
+        metadata.stop();
+    }
+
     /** Returns the current state. Any thread may call it, and it does not block. */
     public TierStatus status() {
-        return new TierStatus(List.of(), List.of(), List.of());
+        List<String> problems = Stream.concat(metadata.problem().stream(), deletedTopics.problems().stream())
+                .toList();
+        return new TierStatus(replicas.status(), problems, deletedTopics.unknownTopics());
     }
 
     /** Whether the store may have a segment of this topic. Also true while the metadata is loading. Any thread may call it. */
     public boolean hasSegments(Uuid topicId) {
-        return true;
+        return !metadata.isLoaded()
+                || metadata.all().stream()
+                        .anyMatch(segments -> segments.topicId().equals(topicId));
+    }
+
+    @Override
+    public FetchDataInfo tryRead(
+            UnifiedLog log,
+            long offset,
+            int maxBytes,
+            FetchIsolation isolation,
+            boolean minOneMessage,
+            int prepareBytes) {
+        throw Errors.REPLICA_NOT_AVAILABLE.exception("The tier cannot be read");
+    }
+
+    @Override
+    public CompletableFuture<TimestampAndOffset> search(UnifiedLog log, long timestamp, long endOffset) {
+        return CompletableFuture.failedFuture(Errors.REPLICA_NOT_AVAILABLE.exception("The tier cannot be read"));
+    }
+
+    @Override
+    public CompletableFuture<TierStart> findStart(UnifiedLog log, int leaderId, int leaderEpoch) {
+        return CompletableFuture.failedFuture(Errors.REPLICA_NOT_AVAILABLE.exception("The tier cannot be read"));
+    }
+
+    @Override
+    public CompletableFuture<Void> onTopicDeleted(UnifiedLog log) {
+        return log.topicId()
+                .map(id -> deletedTopics.onDeleted(id, log.topicPartition().partition(), log.logDir()))
+                .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 }

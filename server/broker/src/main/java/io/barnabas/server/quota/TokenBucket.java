@@ -4,7 +4,7 @@ package io.barnabas.server.quota;
  * Permits that come at a steady rate and can be saved up to a number (KIP-599). More permits than there are can be taken at
  * once. The number is negative then, until enough new ones have come. Not thread-safe.
  */
-final class TokenBucket implements TrackedUsage.Usage {
+public final class TokenBucket implements TrackedUsage.Usage {
     private final double capacitySeconds;
     private double perSecond;
     private double permits;
@@ -15,13 +15,13 @@ final class TokenBucket implements TrackedUsage.Usage {
      *
      * @param capacitySeconds the time in which an empty bucket fills
      */
-    TokenBucket(double capacitySeconds) {
+    public TokenBucket(double capacitySeconds) {
         this.capacitySeconds = capacitySeconds;
         this.permits = Double.POSITIVE_INFINITY;
     }
 
     /** The number of permits. The rate is a parameter because it can change at any time. */
-    double available(double newPerSecond, long nowMs) {
+    public double available(double newPerSecond, long nowMs) {
         perSecond = newPerSecond;
         permits = permitsAt(nowMs);
         updatedMs = nowMs;
@@ -29,7 +29,7 @@ final class TokenBucket implements TrackedUsage.Usage {
     }
 
     /** Takes permits after a call of {@link #available}. */
-    void take(double count) {
+    public void take(double count) {
         permits -= count;
     }
 

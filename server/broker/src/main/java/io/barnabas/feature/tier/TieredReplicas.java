@@ -1,0 +1,139 @@
+package io.barnabas.feature.tier;
+
+import static io.barnabas.server.config.keys.RemoteLogConfigs.REMOTE_LOG_MANAGER_TASK_INTERVAL_MS;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.feature.tier.rules.PartitionSegments;
+import io.barnabas.metadata.MetadataDelta;
+import io.barnabas.partition.Partition;
+import io.barnabas.storage.log.UnifiedLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Visits the tiered logs of a broker in rounds, and when their role changes. It belongs to the loop, apart from {@link #status}. */
+final class TieredReplicas {
+    /** Reads share the loop, so a round gives way after this many partitions. */
+    private static final int VISITS_AT_A_TIME = 100;
+
+    private final TierContext context;
+    private final SegmentCopier copier;
+    private final RemoteRetention retention;
+    private final DeletedTopics deletedTopics;
+    private final Map<TopicPartition, TieredReplica> replicas = new ConcurrentHashMap<>();
+
+    TieredReplicas(TierContext context, RemoteDeleter deleter, DeletedTopics deletedTopics) {
+        this.context = context;
+        this.copier = new SegmentCopier(context, deleter);
+        this.retention = new RemoteRetention(context, deleter, repaired -> {
+            repaired.survey();
+            copier.check(repaired);
+        });
+        this.deletedTopics = deletedTopics;
+    }
+
+    void start() {
+        context.broker().metadataCache().addListener((image, delta) -> onMetadata(delta));
+        context.loop().execute(this::round);
+    }
+
+    List<TierStatus.Partition> status() {
+        return replicas.values().stream().map(TieredReplica::status).toList();
+    }
+
+    /** A new leader may have to repair its start before consumers can read there. */
+    private void onMetadata(MetadataDelta delta) {
+        List<TopicPartition> changed = new ArrayList<>();
+        delta.forEachChangedPartition((topic, partition) -> {
+            if (partition.replicas().contains(context.broker().brokerId())) {
+                changed.add(new TopicPartition(topic, partition.partitionIndex()));
+            }
+        });
+        boolean hasDeletions = !delta.deletedTopics().isEmpty();
+        context.loop().execute(() -> {
+            if (hasDeletions) {
+                removeOutdated();
+            }
+            visit(changed, () -> {});
+        });
+    }
+
+    private void round() {
+        List<TopicPartition> hosted = new ArrayList<>();
+        context.broker().replicaManager().forEachPartition(partition -> hosted.add(partition.topicPartition()));
+        visit(hosted, () -> {
+            context.loop().schedule(this::round, context.setting(REMOTE_LOG_MANAGER_TASK_INTERVAL_MS));
+            removeOutdated();
+            deletedTopics.round();
+        });
+    }
+
+    private void removeOutdated() {
+        replicas.keySet().forEach(this::current);
+        context.metrics()
+                .removeTopics(topic -> context.broker().metadataCache().image().topic(topic) == null);
+    }
+
+    private void visit(List<TopicPartition> partitions, Runnable then) {
+        int count = Math.min(VISITS_AT_A_TIME, partitions.size());
+        // Queued first, so that an error in one partition does not end the rounds.
+        context.loop()
+                .execute(
+                        count == partitions.size()
+                                ? then
+                                : () -> visit(partitions.subList(count, partitions.size()), then));
+        for (TopicPartition partition : partitions.subList(0, count)) {
+            TieredReplica replica = current(partition);
+            replica = replica == null ? add(partition) : replica;
+            if (replica != null) {
+                retention.check(replica);
+                copier.check(replica);
+            }
+        }
+    }
+
+    /** Returns the known replica. If it is outdated, it is removed instead. */
+    private @Nullable TieredReplica current(TopicPartition partition) {
+        TieredReplica known = replicas.get(partition);
+        if (known == null || (known.isCurrent() && usesTier(known.log(), known.topicId()))) {
+            return known;
+        }
+        known.retire();
+        replicas.remove(partition);
+        return null;
+    }
+
+    private @Nullable TieredReplica add(TopicPartition name) {
+        UnifiedLog log = context.logs().getLog(name).orElse(null);
+        Uuid topicId = log == null ? null : log.topicId().orElse(null);
+        if (log == null || topicId == null || !usesTier(log, topicId)) {
+            return null;
+        }
+        Partition partition;
+        try {
+            partition = context.broker().replicaManager().partition(name.topic(), name.partition());
+        } catch (ApiException notHosted) {
+            return null;
+        }
+        var replica = new TieredReplica(context, partition, log, topicId);
+        if (!replica.isCurrent()) {
+            return null;
+        }
+        replicas.put(name, replica);
+        return replica;
+    }
+
+    /** A log whose setting is off may have left segments. */
+    private boolean usesTier(UnifiedLog log, Uuid topicId) {
+        if (log.tier().isTiered()) {
+            return true;
+        }
+        PartitionSegments segments =
+                context.metadata().segments(topicId, log.topicPartition().partition());
+        return segments != null && !segments.all().isEmpty();
+    }
+}
