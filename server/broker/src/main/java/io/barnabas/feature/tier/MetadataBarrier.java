@@ -100,9 +100,12 @@ final class MetadataBarrier {
         }
         open = null;
         isRequesting = true;
+        long position = current.position();
         end.whenCompleteAsync(
                 (offset, failure) -> {
-                    if (failure != null || offset < 0) {
+                    // An end below what was read comes from a former leader, or from a truncation that the reader will
+                    // notice.
+                    if (failure != null || offset < position) {
                         loop.schedule(this::onRequestEnded, BACKOFF.afterFailures(++failures));
                         return;
                     }

@@ -13,7 +13,6 @@ import io.barnabas.common.message.FetchRequestData.FetchTopic;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.message.FetchResponseData.PartitionData;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.feature.FeatureContext;
 import io.barnabas.metadata.PartitionImage;
@@ -208,7 +207,7 @@ final class MetadataReader {
         void fetch() {
             if (!isCancelled) {
                 client.send(leader, request(), FETCH_VERSION, MetadataReader::detach)
-                        .whenCompleteAsync(this::onResponse, loop);
+                        .whenComplete(loop.callback(this::onResponse));
             }
         }
 
@@ -283,8 +282,9 @@ final class MetadataReader {
             } else {
                 try {
                     partition.apply((MemoryRecords) data.records());
-                } catch (CorruptRecordException e) {
-                    error = partition + " is damaged at offset " + partition.position() + ".";
+                } catch (RuntimeException e) {
+                    // Not even the end of the batch is known, or the fault is this broker's, such as a missing codec.
+                    error = "offset " + partition.position() + " of " + partition + " fails with " + e + ".";
                 }
             }
             if (partition.position() == before) {
@@ -296,6 +296,7 @@ final class MetadataReader {
 
         /** Forgets the lost records, so that all brokers agree, and so that segments which are still local are copied again. */
         private void onTruncation(MetadataPartition partition) {
+            error = partition + " was truncated.";
             startOver(partition.index)
                     .report(
                             "has lost committed records, as after an unclean election. Remote segments that only they name cannot be read.");

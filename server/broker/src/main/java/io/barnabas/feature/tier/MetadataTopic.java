@@ -19,14 +19,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates {@code __remote_log_metadata}, and checks its partitions and settings. Like the internal topics, it passes no create-topic policy. */
+/** Creates {@code __remote_log_metadata}, and checks its partitions and settings. A create-topic policy may refuse it, as with Apache Kafka. */
 final class MetadataTopic {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataTopic.class);
-    private static final Backoff CREATION_BACKOFF = new Backoff(500, 5_000);
+    private static final Backoff CREATION_BACKOFF = new Backoff(100, 5_000);
     private static final long CHECK_INTERVAL_MS = 30_000;
 
     private final FeatureContext context;
@@ -66,6 +67,11 @@ final class MetadataTopic {
 
     /** Creates the topic whenever it is missing, and else reads its settings. It repeats itself on the loop. */
     void maintain(ApiServices services) {
+        if (context.metadataCache().image().brokers().isEmpty()) {
+            // The controller has not described the cluster yet.
+            loop.schedule(() -> maintain(services), CREATION_BACKOFF.initialMs());
+            return;
+        }
         if (image() == null) {
             create(services).whenComplete((created, failure) -> {
                 onCreation(failure);
@@ -81,9 +87,9 @@ final class MetadataTopic {
     }
 
     private CompletableFuture<?> create(ApiServices services) {
-        return loop.adopt(Futures.all(services.topicAdmin()
-                .createTopics(List.of(NewTopics.creation(TOPIC, context.config())), false)
-                .values()));
+        return loop.adopt(CompletableFuture.completedFuture(List.of(NewTopics.creation(TOPIC, context.config())))
+                .thenCompose(topics -> Futures.all(
+                        services.topicAdmin().createTopics(topics, false).values())));
     }
 
     private void onCreation(@Nullable Throwable failure) {
@@ -122,6 +128,10 @@ final class MetadataTopic {
                     + " accepts records that only one broker has, and a remote segment cannot be found without its record."
                     + " Set its min.insync.replicas=2.");
         }
+        if (log.uncleanLeaderElectionEnable()) {
+            found.add(
+                    TOPIC + " can lose records in an unclean election. Set its unclean.leader.election.enable=false.");
+        }
         found.stream().filter(text -> !warnings.contains(text)).forEach(LOG::warn);
         warnings = List.copyOf(found);
     }
@@ -139,6 +149,16 @@ final class MetadataTopic {
                 : TOPIC + " has " + topic.partitionCount() + " partitions, but " + config.prefix()
                         + RemoteLogMetadataConfig.PARTITIONS + " is " + config.partitions()
                         + ". Set it to the number with which the topic was created. If partitions were added later, the topic must be rebuilt.";
+    }
+
+    /** Names a partition without a leader; null if there is none. Any thread may call it. */
+    @Nullable
+    String outage() {
+        return IntStream.range(0, config.partitions())
+                .filter(index -> leaderOf(index) < 0)
+                .mapToObj(index -> TOPIC + "-" + index + " has no leader.")
+                .findFirst()
+                .orElse(null);
     }
 
     /** The settings of the topic that endanger remote segments. Any thread may call it. */

@@ -178,8 +178,10 @@ public final class TierMetadata implements SegmentSource {
     }
 
     private @Nullable String obstacle() {
-        String refusal = topic.refusal();
-        return refusal != null ? refusal : reader.failure();
+        return Stream.of(topic.refusal(), reader.failure(), topic.outage())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     private String heapWarning() {
