@@ -74,7 +74,7 @@ final class RemoteRetention {
         }
         StartRepair repair = StartRepair.of(view).orElse(null);
         if (repair != null) {
-            return change(replica.log(), view, () -> repair(replica.log(), view, repair))
+            return change(replica, view, () -> repair(replica.log(), view, repair))
                     .thenRun(() -> repairListener.accept(replica));
         }
         if (!isDue(replica, view, replica.survey(view))) {
@@ -116,7 +116,7 @@ final class RemoteRetention {
         UnifiedLog log = replica.log();
         Expiry expiry = expiry(log, view, Inventory.of(view));
         // First, so that no consumer is sent to a segment that is gone (KAFKA-15352). It needs no store.
-        return change(log, view, () -> log.maybeIncrementLogStartOffset(expiry.logStartOffset()))
+        return change(replica, view, () -> log.maybeIncrementLogStartOffset(expiry.logStartOffset()))
                 .thenRun(() -> delete(replica, expiry.deletions(), expiry.logStartOffset()));
     }
 
@@ -133,14 +133,15 @@ final class RemoteRetention {
     }
 
     /** Changes a log on a thread of its disk, unless it was truncated after the view. */
-    private CompletableFuture<Void> change(UnifiedLog log, TierView view, Runnable change) {
+    private CompletableFuture<Void> change(TieredReplica replica, TierView view, Runnable change) {
+        UnifiedLog log = replica.log();
         Runnable task = () -> {
             if (log.truncations() == view.truncations() && !log.isClosed()) {
                 change.run();
                 log.tier().notifyReaders();
             }
         };
-        return context.onLoop(CompletableFuture.runAsync(task, log.diskThreads()));
+        return context.onLoop(CompletableFuture.runAsync(task, replica.diskThreads()));
     }
 
     private Expiry expiry(UnifiedLog log, TierView view, Inventory inventory) {

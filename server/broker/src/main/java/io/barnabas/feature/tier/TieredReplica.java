@@ -17,6 +17,7 @@ import io.barnabas.storage.log.epoch.EpochEntry;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -97,6 +98,10 @@ final class TieredReplica {
 
     UnifiedLog log() {
         return log;
+    }
+
+    Executor diskThreads() {
+        return partition.log().diskThreads();
     }
 
     Uuid topicId() {
