@@ -2,12 +2,14 @@ package io.barnabas.metadata;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -21,6 +23,7 @@ public final class MetadataDelta {
     private final MetadataImage base;
     private final Map<String, TopicDelta> changedTopics = new LinkedHashMap<>();
     private final Set<String> deletedTopics = new LinkedHashSet<>();
+    private final Map<Uuid, List<TopicPartition>> deletions = new LinkedHashMap<>();
     private int controllerId;
     private Map<Integer, BrokerRegistration> brokers;
 
@@ -190,6 +193,16 @@ public final class MetadataDelta {
     /** The topics that were removed, or of which a partition was. The previous image need not have known them. */
     public Set<String> deletedTopics() {
         return Collections.unmodifiableSet(deletedTopics);
+    }
+
+    /** Notes that the controller is deleting a partition with its topic. */
+    void addDeletion(Uuid topicId, TopicPartition partition) {
+        deletions.computeIfAbsent(topicId, id -> new ArrayList<>()).add(partition);
+    }
+
+    /** The partitions that the controller is deleting, by topic id. Unlike {@link #deletedTopics}, it has no topic that is merely missing. */
+    public Map<Uuid, List<TopicPartition>> deletions() {
+        return Collections.unmodifiableMap(deletions);
     }
 
     /** Visits the new values of all partitions that were set, with the name of their topic. */

@@ -1,5 +1,6 @@
 package io.barnabas.metadata;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
@@ -43,7 +44,13 @@ public final class UpdateMetadata {
                     && !topic.partitionStates().isEmpty()) {
                 delta.setTopicId(topic.topicName(), topic.topicId());
             }
-            topic.partitionStates().forEach(state -> delta.setPartition(topic.topicName(), partition(state)));
+            for (UpdateMetadataPartitionState state : topic.partitionStates()) {
+                delta.setPartition(topic.topicName(), partition(state));
+                if (state.leader() == LeaderAndIsr.LEADER_DURING_DELETE
+                        && !topic.topicId().equals(Uuid.ZERO_UUID)) {
+                    delta.addDeletion(topic.topicId(), new TopicPartition(topic.topicName(), state.partitionIndex()));
+                }
+            }
         }
         if (request.type() == TYPE_FULL) {
             image.topicNames().stream().filter(name -> !named.contains(name)).forEach(delta::removeTopic);

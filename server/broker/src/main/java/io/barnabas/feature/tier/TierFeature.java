@@ -88,11 +88,4 @@ public final class TierFeature implements Feature, RemoteTier {
     public CompletableFuture<TierStart> findStart(UnifiedLog log, int leaderId, int leaderEpoch) {
         return CompletableFuture.failedFuture(Errors.REPLICA_NOT_AVAILABLE.exception("The tier cannot be read"));
     }
-
-    @Override
-    public CompletableFuture<Void> onTopicDeleted(UnifiedLog log) {
-        return log.topicId()
-                .map(id -> deletedTopics.onDeleted(id, log.topicPartition().partition(), log.logDir()))
-                .orElseGet(() -> CompletableFuture.completedFuture(null));
-    }
 }

@@ -113,16 +113,6 @@ public class LogManagerLogs implements PartitionLogs {
     }
 
     @Override
-    public void onTopicDeleted(TopicPartition topicPartition) {
-        logManager
-                .getLog(topicPartition)
-                .filter(log -> log.tier().isTiered() && log.logDir().tier() != null)
-                .ifPresent(log -> {
-                    var unused = log.logDir().tier().onTopicDeleted(log);
-                });
-    }
-
-    @Override
     public void flushDeletions() {
         logManager.logDirs().forEach(LogDir::flushDeletions);
     }

@@ -93,9 +93,6 @@ public interface PartitionLogs {
     /** Renames the log's directory at once and deletes its files later. Does nothing if there is no log. */
     void delete(TopicPartition topicPartition);
 
-    /** Has the partition's remote segments deleted, if it has any. Call it before {@link #delete}. Never blocks. */
-    void onTopicDeleted(TopicPartition topicPartition);
-
     /** Makes the renames of {@link #delete} durable, with one fsync for each log directory that had any. */
     void flushDeletions();
 

@@ -57,12 +57,7 @@ final class ReplicaStopper {
     /** Applies a request whose epochs have been checked. It handles all three formats of StopReplica. */
     StopReplicaResponseData apply(StopReplicaRequestData request) {
         List<Stop> stops = stopsOf(request);
-        for (Stop stop : stops) {
-            stalled.onStop(stop.partition());
-            if (stop.delete() && stop.leaderEpoch() == EPOCH_DURING_DELETE) {
-                logs.onTopicDeleted(stop.partition());
-            }
-        }
+        stops.forEach(stop -> stalled.onStop(stop.partition()));
         List<Errors> results = steps.run(stops.stream().map(this::stepOf).toList());
         // The controller forgets a deleted topic when it has this response.
         while (!steps.tryRun(null, logs::flushDeletions)) {

@@ -73,11 +73,6 @@ final class FakeLogs implements PartitionLogs {
     }
 
     @Override
-    public void onTopicDeleted(TopicPartition topicPartition) {
-        deletedTopics.add(topicPartition);
-    }
-
-    @Override
     public void delete(TopicPartition topicPartition) {
         logs.remove(topicPartition);
         deleted.add(topicPartition);

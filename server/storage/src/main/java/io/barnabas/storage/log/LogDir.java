@@ -20,7 +20,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -106,11 +105,6 @@ public final class LogDir implements AutoCloseable {
 
     public StrayDirs strays() {
         return strays;
-    }
-
-    /** The threads for work that may wait for this disk. */
-    public Executor executor() {
-        return threads;
     }
 
     DiskThreads threads() {

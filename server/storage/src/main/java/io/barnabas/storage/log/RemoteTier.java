@@ -33,7 +33,4 @@ public interface RemoteTier {
 
     /** Finds where a follower can start whose next records the leader has only in the tier. */
     CompletableFuture<TierStart> findStart(UnifiedLog log, int leaderId, int leaderEpoch);
-
-    /** Called before the log is deleted because its topic is. A reassignment does not call it. */
-    CompletableFuture<Void> onTopicDeleted(UnifiedLog log);
 }

@@ -383,10 +383,5 @@ class TieredLogTest {
         public CompletableFuture<TierStart> findStart(UnifiedLog of, int leaderId, int leaderEpoch) {
             throw new UnsupportedOperationException();
         }
-
-        @Override
-        public CompletableFuture<Void> onTopicDeleted(UnifiedLog of) {
-            throw new UnsupportedOperationException();
-        }
     }
 }
