@@ -92,12 +92,12 @@ class RemoteLogMetadataHandlersTest {
     @Test
     void shouldNotCreateTheTopicWithTheBrokersDefaultsForAClient() {
         // When
-        send(
-                "topic_All cluster_All",
-                "client",
-                new MetadataRequestData()
-                        .setAllowAutoTopicCreation(true)
-                        .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName(TOPIC))));
+        MetadataRequestData request = new MetadataRequestData()
+                .setAllowAutoTopicCreation(true)
+                .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName(TOPIC)));
+        new FakeContext(ApiKeys.METADATA, 9)
+                .handledBy(broker.handlers.forId(request.apiKey()), request)
+                .awaited();
         SocketServerTest.await(() -> broker.metadataCache.image().topic(TOPIC) != null);
 
         // Then
