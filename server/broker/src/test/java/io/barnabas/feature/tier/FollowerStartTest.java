@@ -1,0 +1,146 @@
+package io.barnabas.feature.tier;
+
+import static io.barnabas.common.record.ControlRecordType.COMMIT;
+import static io.barnabas.feature.tier.RemoteReadFixture.add;
+import static io.barnabas.feature.tier.RemoteReadFixture.assertError;
+import static io.barnabas.feature.tier.RemoteReadFixture.offsets;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.barnabas.common.message.ListOffsetsRequestData;
+import io.barnabas.common.message.ListOffsetsResponseData;
+import io.barnabas.common.message.OffsetForLeaderEpochRequestData;
+import io.barnabas.common.message.OffsetForLeaderEpochResponseData;
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.feature.tier.rules.MetadataReplay;
+import io.barnabas.storage.log.TierStart;
+import io.barnabas.storage.log.epoch.EpochEndOffset;
+import io.barnabas.storage.log.epoch.EpochEntry;
+import io.barnabas.storage.producer.ProducerSnapshotFile;
+import io.barnabas.storage.tier.RemoteStore.Index;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The fixture's log is the leader's. */
+class FollowerStartTest {
+    @TempDir
+    Path root;
+
+    private RemoteReadFixture tier;
+
+    @BeforeEach
+    void setUp() throws IOException {
+        tier = new RemoteReadFixture(root);
+    }
+
+    @AfterEach
+    void tearDown() {
+        tier.close();
+    }
+
+    @Test
+    void shouldFindTheEpochsAndProducersAtTheLeadersLocalStartKafka14467() throws IOException {
+        // Given
+        tierTwoEpochs();
+
+        // When
+        TierStart start = find();
+
+        // Then
+        assertEquals(5, start.offset());
+        assertEquals(List.of(new EpochEntry(0, 0), new EpochEntry(1, 3)), start.epochs());
+        assertEquals(
+                7, ProducerSnapshotFile.parse(start.producerSnapshot()).get(0).producerId());
+    }
+
+    @Test
+    void shouldUseAnotherCopyIfOneIsDamaged() {
+        // Given
+        tierTwoEpochs();
+        tier.copyAgain(1, 4);
+        tier.damage(1, Index.PRODUCER_SNAPSHOT, add(20, 1));
+
+        // When / Then
+        assertEquals(5, find().offset());
+        assertEquals(2, tier.readsOf(Index.PRODUCER_SNAPSHOT));
+    }
+
+    @Test
+    void shouldNotStartBehindASegmentThatGoesOnInAnEpochWhichTheLeaderHasEnded() {
+        // Given
+        tierTwoEpochs();
+        tier.copyAgain(1, 5);
+        tier.caughtUp = new MetadataReplay();
+        RemoteReadFixture.publish(tier.segments.get(2), tier.caughtUp);
+
+        // When / Then
+        assertError(Errors.UNKNOWN_SERVER_ERROR, this::find);
+        assertEquals(List.of(), tier.reads);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "0\n2\n0 0\n", "0\n2\n0 0\n1 3", "0\n2\n0 0\n2 3\n", "0\n2\n1 0\n1 3\n", "0\n2\n0 x\n1 3\n"})
+    void shouldRefuseDamagedEpochs(String text) {
+        // Given
+        tierTwoEpochs();
+        tier.damage(1, Index.LEADER_EPOCH, bytes -> text.getBytes(StandardCharsets.UTF_8));
+
+        // When / Then
+        assertError(Errors.UNKNOWN_SERVER_ERROR, this::find);
+    }
+
+    /** A third epoch begins at the local start. */
+    private void tierTwoEpochs() {
+        tier.appendInTransaction(7)
+                .end(7, COMMIT)
+                .roll()
+                .append(1)
+                .nextEpoch()
+                .append(2)
+                .nextEpoch()
+                .tier();
+    }
+
+    private TierStart find() {
+        CompletableFuture<TierStart> found =
+                new FollowerStart(1, this::respond, tier.loop, tier, tier, tier.metrics).find(tier.log, 0, 2);
+        tier.settle();
+        try {
+            return found.getNow(null);
+        } catch (CompletionException e) {
+            throw (RuntimeException) e.getCause();
+        }
+    }
+
+    private CompletableFuture<ApiMessage> respond(int brokerId, ApiMessage request, short version) {
+        if (request instanceof ListOffsetsRequestData offsets) {
+            long wanted = offsets.topics().get(0).partitions().get(0).timestamp();
+            var partition = new ListOffsetsResponseData.ListOffsetsPartitionResponse()
+                    .setOffset(tier.log.offsetForTimestamp(wanted).offset());
+            var topic = new ListOffsetsResponseData.ListOffsetsTopicResponse().setPartitions(List.of(partition));
+            return CompletableFuture.completedFuture(new ListOffsetsResponseData().setTopics(List.of(topic)));
+        }
+        var wanted = ((OffsetForLeaderEpochRequestData) request)
+                .topics()
+                .get(0)
+                .partitions()
+                .get(0);
+        EpochEndOffset end = tier.log.endOffsetForEpoch(wanted.leaderEpoch());
+        var partition = new OffsetForLeaderEpochResponseData.EpochEndOffset()
+                .setLeaderEpoch(end.epoch())
+                .setEndOffset(end.endOffset());
+        var topic = new OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult().setPartitions(List.of(partition));
+        return CompletableFuture.completedFuture(new OffsetForLeaderEpochResponseData().setTopics(List.of(topic)));
+    }
+}

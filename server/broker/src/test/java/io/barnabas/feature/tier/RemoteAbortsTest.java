@@ -1,0 +1,130 @@
+package io.barnabas.feature.tier;
+
+import static io.barnabas.common.record.ControlRecordType.ABORT;
+import static io.barnabas.common.record.ControlRecordType.COMMIT;
+import static io.barnabas.feature.tier.RemoteReadFixture.RECORDS;
+import static io.barnabas.feature.tier.RemoteReadFixture.assertError;
+import static io.barnabas.feature.tier.RemoteReadFixture.offsets;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.log.FetchIsolation;
+import io.barnabas.storage.tier.RemoteStore.Index;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Reads of remote records with {@code read_committed}. */
+class RemoteAbortsTest {
+    @TempDir
+    Path root;
+
+    private RemoteReadFixture tier;
+
+    @BeforeEach
+    void setUp() throws IOException {
+        tier = new RemoteReadFixture(root);
+    }
+
+    @AfterEach
+    void tearDown() {
+        tier.close();
+    }
+
+    @Test
+    void shouldReadNoIndexForRecordsWithoutOpenTransactionsKafka16780() {
+        // Given
+        tier.appendInTransaction(1).end(1, ABORT).appendInTransaction(1).end(1, COMMIT);
+        tier.roll().append(1).roll().append(1).tier();
+
+        // When / Then
+        assertEquals(List.of("1:0-1"), aborted(0));
+        assertEquals(List.of(), aborted(2));
+        tier.settle();
+        assertEquals(tier.reads.size(), tier.readsOf(RECORDS));
+    }
+
+    @Test
+    void shouldStopAtTheFirstSegmentAtWhoseEndTheTransactionIsOver() {
+        // Given
+        tier.appendInTransaction(1).roll().append(1).roll().end(1, COMMIT);
+        tier.roll().append(1).roll().append(1).tier();
+
+        // When / Then
+        assertEquals(List.of(), aborted(0));
+        assertEquals(2, tier.readsOf(Index.TRANSACTION));
+    }
+
+    @Test
+    void shouldFindAbortsInLaterChunksInLaterSegmentsAndInTheLocalLog() {
+        // Given
+        for (long producer = 1; producer <= 4; producer++) {
+            tier.appendInTransaction(producer);
+        }
+        tier.append(6)
+                .end(1, ABORT)
+                .end(4, COMMIT)
+                .roll()
+                .appendInTransaction(4)
+                .end(4, ABORT)
+                .end(2, ABORT);
+        tier.roll().end(3, ABORT).tierRolled();
+
+        // When / Then
+        assertEquals(List.of("1:0-10", "2:1-14", "3:2-15"), aborted(0));
+        assertEquals(List.of("4:12-13"), aborted(12));
+    }
+
+    @Test
+    void shouldSearchFurtherIfASnapshotIsDamaged() {
+        // Given
+        tier.appendInTransaction(1).roll().end(1, ABORT).tier();
+        tier.damage(0, Index.PRODUCER_SNAPSHOT, bytes -> new byte[0]);
+
+        // When / Then
+        assertEquals(List.of("1:0-1"), aborted(0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 34, 50})
+    void shouldFailForATransactionIndexThatLacksEntries(int remainingBytes) {
+        // Given
+        tier.appendInTransaction(1)
+                .end(1, ABORT)
+                .appendInTransaction(1)
+                .end(1, ABORT)
+                .appendInTransaction(2);
+        tier.append(6).end(2, ABORT).tier();
+        tier.damage(0, Index.TRANSACTION, bytes -> Arrays.copyOf(bytes, remainingBytes));
+
+        // When / Then
+        assertError(Errors.UNKNOWN_SERVER_ERROR, () -> aborted(0));
+    }
+
+    @Test
+    void shouldEndAtTheLastStableOffsetAndNotKeepAnUndecidedResult() {
+        // Given: a replica that has lost the marker in an unclean election
+        tier.append(2).appendInTransaction(1).roll().append(1).end(1, COMMIT).tierRolled();
+        tier.log.truncateTo(4);
+        assertEquals(List.of(0L, 1L), offsets(tier.read(0, 10_000, FetchIsolation.TXN_COMMITTED)));
+
+        // When
+        tier.nextEpoch().end(1, ABORT);
+
+        // Then
+        assertEquals(List.of("1:2-4"), aborted(0));
+    }
+
+    private List<String> aborted(long offset) {
+        return tier.read(offset, 10_000, FetchIsolation.TXN_COMMITTED).abortedTransactions().stream()
+                .map(txn -> txn.producerId() + ":" + txn.firstOffset() + "-" + txn.lastOffset())
+                .toList();
+    }
+}
