@@ -12,6 +12,7 @@ import io.barnabas.common.Time;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.quota.TokenBucket;
 import io.barnabas.storage.file.PageCache;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.UnifiedLog;
@@ -54,6 +55,8 @@ final class ChunkCache {
     private final StoreReads store;
     private final Function<String, Executor> slowWork;
     private final Loop.Timer timer;
+    private final double quotaSeconds;
+    private final TokenBucket quota;
     private final Map<LogDir, CacheDir> dirs = new HashMap<>();
 
     /** Least recently used first. */
@@ -65,8 +68,6 @@ final class ChunkCache {
     private int files;
     private int downloads;
     private long nextFileNumber;
-    private double quotaDebtBytes;
-    private long quotaMs;
     private boolean isStopped;
 
     ChunkCache(
@@ -77,7 +78,9 @@ final class ChunkCache {
         this.store = store;
         this.slowWork = slowWork;
         this.timer = loop.timer(this::tick);
-        this.quotaMs = loop.nowMs();
+        this.quotaSeconds = (double) config.get().get(REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_NUM)
+                * config.get().get(REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_SIZE_SECONDS);
+        this.quota = new TokenBucket(quotaSeconds);
     }
 
     /**
@@ -176,17 +179,11 @@ final class ChunkCache {
     /** Whether threads and quota allow another download. */
     private boolean mayStart(Need need) {
         KafkaConfig now = config.get();
-        double bytesPerMs = now.get(REMOTE_LOG_MANAGER_FETCH_MAX_BYTES_PER_SECOND) / 1000.0;
-        long nowMs = loop.nowMs();
-        quotaDebtBytes = Math.max(0, quotaDebtBytes - bytesPerMs * (nowMs - quotaMs));
-        quotaMs = nowMs;
-        // As with Apache Kafka's windows, a reader may use at once what all of them allow. A read-ahead leaves that to
-        // others.
-        double burstMs = 1000.0
-                * now.get(REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_SIZE_SECONDS)
-                * (need == Need.NOW ? now.get(REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_NUM) : 1);
+        long bytesPerSecond = now.get(REMOTE_LOG_MANAGER_FETCH_MAX_BYTES_PER_SECOND);
+        // A read-ahead leaves half of the saved permits to readers that wait.
+        double keptBytes = need == Need.NOW ? 0 : bytesPerSecond * quotaSeconds / 2;
         int threads = now.get(REMOTE_LOG_READER_THREADS);
-        return quotaDebtBytes <= bytesPerMs * burstMs
+        return quota.available((double) bytesPerSecond, loop.nowMs()) >= keptBytes
                 && downloads < (need == Need.NOW ? threads : threads - threads / 5);
     }
 
@@ -242,7 +239,7 @@ final class ChunkCache {
         ChunkRange range = entry.range;
         account(entry, 1);
         downloads++;
-        quotaDebtBytes += range.sizeBytes();
+        quota.take(range.sizeBytes());
         store.submit(range.segment(), range.sizeBytes(), remote -> {
                     if (entry.dir.dir.space().isExhausted()) {
                         throw new IOException("Log directory " + entry.dir.dir + " has no space for the download");

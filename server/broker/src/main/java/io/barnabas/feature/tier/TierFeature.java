@@ -2,11 +2,12 @@ package io.barnabas.feature.tier;
 
 import io.barnabas.common.Uuid;
 import io.barnabas.common.concurrent.Loop;
-import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.metrics.MetricName;
 import io.barnabas.feature.Feature;
 import io.barnabas.feature.FeatureContext;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.link.BrokerClient;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.RemoteTier;
@@ -24,6 +25,9 @@ public final class TierFeature implements Feature, RemoteTier {
     private final TierMetadata metadata;
     private final DeletedTopics deletedTopics;
     private final TieredReplicas replicas;
+    private final RemoteReader reader;
+    private final BrokerClient leaders;
+    private final FollowerStart followerStart;
 
     public TierFeature(FeatureContext broker, StoreCalls store, LogManager logs) {
         this.loop = new Loop(broker.executors().tier(), broker.time());
@@ -33,6 +37,19 @@ public final class TierFeature implements Feature, RemoteTier {
         var deleter = new RemoteDeleter(context);
         this.deletedTopics = new DeletedTopics(context, deleter);
         this.replicas = new TieredReplicas(context, deleter, deletedTopics);
+        this.reader = new RemoteReader(
+                broker.currentConfig(),
+                loop,
+                broker.time(),
+                broker.executors().slowWork(),
+                store,
+                metadata,
+                metrics,
+                RemoteReader.CHUNK_BYTES);
+        this.leaders = broker.brokerClient("tier-start-" + broker.brokerId());
+        this.followerStart =
+                new FollowerStart(broker.brokerId(), leaders::sendInVersion, loop, metadata, store, metrics);
+        broker.metrics().gauge(MetricName.of("kafka.server", "TierCache", "SizeBytes"), reader::cacheBytes);
         logs.useTier(this);
     }
 
@@ -52,6 +69,8 @@ public final class TierFeature implements Feature, RemoteTier {
     public void stop() {
         loop.close();
         metadata.stop();
+        leaders.close();
+        reader.stop();
     }
 
     /** Returns the current state. Any thread may call it, and it does not block. */
@@ -76,16 +95,16 @@ public final class TierFeature implements Feature, RemoteTier {
             FetchIsolation isolation,
             boolean minOneMessage,
             int prepareBytes) {
-        throw Errors.REPLICA_NOT_AVAILABLE.exception("The tier cannot be read");
+        return reader.tryRead(log, offset, maxBytes, isolation, minOneMessage, prepareBytes);
     }
 
     @Override
     public CompletableFuture<TimestampAndOffset> search(UnifiedLog log, long timestamp, long endOffset) {
-        return CompletableFuture.failedFuture(Errors.REPLICA_NOT_AVAILABLE.exception("The tier cannot be read"));
+        return reader.search(log, timestamp, endOffset);
     }
 
     @Override
     public CompletableFuture<TierStart> findStart(UnifiedLog log, int leaderId, int leaderEpoch) {
-        return CompletableFuture.failedFuture(Errors.REPLICA_NOT_AVAILABLE.exception("The tier cannot be read"));
+        return followerStart.find(log, leaderId, leaderEpoch);
     }
 }
