@@ -64,8 +64,8 @@ final class MetadataCluster {
     int logStart;
     int requests;
 
-    private final MetadataCache cache = new MetadataCache();
-    private final ManualTime time = new ManualTime();
+    final MetadataCache cache = new MetadataCache();
+    final ManualTime time = new ManualTime();
     private final KafkaConfig config;
     private Uuid topicId = new Uuid(7, 0);
     private int partitions;
@@ -92,6 +92,13 @@ final class MetadataCluster {
                 time,
                 null,
                 null);
+        TierMetadata metadata = new TierMetadata(context, new Loop(links.loop, time), maxHeapBytes);
+        metadata.start(services());
+        run(STEP_MS);
+        return metadata;
+    }
+
+    ApiServices services() {
         Object store = Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {TopicAdmin.class, ConfigStore.class},
@@ -99,8 +106,7 @@ final class MetadataCluster {
                         ? CompletableFuture.completedFuture(Map.copyOf(topicSettings))
                         : onCreation(
                                 (NewTopic) ((Collection<?>) args[0]).iterator().next()));
-        TierMetadata metadata = new TierMetadata(context, new Loop(links.loop, time), maxHeapBytes);
-        metadata.start(new ApiServices(
+        return new ApiServices(
                 1,
                 "",
                 null,
@@ -118,9 +124,7 @@ final class MetadataCluster {
                 null,
                 null,
                 null,
-                null));
-        run(STEP_MS);
-        return metadata;
+                null);
     }
 
     private Map<String, CompletableFuture<?>> onCreation(NewTopic topic) {

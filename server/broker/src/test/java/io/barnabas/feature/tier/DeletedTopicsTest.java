@@ -1,0 +1,165 @@
+package io.barnabas.feature.tier;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.barnabas.common.Uuid;
+import io.barnabas.common.message.UpdateMetadataRequestData;
+import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
+import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.storage.tier.RemoteSegment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DeletedTopicsTest {
+    @TempDir
+    Path dir;
+
+    private TierBroker broker;
+    private PlayedStore store;
+
+    @BeforeEach
+    void setUp() throws IOException {
+        broker = new TierBroker(dir, Map.of());
+        store = broker.store;
+        broker.elect(1, 0);
+        broker.append(0, 3);
+        broker.rounds(1);
+        assertEquals(2, store.objects.size());
+    }
+
+    @AfterEach
+    void tearDown() {
+        broker.close();
+    }
+
+    private long markers() throws IOException {
+        try (Stream<Path> files = Files.list(dir)) {
+            return files.filter(file -> file.toString().endsWith(".tier-deletion"))
+                    .count();
+        }
+    }
+
+    /** Broker 2 deletes nothing, like an Apache broker. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldDeleteTheSegmentsAndMetricsWhoeverLeadsTheMetadata(int leader) throws IOException {
+        // Given
+        broker.cluster.elect(leader);
+
+        // When
+        broker.deleteTopic();
+        broker.rounds(6);
+
+        // Then
+        assertEquals(List.of(), store.offsets());
+        assertEquals(
+                new TierStatus(List.of(), List.of(), List.of()),
+                broker.feature().status());
+        assertFalse(broker.feature().hasSegments(TierBroker.TOPIC_ID));
+        assertNull(broker.metric("RemoteCopyBytesPerSec"));
+        assertNull(broker.metric("RemoteLogSizeBytes"));
+        assertEquals(0, markers());
+    }
+
+    @Test
+    void shouldRememberADeletionThatItCouldNotRecordBeforeARestart() throws IOException {
+        // Given
+        broker.cluster.elect(-1);
+        broker.deleteTopic();
+        broker.rounds(1);
+        broker.close();
+
+        // When
+        broker.start();
+        broker.cluster.elect(1);
+        broker.rounds(4);
+
+        // Then
+        assertEquals(List.of(), store.offsets());
+        assertEquals(0, markers());
+    }
+
+    @Test
+    void shouldDeleteACopyThatAKilledLeaderHasLeftOnlyWhenItCannotArriveAnyMore() {
+        // Given
+        store.holdsCopies = true;
+        broker.append(0, 1);
+        broker.rounds(1);
+        broker.deleteTopic();
+        broker.rounds(5);
+        RemoteSegment first = store.attempts.get(0);
+        Uuid late = new Uuid(9, first.id().leastSignificantBits() + 2);
+
+        // When
+        store.objects.put(late, first);
+        broker.rounds(20);
+
+        // Then
+        assertEquals(List.of(), store.offsets());
+    }
+
+    @Test
+    void shouldKeepTheSegmentsWhileZooKeeperHasTheTopic() {
+        // When
+        broker.announce(LeaderAndIsr.LEADER_DURING_DELETE, 0);
+        broker.rounds(6);
+
+        // Then
+        assertEquals(2, store.objects.size());
+        assertEquals(4, broker.cluster.log.size());
+    }
+
+    @Test
+    void shouldKeepTheSegmentsOfADeletedTopicThatABackupHasBroughtBack() {
+        // Given
+        var backup = Map.copyOf(broker.stored);
+        store.isDown = true;
+        broker.deleteTopic();
+        broker.rounds(4);
+        assertEquals(
+                List.of("Could not delete the remote segments of the deleted topic orders: Connection refused."),
+                broker.feature().status().problems());
+
+        // When
+        broker.stored.putAll(backup);
+        store.isDown = false;
+        broker.rounds(4);
+
+        // Then
+        assertEquals(2, store.objects.size());
+    }
+
+    @Test
+    void shouldOnlyReportATopicThatIsMerelyMissing() {
+        // Given
+        broker.setTopic("retention.ms", "1");
+        broker.stored.clear();
+        var withoutTopics = new UpdateMetadataRequestData().setType((byte) 2);
+        withoutTopics.liveBrokers().add(new UpdateMetadataBroker().setId(1));
+        withoutTopics
+                .topicStates()
+                .add(new UpdateMetadataRequestData.UpdateMetadataTopicState().setTopicName("__remote_log_metadata"));
+
+        // When
+        broker.cluster.cache.update(withoutTopics);
+        broker.rounds(6);
+
+        // Then
+        assertEquals(2, store.objects.size());
+        assertEquals(
+                List.of(new TierStatus.UnknownTopic(TierBroker.TOPIC_ID, "orders", 2, 200)),
+                broker.feature().status().unknownTopics());
+    }
+}

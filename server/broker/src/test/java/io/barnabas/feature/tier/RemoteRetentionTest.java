@@ -1,0 +1,180 @@
+package io.barnabas.feature.tier;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.storage.log.epoch.EpochEntry;
+import io.barnabas.storage.tier.RemoteSegment.State;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Offsets 0 and 1 are of epoch 0, and 2 to 4 of epoch 1. Only offset 4 is local. */
+class RemoteRetentionTest {
+    @TempDir
+    Path dir;
+
+    private TierBroker broker;
+    private PlayedStore store;
+
+    @BeforeEach
+    void setUp() throws IOException {
+        broker = new TierBroker(dir, Map.of());
+        store = broker.store;
+        broker.elect(1, 0);
+        broker.append(0, 2);
+        broker.elect(1, 0);
+        broker.append(0, 3);
+        broker.rounds(1);
+        broker.deleteLocally();
+        assertEquals(4, broker.log().localStartOffset());
+    }
+
+    @AfterEach
+    void tearDown() {
+        broker.close();
+    }
+
+    /** KAFKA-15352. */
+    @Test
+    void shouldMoveTheLogStartBeforeItDeletes() {
+        // Given
+        List<Long> starts = new ArrayList<>();
+        store.deletionListener = segment -> starts.add(broker.log().logStartOffset());
+
+        // When
+        broker.setTopic("retention.bytes", "300");
+        broker.rounds(2);
+
+        // Then
+        assertEquals(List.of(2L, 2L), starts);
+        assertEquals(List.of(2L, 3L), store.offsets());
+        assertEquals(2, broker.metric("RemoteDeleteRequestsPerSec"));
+        assertEquals(200, broker.metric("RemoteLogSizeBytes"));
+    }
+
+    @Test
+    void shouldMoveTheLogStartWithoutTheStoreAndDeleteWhenItIsBack() {
+        // Given
+        store.isDown = true;
+        broker.setTopic("retention.ms", "1");
+        broker.rounds(6);
+        assertEquals(4, broker.log().logStartOffset());
+        assertEquals(4, broker.metric("RemoteDeleteLagSegments"));
+        assertEquals(
+                "Could not delete a remote segment: Connection refused.",
+                broker.status().problem());
+
+        // When
+        store.isDown = false;
+        broker.rounds(2);
+
+        // Then
+        assertEquals(List.of(), store.offsets());
+        assertEquals(0, broker.metric("RemoteLogMetadataCount"));
+        assertNull(broker.status().problem());
+    }
+
+    @Test
+    void shouldDeleteTheSegmentsBelowTheStartOfDeleteRecords() {
+        // When
+        broker.log().maybeIncrementLogStartOffset(3);
+        broker.rounds(2);
+
+        // Then
+        assertEquals(List.of(3L), store.offsets());
+    }
+
+    @Test
+    void shouldExpireNothingAsADeposedLeaderThatDoesNotKnowIt() {
+        // Given
+        broker.announce(2, 0);
+        broker.stored.replaceAll(
+                (partition, old) -> broker.cluster.cache.image().partition(partition));
+        broker.announce(1, 0);
+
+        // When
+        broker.setTopic("retention.ms", "1");
+        broker.rounds(3);
+
+        // Then
+        assertEquals(0, broker.log().logStartOffset());
+        assertEquals(4, store.objects.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldLearnTheLogStartFromTheDeletionsOfTheLastLeader(int leader) {
+        // Given
+        broker.write(store.attempts.get(0), State.DELETE_STARTED, State.DELETE_FINISHED);
+        broker.write(store.attempts.get(1), State.DELETE_STARTED);
+
+        // When
+        broker.elect(leader, 0);
+        broker.rounds(2);
+
+        // Then
+        assertEquals(2, broker.log().logStartOffset());
+        assertNull(broker.status().problem());
+    }
+
+    @Test
+    void shouldRestoreLostEpochsAndDeleteNothing() throws IOException {
+        // Given
+        Path epochs = broker.log().directory().resolve("leader-epoch-checkpoint");
+        broker.close();
+        Files.delete(epochs);
+        broker.start();
+        assertEquals(-1, broker.log().epochForOffset(0));
+
+        // When
+        broker.elect(1, 0);
+        broker.rounds(3);
+
+        // Then
+        assertEquals(
+                List.of(new EpochEntry(0, 0), new EpochEntry(1, 2), new EpochEntry(2, 5)),
+                broker.log().tier().epochs());
+        assertEquals(0, broker.log().logStartOffset());
+        assertEquals(4, store.objects.size());
+    }
+
+    @Test
+    void shouldKeepTheStartAndCopyOnIfTheMetadataIsLost() {
+        // Given
+        broker.cluster.create(1);
+        broker.append(0, 1);
+
+        // When
+        broker.setTopic("retention.bytes", "1");
+        broker.rounds(3);
+
+        // Then
+        assertEquals(0, broker.log().logStartOffset());
+        assertEquals(List.of(0L, 1L, 2L, 3L, 4L), store.offsets());
+        assertTrue(broker.status().problem().startsWith("No remote segment is known for offsets 0 to 3,"));
+    }
+
+    @Test
+    void shouldKeepAndReportTheTierOfATopicWhoseSettingIsOff() {
+        // When
+        broker.setTopic("remote.storage.enable", "false");
+        broker.append(0, 2);
+        broker.rounds(3);
+
+        // Then
+        assertEquals(0, broker.log().logStartOffset());
+        assertEquals(List.of(0L, 1L, 2L, 3L), store.offsets());
+        assertTrue(broker.status().problem().contains("remote.storage.enable=true"));
+    }
+}
