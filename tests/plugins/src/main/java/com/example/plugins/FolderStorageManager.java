@@ -2,7 +2,7 @@ package com.example.plugins;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -82,12 +82,22 @@ public final class FolderStorageManager implements RemoteStorageManager {
     @Override
     public InputStream fetchLogSegment(RemoteLogSegmentMetadata segment, int start, int last)
             throws RemoteStorageException {
-        try (InputStream in = open(segment, RECORDS, start)) {
-            byte[] range = new byte[Math.min(last, segment.segmentSizeInBytes() - 1) - start + 1];
-            return new ByteArrayInputStream(range, 0, in.readNBytes(range, 0, range.length));
-        } catch (IOException e) {
-            throw new RemoteStorageException(e);
-        }
+        // It streams like a real store. A buffer for each range would be most of the broker's garbage in a benchmark.
+        return new FilterInputStream(open(segment, RECORDS, start)) {
+            private long left = last + 1L - start;
+
+            @Override
+            public int read() throws IOException {
+                return left-- > 0 ? in.read() : -1;
+            }
+
+            @Override
+            public int read(byte[] target, int from, int length) throws IOException {
+                int read = left <= 0 && length > 0 ? -1 : in.read(target, from, (int) Math.min(length, left));
+                left -= Math.max(0, read);
+                return read;
+            }
+        };
     }
 
     @Override
