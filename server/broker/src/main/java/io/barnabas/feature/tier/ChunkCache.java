@@ -211,7 +211,8 @@ final class ChunkCache {
         return usedBytes + bytes > config.get().get(TIER_CACHE_BYTES)
                 || files + Integer.signum(bytes) > MAX_FILES
                 || heapBytes > MAX_HEAP_BYTES
-                || !FileDescriptors.PROCESS.hasRoomFor(1);
+                // As with the disk, it leaves at least as much as it takes.
+                || !FileDescriptors.PROCESS.hasRoomFor(files + 1L);
     }
 
     private boolean isOverLimit(CacheDir dir, int bytes) {

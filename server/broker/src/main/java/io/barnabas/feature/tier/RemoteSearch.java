@@ -22,7 +22,7 @@ final class RemoteSearch {
     /** Below the request time-out of clients. The downloads continue, so their next attempt gets further. */
     private static final long TIMEOUT_MS = 20_000;
 
-    private static final long POLL_MS = 10;
+    private static final long MIN_POLL_MS = 10;
     private static final int TIME_ENTRY_BYTES = 12;
 
     private record InTimeIndex(Uuid segmentId, long timestamp) {}
@@ -40,7 +40,7 @@ final class RemoteSearch {
     private final UnifiedLog log;
     private final long timestamp;
     private final long endOffset;
-    private final long deadlineMs;
+    private final long startMs;
 
     /** All records below it are too old. */
     private long nextOffset;
@@ -53,7 +53,7 @@ final class RemoteSearch {
         this.log = log;
         this.timestamp = timestamp;
         this.endOffset = endOffset;
-        this.deadlineMs = loop.nowMs() + TIMEOUT_MS;
+        this.startMs = loop.nowMs();
     }
 
     CompletableFuture<TimestampAndOffset> start() {
@@ -64,14 +64,16 @@ final class RemoteSearch {
     private void step() {
         try {
             TimestampAndOffset found = poll(new RemoteLog(services, log));
+            long ageMs = loop.nowMs() - startMs;
             if (found != null) {
                 result.complete(found.offset() < endOffset ? found : TimestampAndOffset.NOT_FOUND);
-            } else if (loop.nowMs() >= deadlineMs) {
+            } else if (ageMs >= TIMEOUT_MS) {
                 result.completeExceptionally(new ApiException(
                         Errors.REQUEST_TIMED_OUT,
                         "The remote store is too slow for a search in " + log.topicPartition()));
             } else {
-                loop.schedule(this::step, POLL_MS);
+                // Less often as it ages, because one request can start thousands of searches.
+                loop.schedule(this::step, Math.max(MIN_POLL_MS, ageMs / 10));
             }
         } catch (RuntimeException e) {
             if (hasFailed) {
