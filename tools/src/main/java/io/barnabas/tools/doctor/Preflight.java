@@ -18,6 +18,7 @@ import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.BrokerSecrets;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
+import io.barnabas.server.config.RemoteLogMetadataConfig;
 import io.barnabas.server.config.keys.RemoteLogConfigs;
 import io.barnabas.server.replica.TieredTopics;
 import io.barnabas.server.security.listener.BrokerSecurity;
@@ -179,6 +180,8 @@ final class Preflight {
                 .forEach(refusal -> findings.add(Finding.fail(refusal)));
         if (!config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
             TieredTopics.throwIfStoredIn(config.logDirs(), topic -> cluster.config(ConfigEntity.topic(topic)));
+        } else {
+            RemoteLogMetadataConfig.of(config);
         }
     }
 
