@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.server.log.remote.metadata.storage.RemoteLogMetadataTopicPartitioner;
 import org.apache.kafka.server.log.remote.metadata.storage.RemoteLogSegmentMetadataSnapshot;
 import org.apache.kafka.server.log.remote.metadata.storage.RemotePartitionMetadataStore;
@@ -88,7 +89,7 @@ class RemoteLogMetadataTest {
     static RemoteLogMetadata theirs(RemoteSegment segment) {
         RemoteLogSegmentId id = new RemoteLogSegmentId(partitionOf(segment), theirs(segment.id()));
         Optional<CustomMetadata> custom =
-                Optional.ofNullable(segment.customMetadata()).map(bytes -> new CustomMetadata(bytes.array()));
+                Optional.ofNullable(segment.customMetadata()).map(bytes -> new CustomMetadata(Utils.toArray(bytes)));
         RemoteLogSegmentState state =
                 RemoteLogSegmentState.forId((byte) segment.state().ordinal());
         return segment.state() == State.COPY_STARTED
@@ -241,7 +242,7 @@ class RemoteLogMetadataTest {
             RemoteSegment like = segment(State.COPY_STARTED, false);
             List<RemoteSegment> segments = new ArrayList<>();
             for (int i = 0; i < 3; i++) {
-                segments.add(range(like, i / 2 * 10, 19, List.of(new EpochEntry(0, i / 2 * 10))));
+                segments.add(range(like, i / 2 * 10L, 19, List.of(new EpochEntry(0, i / 2 * 10L))));
             }
             RemotePartitionMetadataStore theirs = new RemotePartitionMetadataStore();
             theirs.maybeLoadPartition(partitionOf(like));

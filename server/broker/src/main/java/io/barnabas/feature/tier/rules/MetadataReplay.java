@@ -130,7 +130,7 @@ public final class MetadataReplay {
             return;
         }
         if (before.state() == State.COPY_FINISHED && update.state() == State.DELETE_STARTED && !owner.isDeleted()) {
-            owner = owner.withExpired(before);
+            owner = owner.withExpired(Lineage.lastEpochOf(before), before.endOffset());
         }
         // The store may need the custom metadata for the deletion, and the deleting broker may not have seen it yet.
         ByteBuffer custom = update.customMetadata() != null ? update.customMetadata() : before.customMetadata();

@@ -97,9 +97,9 @@ public final class PartitionSegments {
         return new PartitionSegments(topicId, partition, SegmentTree.remove(tree, segment), expired, isDeleted);
     }
 
-    PartitionSegments withExpired(RemoteSegment segment) {
+    PartitionSegments withExpired(int epoch, long endOffset) {
         NavigableMap<Integer, Long> next = new TreeMap<>(expired);
-        next.merge(Lineage.lastEpochOf(segment), segment.endOffset(), Math::max);
+        next.merge(epoch, endOffset, Math::max);
         if (next.size() > MAX_EXPIRED_EPOCHS) {
             next.pollFirstEntry();
         }
