@@ -43,6 +43,7 @@ final class TierRules {
         }
         try {
             throwIfLocalExceedsTotal(config);
+            RemoteLogMetadataConfig.of(config);
         } catch (ConfigException e) {
             refusals.add(e.explanation());
         }

@@ -71,6 +71,7 @@ class TierRulesTest {
     @ParameterizedTest
     @CsvSource({
         "remote.log.metadata.manager.class.name=a.C, remote.log.metadata.manager.class.name=a.C is not supported",
+        "rlmm.config.remote.log.metadata.topic.num.partitions=0, between 1 and",
         "inter.broker.protocol.version=3.4, 3.5 or newer",
         "log.local.retention.ms=-1, must not be -1 as log.retention.ms",
         "log.retention.bytes=5;log.local.retention.bytes=6, not be more than log.retention.bytes"
