@@ -6,6 +6,7 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.TopicConfigs;
 import io.barnabas.server.config.keys.LogCleanerConfigs;
 import io.barnabas.server.config.keys.NetworkConfigs;
+import io.barnabas.server.config.keys.RemoteLogConfigs;
 import io.barnabas.server.config.keys.ReplicationConfigs;
 import io.barnabas.server.config.keys.TransactionConfigs;
 import io.barnabas.server.fetcher.LeaderFetchers;
@@ -51,6 +52,17 @@ final class BrokerReconfigurables {
      */
     static BrokerReconfigurable verification() {
         return new Part(names(TransactionConfigs.TRANSACTION_PARTITION_VERIFICATION_ENABLE), config -> {});
+    }
+
+    /** Marks the limits of tiered storage as reconfigurable. There is nothing to apply, because they are read at each use. */
+    static BrokerReconfigurable tier() {
+        return new Part(
+                names(
+                        RemoteLogConfigs.REMOTE_FETCH_MAX_WAIT_MS,
+                        RemoteLogConfigs.REMOTE_LOG_INDEX_FILE_CACHE_TOTAL_SIZE_BYTES,
+                        RemoteLogConfigs.REMOTE_LOG_MANAGER_COPY_MAX_BYTES_PER_SECOND,
+                        RemoteLogConfigs.REMOTE_LOG_MANAGER_FETCH_MAX_BYTES_PER_SECOND),
+                config -> {});
     }
 
     /** Applies changed connection limits. */

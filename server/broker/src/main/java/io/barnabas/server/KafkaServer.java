@@ -305,6 +305,7 @@ public final class KafkaServer {
         broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.logs(logManager));
         broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.producers(logManager));
         ifMade(cleaner, made -> broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.cleaner(made)));
+        ifMade(store, made -> broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.tier()));
         broker.dynamicConfig().addListener(configs -> rewrites.rewriter()
                 .updateRate(LogSettings.cleaner(configs.effective()).maxIoBytesPerSecond()));
         broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.connections(socketServer));
