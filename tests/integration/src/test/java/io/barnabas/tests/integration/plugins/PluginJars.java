@@ -11,7 +11,7 @@ import java.util.Map;
 /** The jars of plugins, as an operator gives them to a broker. */
 public final class PluginJars {
     private static final Path TARGET = Installation.HOME.resolve("tests/plugins/target");
-    static final Path EXAMPLES = TARGET.resolve("example-plugins.jar");
+    public static final Path EXAMPLES = TARGET.resolve("example-plugins.jar");
 
     private PluginJars() {}
 
