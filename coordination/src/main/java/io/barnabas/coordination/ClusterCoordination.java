@@ -112,6 +112,8 @@ public interface ClusterCoordination extends AutoCloseable {
 
     RestartStore restartStore();
 
+    TierRegistry tierRegistry();
+
     /** Offsets of consumers that keep them in the store. */
     ConsumerOffsets consumerOffsets();
 

@@ -22,6 +22,7 @@ import io.barnabas.coordination.FailureDetectionConfig;
 import io.barnabas.coordination.ProducerIdAllocator;
 import io.barnabas.coordination.RestartStore;
 import io.barnabas.coordination.SessionListener;
+import io.barnabas.coordination.TierRegistry;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.acl.StoreAclStore;
@@ -229,6 +230,11 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     @Override
     public CompletableFuture<Map<String, String>> featureObstacles(List<String> features, boolean assigned) {
         return new FeatureObstacles(store, features).find(assigned);
+    }
+
+    @Override
+    public TierRegistry tierRegistry() {
+        return new StoreTierRegistry(store);
     }
 
     @Override

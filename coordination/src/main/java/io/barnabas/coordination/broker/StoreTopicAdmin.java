@@ -9,6 +9,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.ReplicaPlacer;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.EncryptionRules.Limits;
+import io.barnabas.coordination.TierRegistry;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.store.ClusterView;
@@ -78,9 +79,14 @@ final class StoreTopicAdmin implements TopicAdmin {
                 .thenApply(nothing -> new Facts(view.join(), limits.join(), obstacles.join()));
         Map<String, CompletableFuture<CreatedTopic>> outcomes = new LinkedHashMap<>();
         Set<String> taken = new HashSet<>();
+        CompletableFuture<Void> tierCheck = topics.stream().anyMatch(topic -> TierRegistry.isTiered(topic.configs()))
+                ? new StoreTierRegistry(store).checkBrokers()
+                : CompletableFuture.completedFuture(null);
+        CompletableFuture<Facts> known = Futures.allSettled(List.of(tierCheck)).thenCompose(nothing -> facts);
         for (NewTopic topic : topics) {
             outcomes.put(
-                    topic.name(), unwrapped(facts.thenCompose(read -> createTopic(topic, read, taken, validateOnly))));
+                    topic.name(),
+                    unwrapped(known.thenCompose(read -> createTopic(topic, read, tierCheck, taken, validateOnly))));
         }
         return outcomes;
     }
@@ -99,11 +105,15 @@ final class StoreTopicAdmin implements TopicAdmin {
     /**
      * Validates one topic, places its replicas and writes it.
      *
+     * @param tierCheck complete; it has failed if no topic may be tiered
      * @param taken names taken by topics earlier in the same request; touched on the store's thread only
      */
     private CompletableFuture<CreatedTopic> createTopic(
-            NewTopic topic, Facts facts, Set<String> taken, boolean validateOnly) {
+            NewTopic topic, Facts facts, CompletableFuture<Void> tierCheck, Set<String> taken, boolean validateOnly) {
         Map<Integer, List<Integer>> assignments = plan(topic, facts, taken);
+        if (TierRegistry.isTiered(topic.configs())) {
+            tierCheck.join();
+        }
         Optional<Uuid> topicId = config.topicIds() && !validateOnly
                 ? Optional.of(environment.uuids().get())
                 : Optional.empty();

@@ -5,8 +5,10 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.CoordinationException;
+import io.barnabas.coordination.TierRegistry;
 import io.barnabas.coordination.broker.StartZNodes;
 import io.barnabas.coordination.broker.StoreConfigStore;
+import io.barnabas.coordination.broker.StoreTierRegistry;
 import io.barnabas.coordination.store.ClusterRoot;
 import io.barnabas.coordination.store.ClusterView;
 import io.barnabas.coordination.store.MetadataStore;
@@ -47,6 +49,7 @@ import java.util.stream.Stream;
  * @param migrating whether a KRaft controller has taken over the metadata (KIP-866)
  * @param partitions in order, without those of topics that are being deleted
  * @param configs the stored settings of topics and brokers
+ * @param tierStore the built-in store of tiered storage, if the cluster has one
  */
 public record ClusterSnapshot(
         String clusterId,
@@ -54,7 +57,8 @@ public record ClusterSnapshot(
         Optional<Integer> controller,
         boolean migrating,
         List<Partition> partitions,
-        Map<ConfigEntity, Map<String, String>> configs) {
+        Map<ConfigEntity, Map<String, String>> configs,
+        Optional<TierRegistry.Entry> tierStore) {
 
     private static final List<String> OUR_FOLDERS = Stream.of(
                     ConfigChangeZNode.OUR_FOLDERS,
@@ -109,7 +113,8 @@ public record ClusterSnapshot(
                                     .orElse(-1)
                             >= 0,
                     partitions,
-                    configs);
+                    configs,
+                    store.await(new StoreTierRegistry(store).read()));
         } catch (MetadataStoreException | IllegalArgumentException e) {
             throw new CoordinationException(
                     "ZooKeeper at " + config.connect() + " cannot be read: " + e.getMessage(), e);

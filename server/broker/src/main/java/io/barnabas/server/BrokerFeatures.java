@@ -14,6 +14,7 @@ import io.barnabas.feature.restart.RestartFeature;
 import io.barnabas.feature.share.ShareDeliveryFeature;
 import io.barnabas.feature.share.ShareGroupFeature;
 import io.barnabas.feature.share.ShareStateFeature;
+import io.barnabas.feature.tier.BuiltInStoreFeature;
 import io.barnabas.feature.tier.TierFeature;
 import io.barnabas.feature.token.TokenFeature;
 import io.barnabas.feature.transaction.TransactionFeature;
@@ -79,6 +80,9 @@ public final class BrokerFeatures {
                 new BalancerFeature(context)));
         if (ports.store() != null) {
             all.add(new TierFeature(context, ports.store(), ports.logManager()));
+        }
+        if (context.config().builtInStore().isPresent()) {
+            all.add(new BuiltInStoreFeature(context.coordination().tierRegistry()));
         }
         all.addAll(ports.logFeatures().all);
         return new BrokerFeatures(all);

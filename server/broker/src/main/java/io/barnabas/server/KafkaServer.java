@@ -170,7 +170,7 @@ public final class KafkaServer {
             plugins = new PluginHost(brokerId, clusterId, config, monitoring.metrics(), time);
             monitoring.startReporters(plugins, brokerConfigs.fileConfig(), threads.scheduler());
             if (config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
-                store = BrokerStore.open(plugins, monitoring.metrics(), time);
+                store = BrokerStore.open(plugins, coordination, threads.scheduler(), monitoring.metrics(), time);
             }
             TopicOverrides overrides = loadLogs(identity, brokerId, clusterId);
             serve(brokerId, clusterId, overrides);

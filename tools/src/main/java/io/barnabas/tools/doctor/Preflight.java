@@ -91,7 +91,7 @@ final class Preflight {
                     "store",
                     known && config.refusals().isEmpty(),
                     "a test segment was written, read and deleted",
-                    found -> new StoreCheck(config, brokerId, cluster.clusterId()).run(found));
+                    found -> new StoreCheck(config, brokerId, cluster).run(found));
         }
         check(
                 "listeners",

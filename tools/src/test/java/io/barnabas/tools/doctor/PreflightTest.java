@@ -40,7 +40,11 @@ class PreflightTest {
                 .map(id -> new BrokerRegistration(id, List.of(), Optional.empty(), -1, 0, 0))
                 .toList();
         List<Partition> partitions = List.of(new Partition(new TopicPartition("orders", 0), assignment, isr));
-        new ClusterCheck(new ClusterSnapshot("id", brokers, Optional.of(1), migrating, partitions, Map.of()), 1, 1)
+        new ClusterCheck(
+                        new ClusterSnapshot(
+                                "id", brokers, Optional.of(1), migrating, partitions, Map.of(), Optional.empty()),
+                        1,
+                        1)
                 .run(findings);
     }
 

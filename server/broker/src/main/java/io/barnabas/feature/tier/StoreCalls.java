@@ -2,6 +2,7 @@ package io.barnabas.feature.tier;
 
 import io.barnabas.storage.tier.RemoteStore;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The threads on which a broker calls its {@link RemoteStore}. Thread-safe. */
@@ -30,4 +31,9 @@ public interface StoreCalls {
      *     then, and take effect
      */
     <T> CompletableFuture<T> submit(Kind kind, long bytes, Call<T> call);
+
+    /** Says in whole sentences why copies fail without reaching the store, if they do. */
+    default Optional<String> problem() {
+        return Optional.empty();
+    }
 }

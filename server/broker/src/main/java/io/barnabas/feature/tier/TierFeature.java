@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 /** Tiered storage (KIP-405). A broker has this feature only if it has a remote store. */
 public final class TierFeature implements Feature, RemoteTier {
     private final Loop loop;
+    private final StoreCalls store;
     private final TierMetadata metadata;
     private final DeletedTopics deletedTopics;
     private final TieredReplicas replicas;
@@ -31,6 +32,7 @@ public final class TierFeature implements Feature, RemoteTier {
 
     public TierFeature(FeatureContext broker, StoreCalls store, LogManager logs) {
         this.loop = new Loop(broker.executors().tier(), broker.time());
+        this.store = store;
         this.metadata = new TierMetadata(broker, loop);
         var metrics = new TierMetrics(broker.metrics());
         var context = new TierContext(broker, loop, logs, store, metadata, metrics);
@@ -75,7 +77,9 @@ public final class TierFeature implements Feature, RemoteTier {
 
     /** Returns the current state. Any thread may call it, and it does not block. */
     public TierStatus status() {
-        List<String> problems = Stream.concat(metadata.problem().stream(), deletedTopics.problems().stream())
+        List<String> problems = Stream.of(
+                        store.problem().stream(), metadata.problem().stream(), deletedTopics.problems().stream())
+                .flatMap(some -> some)
                 .toList();
         return new TierStatus(replicas.status(), problems, deletedTopics.unknownTopics());
     }

@@ -11,8 +11,10 @@ import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.BrokerConfigDef;
 import io.barnabas.server.config.keys.LogConfigs;
 import io.barnabas.server.config.keys.LogRetentionConfigs;
+import io.barnabas.server.config.keys.RemoteLogConfigs;
 import io.barnabas.server.config.keys.ReplicationConfigs;
 import io.barnabas.server.config.keys.ServerConfigs;
+import io.barnabas.storage.tier.StoreSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,14 +34,26 @@ public final class KafkaConfig {
     private final Map<String, String> originals;
     private final Map<String, Object> values;
     private final ListenerConfig listeners;
+    private final Optional<StoreSettings> builtInStore;
 
     private KafkaConfig(Map<String, String> originals) {
         this.originals = Collections.unmodifiableMap(new TreeMap<>(originals));
         this.values = BrokerConfigDef.DEF.parse(this.originals);
         values.putAll(BarnabasConfigs.DEF.parse(this.originals));
+        this.builtInStore = namesStore() ? StoreSettings.ofBroker(originals) : Optional.empty();
+        if (builtInStore.isPresent() && !isSet(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
+            values.put(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE.name(), true);
+        }
         BrokerRules.throwIfNotZooKeeperBroker(this);
         this.listeners = ListenerParser.parse(this);
         BrokerRules.throwIfInvalid(this);
+    }
+
+    /** Keeps a broker without tiered storage from loading its classes. */
+    private boolean namesStore() {
+        return isSet(BarnabasConfigs.TIER_URL)
+                || BarnabasConfigs.TIER_S3_KEYS.stream().anyMatch(this::isSet)
+                || get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE);
     }
 
     /**
@@ -128,6 +142,11 @@ public final class KafkaConfig {
 
     public Optional<String> rack() {
         return Optional.ofNullable(get(ServerConfigs.BROKER_RACK));
+    }
+
+    /** The settings of the built-in store, if tiered storage uses it. They imply remote.log.storage.system.enable. */
+    public Optional<StoreSettings> builtInStore() {
+        return builtInStore;
     }
 
     public MetadataVersion interBrokerProtocolVersion() {

@@ -82,7 +82,8 @@ public record PluginSetting(Kind kind, String name, String className) {
                 }
             }
         });
-        if (!config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
+        if (!config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)
+                || config.builtInStore().isPresent()) {
             found.removeIf(setting -> setting.kind == Kind.REMOTE_STORAGE_MANAGER);
         }
         return found;

@@ -1,6 +1,7 @@
 package io.barnabas.server.config;
 
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.server.config.keys.OffsetsConfigs;
 import io.barnabas.server.config.keys.RemoteLogConfigs;
 
 /**
@@ -34,7 +35,9 @@ public record RemoteLogMetadataConfig(String prefix, int partitions, short repli
     }
 
     private static short defaultReplicas(KafkaConfig config) {
-        return DEFAULT_REPLICAS;
+        return config.builtInStore().isPresent()
+                ? config.get(OffsetsConfigs.OFFSETS_TOPIC_REPLICATION_FACTOR)
+                : DEFAULT_REPLICAS;
     }
 
     private static long number(KafkaConfig config, String name, long fallback, long min, long max) {

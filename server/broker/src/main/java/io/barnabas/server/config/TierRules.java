@@ -10,6 +10,7 @@ import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.config.keys.LogRetentionConfigs;
+import io.barnabas.storage.tier.StoreSettings;
 import java.util.List;
 import java.util.Map;
 
@@ -22,13 +23,15 @@ final class TierRules {
 
     /** Adds the reasons why a broker cannot start with tiered storage. */
     static void addRefusals(KafkaConfig config, List<String> refusals) {
+        config.builtInStore().ifPresent(store -> addRefusals(config, store, refusals));
         if (!config.get(REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
             return;
         }
-        if (config.get(REMOTE_LOG_STORAGE_MANAGER_CLASS_NAME) == null) {
-            refusals.add(
-                    REMOTE_LOG_STORAGE_SYSTEM_ENABLE.name() + "=true asks for tiered storage, but no store is set. Set "
-                            + REMOTE_LOG_STORAGE_MANAGER_CLASS_NAME.name() + ".");
+        if (config.get(REMOTE_LOG_STORAGE_MANAGER_CLASS_NAME) == null
+                && config.builtInStore().isEmpty()) {
+            refusals.add(REMOTE_LOG_STORAGE_SYSTEM_ENABLE.name()
+                    + "=true asks for tiered storage, but no store is set. Set barnabas.tier.url or "
+                    + REMOTE_LOG_STORAGE_MANAGER_CLASS_NAME.name() + ".");
         }
         String metadataManager = config.get(REMOTE_LOG_METADATA_MANAGER_CLASS_NAME);
         if (!metadataManager.equals(REMOTE_LOG_METADATA_MANAGER_CLASS_NAME.defaultValue())) {
@@ -47,6 +50,23 @@ final class TierRules {
         } catch (ConfigException e) {
             refusals.add(e.explanation());
         }
+    }
+
+    private static void addRefusals(KafkaConfig config, StoreSettings store, List<String> refusals) {
+        if (!config.get(REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
+            refusals.add("barnabas.tier.url asks for tiered storage, but " + REMOTE_LOG_STORAGE_SYSTEM_ENABLE.name()
+                    + " is false. Remove one of these settings.");
+        }
+        // By name only, because a look at a mount may hang.
+        store.folder()
+                .ifPresent(
+                        folder -> config.logDirs().stream()
+                                .filter(dir ->
+                                        folder.startsWith(dir.toAbsolutePath().normalize()))
+                                .forEach(
+                                        dir -> refusals.add(
+                                                store.url() + " is inside the log directory " + dir
+                                                        + ". Its segments would fill that disk, and be lost with it. Choose a folder on another volume.")));
     }
 
     /**

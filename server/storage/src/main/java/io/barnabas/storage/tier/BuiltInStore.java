@@ -66,7 +66,7 @@ public final class BuiltInStore implements RemoteStore, Closeable {
     public static BuiltInStore open(StoreSettings settings, String clusterId) throws IOException {
         Optional<Path> folder = settings.folder();
         ObjectStore objects = folder.isPresent() ? new FolderStore(folder.get()) : openS3(settings);
-        return new BuiltInStore(objects, settings.url(), clusterId);
+        return new BuiltInStore(objects, settings.location(), clusterId);
     }
 
     private static ObjectStore openS3(StoreSettings settings) throws IOException {

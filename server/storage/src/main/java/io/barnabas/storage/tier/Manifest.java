@@ -59,7 +59,8 @@ record Manifest(RemoteSegment segment, Checksums log, List<Checksums> indexes, i
      */
     static Manifest read(ObjectStore objects, ObjectKey key, int logBytes) throws IOException {
         String name = key.indexes();
-        ByteBuffer in = download(objects, name, USUAL_BYTES + Integer.BYTES * Checksums.blocks(logBytes));
+        byte[] bytes = download(objects, name, USUAL_BYTES + Integer.BYTES * Checksums.blocks(logBytes));
+        ByteBuffer in = ByteBuffer.wrap(bytes);
         if (in.remaining() < PREFIX_BYTES || in.getInt() != MAGIC) {
             throw new DamagedObjectException(name, "it does not begin with a manifest");
         }
@@ -73,10 +74,11 @@ record Manifest(RemoteSegment segment, Checksums log, List<Checksums> indexes, i
             throw new DamagedObjectException(name, "its manifest has an impossible size");
         }
         if (size > in.limit()) {
-            in = download(objects, name, size);
+            bytes = download(objects, name, size);
+            in = ByteBuffer.wrap(bytes);
         }
         int crcAt = size - Integer.BYTES;
-        if (size > in.limit() || in.getInt(crcAt) != Checksums.crc(in.array(), crcAt)) {
+        if (size > in.limit() || in.getInt(crcAt) != Checksums.crc(bytes, crcAt)) {
             throw new DamagedObjectException(name, "the checksum of its manifest is wrong");
         }
         Manifest manifest = decode(in.position(PREFIX_BYTES), size);
@@ -86,9 +88,9 @@ record Manifest(RemoteSegment segment, Checksums log, List<Checksums> indexes, i
         return manifest;
     }
 
-    private static ByteBuffer download(ObjectStore objects, String name, int bytes) throws IOException {
+    private static byte[] download(ObjectStore objects, String name, int bytes) throws IOException {
         try (InputStream in = objects.get(name, 0, bytes)) {
-            return ByteBuffer.wrap(in.readAllBytes());
+            return in.readAllBytes();
         }
     }
 

@@ -117,6 +117,11 @@ public record StoreSettings(String url, String endpoint, String region, boolean 
                 .normalize();
     }
 
+    /** Names the store completely: the same bucket may exist at several endpoints. */
+    public String location() {
+        return endpoint.isEmpty() ? url : url + " at " + endpoint;
+    }
+
     /** Returns the folder of a {@code file:} URL, and nothing for S3. */
     public Optional<Path> folder() {
         return url.startsWith("file:") ? Optional.of(folderOf(url)) : Optional.empty();

@@ -161,6 +161,30 @@ public final class BarnabasConfigs {
                     "Bytes that each of the three files of the audit log may take, together with its older parts.")
             .atLeast(10L * 1024 * 1024);
 
+    public static final ConfigKey<String> TIER_URL = string(
+            "barnabas.tier.url",
+            "",
+            MEDIUM,
+            "The store of tiered storage: s3://BUCKET/PREFIX, or file:///FOLDER for a mount that all brokers share.");
+
+    /** The other keys of the built-in store, which reads them by their names. */
+    public static final List<ConfigKey<?>> TIER_S3_KEYS = List.of(
+            string(
+                    "barnabas.tier.s3.endpoint",
+                    "",
+                    LOW,
+                    "The address of a store that is compatible with S3: https://HOST:PORT."),
+            string(
+                    "barnabas.tier.s3.region",
+                    "",
+                    LOW,
+                    "The region of the bucket. The default comes from the environment."),
+            string(
+                    "barnabas.tier.s3.path.style",
+                    "",
+                    LOW,
+                    "Whether requests name the bucket in their path instead of their host name. The default is true with an endpoint."));
+
     private static final List<ConfigKey<?>> KEYS = List.of(
             ALLOW_UNSIGNED_TOKENS,
             FAILURE_DETECTION_ENABLE,
@@ -173,6 +197,7 @@ public final class BarnabasConfigs {
             LOG_DIR_UNFLUSHED_BYTES,
             AUTHORIZER_DENIAL_LOG_INTERVAL_MS,
             SLOW_REQUEST_MS,
+            TIER_URL,
             AUDIT_LOG_DIR,
             AUDIT_LOG_MAX_BYTES,
             PLUGIN_TIMEOUT_MS,
@@ -186,8 +211,9 @@ public final class BarnabasConfigs {
             BALANCER_RESTART_GRACE_MS,
             BALANCER_MIN_BYTES);
 
-    public static final ConfigDef DEF = ConfigDef.of(
-            Stream.concat(KEYS.stream(), MasterKeyConfigs.KEYS.stream()).toList());
+    public static final ConfigDef DEF = ConfigDef.of(Stream.of(KEYS, TIER_S3_KEYS, MasterKeyConfigs.KEYS)
+            .flatMap(List::stream)
+            .toList());
 
     private BarnabasConfigs() {}
 }
