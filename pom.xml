@@ -64,6 +64,8 @@
     <kafka4.version>4.4.0</kafka4.version>
 
     <avro.version>1.12.2</avro.version>
+    <!-- config/components/s3.xml must have the same version. -->
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <curator.version>5.9.0</curator.version>
     <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
     <!-- SQL on topics. config/components/sql.xml installs the same versions. -->
@@ -814,10 +816,12 @@
       <modules>
         <module>config/components/connect.xml</module>
         <module>config/components/plugins.xml</module>
+        <module>config/components/s3.xml</module>
         <module>config/components/sql.xml</module>
         <module>config/components/tables.xml</module>
         <module>scripts/distribution/sbom/connect.xml</module>
         <module>scripts/distribution/sbom/plugins.xml</module>
+        <module>scripts/distribution/sbom/s3.xml</module>
         <module>scripts/distribution/sbom/sql.xml</module>
         <module>scripts/distribution/sbom/tables.xml</module>
       </modules>

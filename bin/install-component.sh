@@ -41,8 +41,9 @@ show_errors() {
   sed -n 's/^\[ERROR\] //p' "$new.log" | grep -v -e '^$' -e '^\[Help' -e '^To see' -e '^Re-run' -e '^For more' | head -n 5 >&2
 }
 
+# has_own_jar FOLDER MODULE
 has_own_jar() {
-  set -- "$1/barnabas-$name"-*.jar
+  set -- "$1/barnabas-${2##*/}"-*.jar
   [ -f "$1" ]
 }
 
@@ -53,11 +54,11 @@ build_own_jars() {
   local module=$1 folder=$target/libs/$2
   # Only a built checkout can lack them. A packaged tree has libs/ at its top.
   [[ ! -d $base_dir/libs && -d $target/libs ]] || return 0
-  has_own_jar "$folder" || (
+  has_own_jar "$folder" "$module" || (
     command -v mvn > /dev/null || die "install Maven, which builds $module."
     new=$target/.$name.$$
     take_lock "$target/.build.lock"
-    has_own_jar "$folder" && exit
+    has_own_jar "$folder" "$module" && exit
     say "Building $module (once)"
     (cd "$base_dir" && mvn -B -Dstyle.color=never package -Dquickstart -pl "$module" -am) < /dev/null > "$new.log" 2>&1 ||
       { show_errors; die "Maven failed, for the reason above."; }
@@ -74,6 +75,7 @@ fi
 case $name in
   connect) build_own_jars client/connect plugins/barnabas || exit 1 ;;
   plugins) build_own_jars server/plugins adapters || exit 1 ;;
+  s3) build_own_jars server/tier tier || exit 1 ;;
   sql) build_own_jars client/sql sql || exit 1 ;;
 esac
 for root in "$base_dir" "$user_dir"; do

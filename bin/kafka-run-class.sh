@@ -258,19 +258,20 @@ if [ -z "${KAFKA_JVM_PERFORMANCE_OPTS-}" ]; then
   KAFKA_JVM_PERFORMANCE_OPTS+=" -Djava.awt.headless=true -Dio.netty.jfr.enabled=false"
 fi
 
-# Sets plugin_jars to our adapters and Apache's jars. Fails unless install-component.sh has installed them for this release.
-find_plugin_jars() {
-  local jar folder adapters='' wanted='' found user_dir=${XDG_DATA_HOME:-${HOME-/tmp}/.local/share}/barnabas
+# find_component NAME JAR: sets component_jars to our jar for the component, which is named without its version, and to the libraries.
+# Fails unless install-component.sh has installed them for this release.
+find_component() {
+  local jar folder own='' wanted='' found user_dir=${XDG_DATA_HOME:-${HOME-/tmp}/.local/share}/barnabas
   for jar in "${jars[@]}"; do
-    case ${jar##*/} in barnabas-broker-*) adapters=$libs/adapters/barnabas-plugins-${jar##*/barnabas-broker-} ;; esac
+    case ${jar##*/} in barnabas-broker-*) own=$libs/$2-${jar##*/barnabas-broker-} ;; esac
   done
-  [[ -r $adapters && -r $base_dir/config/components/plugins.xml ]] || return 1
-  read -rd '' wanted < "$base_dir/config/components/plugins.xml"
+  [[ -r $own && -r $base_dir/config/components/$1.xml ]] || return 1
   [ -O "$user_dir" ] || user_dir=$base_dir
-  for folder in {"$base_dir","$user_dir"}/components/plugins/libs; do
+  for folder in {"$base_dir","$user_dir"}/components/"$1"/libs; do
     [ -r "$folder/pom.xml" ] || continue
+    read -rd '' wanted < "$base_dir/config/components/$1.xml"
     read -rd '' found < "$folder/pom.xml"
-    [ "$found" != "$wanted" ] || { plugin_jars=("$adapters" "$folder/*"); return 0; }
+    [ "$found" != "$wanted" ] || { component_jars=("$own" "$folder/*"); return 0; }
   done
   return 1
 }
@@ -282,19 +283,22 @@ has_agent() {
   return 1
 }
 
-# names_plugin_of_apache ARGUMENT...: Apache's own reporters and SASL handlers are plugins without a jar of their own, and a remote
-# storage manager has a class path of its own.
-names_plugin_of_apache() {
-  local word line plugin='^[^#!]*((kafka\.metrics\.reporters|remote\.log\.storage\.manager\.class\.name)[ =:]+[^ =:[:cntrl:]]|(Unsecured[[:alpha:]]*|Client)CallbackHandler)'
+# has_setting PATTERN ARGUMENT...: true if an argument matches, or a line of a file of settings among them.
+has_setting() {
+  local word line pattern="^[^#!]*($1)"
+  shift
   for word; do
-    [[ ! $word =~ $plugin ]] || return 0
+    [[ ! $word =~ $pattern ]] || return 0
     # The files of other commands can be large.
-    word=${word#--preflight=}
+    word=${word#--*=}
     [[ ($role = broker || $class = *.DoctorCommand || $word = *.properties) && -f $word && -r $word ]] || continue
-    while read -r line || [ -n "$line" ]; do [[ ! $line =~ $plugin ]] || return 0; done < "$word"
+    while read -r line || [ -n "$line" ]; do [[ ! $line =~ $pattern ]] || return 0; done < "$word"
   done
   return 1
 }
+
+# Apache's own reporters and SASL handlers are plugins without a jar of their own, and a remote storage manager has a class path of its own.
+plugin_of_apache='(kafka\.metrics\.reporters|remote\.log\.storage\.manager\.class\.name)[ =:]+[^ =:[:cntrl:]]|(Unsecured[[:alpha:]]*|Client)CallbackHandler'
 
 find_jars $role
 # The console tools need the libraries for schemas with Confluent's formatter or reader.
@@ -303,17 +307,26 @@ case "$role $*" in tool\ *io.confluent.kafka.formatter.*) add_jars "$libs/schema
 # The class of an application may come with another release of Apache's jars, so only our own classes get the component.
 plugin_jars=()
 case $role:$class in broker:* | registry:* | tool:io.barnabas.tools.*)
-  if ! find_plugin_jars; then
+  if ! find_component plugins adapters/barnabas-plugins; then
     [ $role != broker ] || ! has_agent ||
       echo "If a Java agent needs classes of Apache Kafka, install or update them with: $base_dir/bin/install-component.sh plugins" >&2
-  elif [[ ${#other_jars[@]} = 0 && -z ${CLASSPATH-} ]] && ! has_agent && ! names_plugin_of_apache "$@"; then
-    plugin_jars=()
+  elif [[ ${#other_jars[@]} != 0 || -n ${CLASSPATH-} ]] || has_agent || has_setting "$plugin_of_apache" "$@"; then
+    plugin_jars=("${component_jars[@]}")
+  fi
+esac
+
+# Once the AWS SDK is installed it is always added, because a config provider may hide the URL of the store from this script.
+s3_jars=()
+case $class in kafka.Kafka | io.barnabas.*.DoctorCommand | io.barnabas.*.TierCommand | io.barnabas.*.DevelopmentCommand)
+  if find_component s3 tier/barnabas-tier || { has_setting '(barnabas\.tier|rsm\.config)\.url[ =:]+s3\\?:' "$@" &&
+    "$bin_dir/install-component.sh" s3 > /dev/null && find_component s3 tier/barnabas-tier; }; then
+    s3_jars=("${component_jars[@]}")
   fi
 esac
 
 # Our jars come first, and always in the same order. So no other jar hides their classes, and the class-data archive still fits.
 class_path=
-for jar in "${jars[@]}" "${plugin_jars[@]}" "${other_jars[@]}"; do class_path+=${class_path:+:}$jar; done
+for jar in "${jars[@]}" "${plugin_jars[@]}" "${s3_jars[@]}" "${other_jars[@]}"; do class_path+=${class_path:+:}$jar; done
 class_path+=${CLASSPATH:+:$CLASSPATH}
 # Netty would load no native library at all if another release of it is on the class path too. Now it warns, and takes the first.
 netty_opts=

@@ -18,6 +18,7 @@
     <module>storage</module>
     <module>broker</module>
     <module>plugins</module>
+    <module>tier</module>
     <module>http</module>
     <module>console</module>
     <module>schema-registry</module>

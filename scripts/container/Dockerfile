@@ -4,7 +4,7 @@
 #   docker build -t barnabas -f scripts/container/Dockerfile .
 #   docker build -t barnabas-zookeeper --target zookeeper -f scripts/container/Dockerfile .
 #
-# Other targets are schema-registry, connect, and plugins: a broker that can run third-party plugins.
+# Other targets are schema-registry, connect, plugins: a broker that can run third-party plugins, and s3: a broker with the AWS SDK.
 
 FROM eclipse-temurin:17-jre-jammy AS broker
 RUN apt-get update \
@@ -51,5 +51,12 @@ RUN /opt/barnabas/bin/install-component.sh plugins
 
 FROM broker AS plugins
 COPY --from=plugin-jars /opt/barnabas/components /opt/barnabas/components
+
+FROM maven:3.9-eclipse-temurin-17 AS s3-jars
+COPY --from=broker /opt/barnabas /opt/barnabas
+RUN /opt/barnabas/bin/install-component.sh s3
+
+FROM broker AS s3
+COPY --from=s3-jars /opt/barnabas/components /opt/barnabas/components
 
 FROM broker

@@ -190,6 +190,21 @@
               </resources>
             </configuration>
           </execution>
+          <execution>
+            <id>gather-tier</id>
+            <phase>${tarball.phase}</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/libs/tier</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.basedir}/../../server/tier/target/plugin</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -280,6 +295,10 @@
                 </externalReference>
                 <externalReference>
                   <type>bom</type>
+                  <url>sbom/s3/sbom.cdx.json</url>
+                </externalReference>
+                <externalReference>
+                  <type>bom</type>
                   <url>sbom/sql/sbom.cdx.json</url>
                 </externalReference>
                 <externalReference>
@@ -348,6 +367,13 @@
           <type>pom</type>
           <scope>provided</scope>
         </dependency>
+        <dependency>
+          <groupId>io.barnabas</groupId>
+          <artifactId>barnabas-tier</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+        </dependency>
         <!-- For the SBOM: the files that the console serves to browsers. -->
         <dependency>
           <groupId>org.webjars.npm</groupId>
@@ -387,6 +413,19 @@
         <dependency>
           <groupId>io.barnabas.components</groupId>
           <artifactId>component-plugins</artifactId>
+          <version>1</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.barnabas.components</groupId>
+          <artifactId>component-s3</artifactId>
           <version>1</version>
           <type>pom</type>
           <scope>provided</scope>

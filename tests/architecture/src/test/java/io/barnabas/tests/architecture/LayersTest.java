@@ -100,7 +100,7 @@ class LayersTest {
                 .check(product);
     }
 
-    /** The plugins for Connect and Flink run in the processes of those runtimes. */
+    /** The plugins for Connect, Flink and Apache's broker run in the processes of those runtimes. */
     @Test
     void shouldRunOnNoneOfKafkasCode() {
         noClasses()
@@ -108,6 +108,8 @@ class LayersTest {
                 .resideOutsideOfPackages("io.barnabas.connect..", "io.barnabas.sql..")
                 .and()
                 .resideOutsideOfPackages(ADAPTERS)
+                .and()
+                .doNotHaveFullyQualifiedName("io.barnabas.tier.BuiltInStorageManager")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.apache.kafka..", "kafka..", "com.yammer..", "scala..")

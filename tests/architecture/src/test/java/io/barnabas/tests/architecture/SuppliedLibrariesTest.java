@@ -34,6 +34,12 @@ class SuppliedLibrariesTest {
     }
 
     @Test
+    void shouldInstallTheAwsSdkThatWeCompileAgainst() throws IOException {
+        String version = "<aws-sdk.version>(.*?)<";
+        assertEquals(find("pom.xml", version), find("config/components/s3.xml", version));
+    }
+
+    @Test
     void shouldListTheFilesOfTheConsoleInTheSbom() throws IOException {
         String webJar = "org.webjars.npm</groupId>\\s*(<artifactId>.*?</artifactId>)";
         Set<String> served = find("server/console/pom.xml", webJar);

@@ -1,0 +1,71 @@
+package io.barnabas.tier;
+
+import io.barnabas.storage.tier.StoreSettings;
+import java.io.IOException;
+import java.util.Objects;
+import javax.net.ssl.SSLException;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.SdkException;
+
+/** Explains failures of the SDK to the operator. It leaves out the text of a server's error, which may repeat a key or token. */
+final class S3Failures {
+    private S3Failures() {}
+
+    /** @param permission the one that the failed request needs */
+    static IOException explain(SdkException failure, StoreSettings settings, String permission) {
+        return new IOException("Cannot use " + settings.location() + ": "
+                + (failure instanceof AwsServiceException refusal && refusal.awsErrorDetails() != null
+                        ? ofServer(refusal.awsErrorDetails(), permission)
+                        : ofClient(failure)));
+    }
+
+    private static String ofServer(AwsErrorDetails error, String permission) {
+        String code = Objects.toString(
+                error.errorCode(), "HTTP " + error.sdkHttpResponse().statusCode());
+        return switch (code) {
+            case "NoSuchBucket", "InvalidBucketName" ->
+                "the bucket does not exist. Create it, or correct barnabas.tier.url.";
+            case "PermanentRedirect",
+                    "AuthorizationHeaderMalformed",
+                    "IllegalLocationConstraintException",
+                    "InvalidRegion",
+                    "HTTP 301" ->
+                "the bucket is in another region (" + code + "). Set barnabas.tier.s3.region to "
+                        + error.sdkHttpResponse()
+                                .firstMatchingHeader("x-amz-bucket-region")
+                                .orElse("that region")
+                        + ".";
+            case "InvalidAccessKeyId" ->
+                "the store does not know the access key. Correct AWS_ACCESS_KEY_ID or the profile, or the endpoint.";
+            case "SignatureDoesNotMatch" ->
+                "the secret key does not fit the access key. Correct AWS_SECRET_ACCESS_KEY or the profile.";
+            case "ExpiredToken", "InvalidToken", "TokenRefreshRequired" ->
+                "the session token is not valid (" + code
+                        + "). Renew AWS_SESSION_TOKEN, or use a role, whose tokens renew themselves.";
+            case "RequestTimeTooSkewed" ->
+                "the clocks of this machine and of the store are too far apart. Synchronize both with NTP.";
+            case "AccessDenied", "HTTP 403" ->
+                "access is denied. Check that the broker has the right credentials, and allow them " + permission + ".";
+            default ->
+                "the store responds with " + code
+                        + ". If that lasts, check it, barnabas.tier.s3.endpoint and barnabas.tier.s3.path.style.";
+        };
+    }
+
+    private static String ofClient(SdkException failure) {
+        // These two have no class of their own.
+        String message = String.valueOf(failure.getMessage());
+        if (message.startsWith("Unable to load credentials")) {
+            return "there are no credentials. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or give the machine a role.";
+        }
+        if (message.startsWith("Unable to load region")) {
+            return "the region is unknown. Set barnabas.tier.s3.region.";
+        }
+        Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+        return cause
+                + (cause instanceof SSLException
+                        ? ". Check the scheme of barnabas.tier.s3.endpoint, and that Java trusts the store's certificate."
+                        : ". Check the network, that the store runs, and barnabas.tier.s3.endpoint.");
+    }
+}

@@ -1,0 +1,268 @@
+package io.barnabas.tier;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import io.barnabas.storage.tier.BulkStream;
+import io.barnabas.storage.tier.ObjectStore;
+import io.barnabas.storage.tier.StoreSettings;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Plays the responses and stalls that a real store does not show on demand. {@code S3StoreIT} has the real store. */
+@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class S3StoreTest {
+    private static final Duration PATIENT = Duration.ofSeconds(60);
+    private static final List<String> CREDENTIALS = List.of("aws.accessKeyId", "aws.secretAccessKey");
+
+    private final List<HttpExchange> requests = new CopyOnWriteArrayList<>();
+    private final List<Integer> clientPorts = new CopyOnWriteArrayList<>();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final AtomicLong received = new AtomicLong();
+    private HttpServer server;
+    private String endpoint;
+
+    @BeforeAll
+    static void setCredentials() {
+        CREDENTIALS.forEach(name -> System.setProperty(name, "swordfish"));
+    }
+
+    @AfterAll
+    static void clearCredentials() {
+        CREDENTIALS.forEach(System::clearProperty);
+    }
+
+    @BeforeEach
+    void startServer() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0), 0);
+        server.setExecutor(threads);
+        server.start();
+        endpoint = "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    @AfterEach
+    void stopServer() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+
+    @Test
+    void shouldSendOnlyTheChecksumThatAllStoresKnow() throws IOException {
+        try (ObjectStore store = serve(PATIENT, this::accept)) {
+            store.put("a/b", 3, () -> new ByteArrayInputStream("abc".getBytes(UTF_8)));
+        }
+
+        HttpExchange request = requests.get(0);
+        assertEquals("/bucket/prefix/a/b", request.getRequestURI().getPath());
+        assertEquals("kAFQmDzST7DWlj99KOF/cg==", request.getRequestHeaders().getFirst("Content-MD5"));
+        assertNull(request.getRequestHeaders().getFirst("x-amz-sdk-checksum-algorithm"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "404, NoSuchBucket, the bucket does not exist. Create it",
+        "301, PermanentRedirect, Set barnabas.tier.s3.region to eu-north-1",
+        "400, AuthorizationHeaderMalformed, Set barnabas.tier.s3.region to eu-north-1",
+        "403, InvalidAccessKeyId, Correct AWS_ACCESS_KEY_ID",
+        "403, SignatureDoesNotMatch, Correct AWS_SECRET_ACCESS_KEY",
+        "400, ExpiredToken, Renew AWS_SESSION_TOKEN",
+        "403, RequestTimeTooSkewed, Synchronize both with NTP",
+        "403, AccessDenied, allow them s3:ListBucket",
+        "400, Unheard, responds with Unheard"
+    })
+    void shouldNameCauseAndCureButNoSecret(int status, String code, String expected) {
+        try (ObjectStore store = serve(PATIENT, request -> refuse(request, status, code))) {
+            IOException failure = assertThrows(IOException.class, () -> store.list("a/", entry -> {}));
+
+            assertTrue(failure.getMessage().contains(expected), failure.getMessage());
+            assertFalse(failure.getMessage().contains("swordfish"));
+            assertNull(failure.getCause());
+        }
+    }
+
+    @Test
+    void shouldTellAMissingObjectFromAShortOne() throws IOException {
+        try (ObjectStore store = serve(PATIENT, request -> {
+            boolean isMissing = request.getRequestURI().getPath().endsWith("missing");
+            refuse(request, isMissing ? 404 : 416, isMissing ? "NoSuchKey" : "InvalidRange");
+        })) {
+            assertThrows(NoSuchFileException.class, () -> store.get("missing", 0, 1));
+            store.delete("missing");
+            assertEquals(-1, store.get("short", 5, 1).read());
+        }
+    }
+
+    @Test
+    void shouldKeepTheConnectionAfterAWholeRange() throws IOException {
+        try (ObjectStore store = serve(PATIENT, request -> respond(request, 206, "abc"))) {
+            for (int i = 0; i < 2; i++) {
+                try (InputStream in = store.get("key", 5, 3)) {
+                    assertArrayEquals("abc".getBytes(UTF_8), in.readNBytes(3));
+                }
+            }
+        }
+
+        assertEquals("bytes=5-7", requests.get(0).getRequestHeaders().getFirst("Range"));
+        assertEquals(1, clientPorts.stream().distinct().count());
+    }
+
+    @Test
+    void shouldNotDownloadTheRestOfAStreamThatIsClosed() throws IOException {
+        CompletableFuture<Boolean> isComplete = new CompletableFuture<>();
+        int size = 1 << 28;
+        try (ObjectStore store = serve(PATIENT, request -> {
+            request.sendResponseHeaders(206, size);
+            try (OutputStream out = request.getResponseBody()) {
+                zeros(size).transferTo(out);
+                isComplete.complete(true);
+            } finally {
+                isComplete.complete(false);
+            }
+        })) {
+            store.get("key", 0, size).close();
+
+            assertFalse(isComplete.join());
+        }
+    }
+
+    /** Aiven-Open/tiered-storage-for-apache-kafka#820. The object is larger than the buffers of the sockets. */
+    @Test
+    @Tag("thorough")
+    void shouldRetryAnUploadThatStalls() throws IOException {
+        int size = 1 << 26;
+        try (ObjectStore store = serve(Duration.ofSeconds(3), request -> {
+            if (requests.size() > 1) {
+                accept(request);
+            }
+        })) {
+            store.put("key", size, () -> zeros(size));
+        }
+
+        assertTrue(requests.size() > 1 && received.get() >= size);
+    }
+
+    @Test
+    @Tag("thorough")
+    void shouldRetryARequestWithoutResponseAndEndADownloadThatStalls() throws IOException {
+        try (ObjectStore store = serve(Duration.ofSeconds(3), request -> {
+                    if (requests.size() > 1) {
+                        request.sendResponseHeaders(206, 2);
+                        request.getResponseBody().write(1);
+                        request.getResponseBody().flush();
+                    }
+                });
+                InputStream in = store.get("key", 0, 2)) {
+            assertEquals(1, in.read());
+            assertThrows(IOException.class, in::read);
+        }
+    }
+
+    /** aws-sdk-java-v2#5850. */
+    @Test
+    @Tag("thorough")
+    void shouldUploadAGigabyteWithASmallHeap() throws Exception {
+        server.createContext("/", this::accept);
+        Process upload = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx32m",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Gigabyte.class.getName(),
+                        endpoint)
+                .redirectErrorStream(true)
+                .start();
+        try {
+            String output = new String(upload.getInputStream().readAllBytes(), UTF_8);
+            assertEquals(0, upload.waitFor(), output);
+        } finally {
+            upload.destroyForcibly();
+        }
+        assertTrue(received.get() >= 1 << 30);
+    }
+
+    static final class Gigabyte {
+        private Gigabyte() {}
+
+        public static void main(String[] arguments) throws IOException {
+            setCredentials();
+            try (ObjectStore store = open(arguments[0], PATIENT)) {
+                store.put("key", 1 << 30, () -> zeros(1 << 30));
+            }
+        }
+    }
+
+    private ObjectStore serve(Duration stallLimit, HttpHandler handler) {
+        server.createContext("/", request -> {
+            requests.add(request);
+            clientPorts.add(request.getRemoteAddress().getPort());
+            handler.handle(request);
+        });
+        return open(endpoint, stallLimit);
+    }
+
+    private static ObjectStore open(String endpoint, Duration stallLimit) {
+        return new S3Store(new StoreSettings("s3://bucket/prefix", endpoint, "eu-west-1", true), stallLimit);
+    }
+
+    private void accept(HttpExchange request) throws IOException {
+        received.set(request.getRequestBody().transferTo(OutputStream.nullOutputStream()));
+        request.sendResponseHeaders(200, -1);
+        request.close();
+    }
+
+    private static void refuse(HttpExchange request, int status, String code) throws IOException {
+        request.getResponseHeaders().add("x-amz-bucket-region", "eu-north-1");
+        respond(request, status, "<Error><Code>" + code + "</Code><Message>swordfish</Message></Error>");
+    }
+
+    private static void respond(HttpExchange request, int status, String body) throws IOException {
+        request.sendResponseHeaders(status, body.length());
+        request.getResponseBody().write(body.getBytes(UTF_8));
+        request.close();
+    }
+
+    private static InputStream zeros(int size) {
+        return new BulkStream() {
+            private int remaining = size;
+
+            @Override
+            protected int readSome(byte[] target, int offset, int length) {
+                int count = Math.min(length, remaining);
+                Arrays.fill(target, offset, offset + count, (byte) 0);
+                remaining -= count;
+                return count == 0 ? -1 : count;
+            }
+        };
+    }
+}
