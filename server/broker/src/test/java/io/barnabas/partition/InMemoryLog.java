@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** A log in memory, as a list of batches. Like a log on disk, it allows one writer at a time and concurrent readers. */
 public final class InMemoryLog extends FakePartitionLog {
@@ -43,6 +44,7 @@ public final class InMemoryLog extends FakePartitionLog {
     private volatile int reads;
     private int visits;
     private boolean isCold;
+    private Supplier<FetchDataInfo> tier;
     private boolean isPreparing;
     private Runnable readListener = () -> {};
     private volatile Runnable beforeAppend = () -> {};
@@ -258,6 +260,12 @@ public final class InMemoryLog extends FakePartitionLog {
         isCold = true;
     }
 
+    /** From now on all present records are only in a tier that gives this result. */
+    public void moveToTier(Supplier<FetchDataInfo> result) {
+        setLocalStartOffset(logEndOffset());
+        tier = result;
+    }
+
     public boolean isPreparing() {
         return isPreparing;
     }
@@ -271,6 +279,9 @@ public final class InMemoryLog extends FakePartitionLog {
     @Override
     public FetchDataInfo tryRead(
             long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepareBytes) {
+        if (tier != null && startOffset < localStartOffset()) {
+            return tier.get();
+        }
         if (!isCold) {
             return read(startOffset, maxBytes, isolation, minOneMessage);
         }

@@ -21,8 +21,13 @@ import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.network.SocketServerTest;
 import io.barnabas.storage.encryption.FakeMasterKey;
 import io.barnabas.storage.encryption.Keyring;
+import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
+import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.RemoteTier;
+import io.barnabas.storage.log.TierStart;
 import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.segment.TimestampAndOffset;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -32,6 +37,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -101,6 +107,47 @@ class DeadLetterDeliveryTest extends ShareDeliveryFixture {
                         "k 7 r,t,0,1,g,2,Offset delivery count exceeded the threshold.",
                         "- -1 too large,t,0,2,g,2,Offset rejected by client."),
                 deadLetters());
+    }
+
+    @Test
+    void shouldWaitForTheDownloadOfARecordThatIsOnlyInTheTier() throws IOException {
+        useDeadLetters("dlq.t", true, Map.of());
+        produce(1);
+        UnifiedLog log = broker.logManager.getLog(new TopicPartition("t", 0)).orElseThrow();
+        SlowTier tier = new SlowTier(log.read(0, 1000, FetchIsolation.HIGH_WATERMARK, true), new AtomicInteger(1));
+        broker.logManager.useTier(tier);
+        log.updateConfig(LogConfig.of(Map.of("remote.log.storage.system.enable", "true"))
+                .withOverrides(
+                        Map.of("remote.storage.enable", "true", "local.retention.bytes", "1", "segment.bytes", "100")));
+        produce(1);
+        log.tier().setCopiedEnd(1, log.truncations());
+        log.deleteOldSegments();
+        assertEquals(1, log.localStartOffset());
+        assertEquals("0-0x1", a.fetch(1));
+
+        a.acknowledge(0, 0, REJECT);
+        awaitStartOffset(1);
+
+        assertEquals(List.of("- 10 t,0,0,g,1,Offset rejected by client."), deadLetters());
+    }
+
+    /** Has one batch. Reads of a single byte, as for a dead letter, first find it pending. */
+    private record SlowTier(FetchDataInfo batch, AtomicInteger pendingReads) implements RemoteTier {
+        @Override
+        public FetchDataInfo tryRead(
+                UnifiedLog log, long offset, int maxBytes, FetchIsolation isolation, boolean minOne, int prepareBytes) {
+            return maxBytes == 1 && pendingReads.getAndDecrement() > 0 ? FetchDataInfo.notReady(1, false) : batch;
+        }
+
+        @Override
+        public CompletableFuture<TimestampAndOffset> search(UnifiedLog log, long timestamp, long endOffset) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletableFuture<TierStart> findStart(UnifiedLog log, int leaderId, int leaderEpoch) {
+            throw new UnsupportedOperationException();
+        }
     }
 
     @Test

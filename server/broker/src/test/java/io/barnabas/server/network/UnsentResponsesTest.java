@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,20 @@ class UnsentResponsesTest {
 
     private static EmbeddedChannel encrypted() {
         return new EmbeddedChannel(new StalledClient(), new FileChunker(true));
+    }
+
+    @Test
+    void shouldCountAFileAsBeingSentUntilItsConnectionEnds(@TempDir Path directory) throws IOException {
+        try (FileChannel file = FileChannel.open(Files.write(directory.resolve("log"), new byte[FILE_BYTES]))) {
+            FileRecords whole = new FileRecords(file, 0, FILE_BYTES, new AtomicInteger());
+            EmbeddedChannel channel = encrypted();
+
+            channel.writeAndFlush(new SharedFileRegion(whole.slice(1, FILE_BYTES - 1)));
+            assertTrue(whole.isBeingSent());
+            channel.finishAndReleaseAll();
+
+            assertFalse(whole.isBeingSent());
+        }
     }
 
     @Test

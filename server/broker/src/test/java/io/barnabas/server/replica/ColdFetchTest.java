@@ -8,10 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Fetches of records that are not ready. Partitions 0 and 1 have such records, and partition 2 is empty. */
 class ColdFetchTest {
@@ -118,6 +122,40 @@ class ColdFetchTest {
         assertEquals(List.of(false), fetch.withRecords());
         assertEquals(List.of(Errors.NONE), fetch.errors());
         assertEquals(0, broker.loop.armed());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500,2000,2000", "500,100,500", "0,100,10000"})
+    void shouldWaitForTheTierAsLongAsItsSettingSays(int fetchWaitMs, int remoteWaitMs, int expectedMs) {
+        broker.log(0).moveToTier(() -> FetchDataInfo.notReady(new FetchDataInfo.Pending(1, false, remoteWaitMs)));
+        ReplicaFixture.Fetch fetch = broker.fetch(fetchWaitMs, 1, 0);
+
+        int waitedMs = 0;
+        for (; fetch.completed == 0; waitedMs += 100) {
+            broker.loop.advance(100);
+            broker.loop.advance(0);
+        }
+
+        assertEquals(expectedMs, waitedMs);
+        assertEquals(List.of(Errors.NONE), fetch.errors());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REPLICA_NOT_AVAILABLE", "UNKNOWN_SERVER_ERROR"})
+    void shouldNotLetAConsumerSpinOnAnErrorOfTheTierKafka19599(Errors error) {
+        broker.log(0).moveToTier(() -> {
+            throw error.exception();
+        });
+        ReplicaFixture.Fetch fetch = broker.fetch(500, 1, 0);
+        ReplicaFixture.Fetch withLocal = broker.fetch(500, 1, 0, 2);
+
+        broker.produce(1, 0, 2);
+        broker.loop.advance(499);
+        assertEquals(0, fetch.completed);
+        assertEquals(List.of(false, true), withLocal.withRecords());
+        broker.loop.advance(1);
+
+        assertEquals(List.of(error), fetch.errors());
     }
 
     @Test
