@@ -70,7 +70,8 @@ public final class TierLoad {
                 Read read = read(bootstrap, partitions(topic, words[3]), "read_uncommitted", READ_MS);
                 return read.bytes() + " " + read.ms() + " " + read.firstMs();
             case "first-committed":
-                return read(bootstrap, partitions(topic, "1"), "read_committed", 0).firstMs();
+                return read(bootstrap, partitions(topic, "1"), "read_committed", 0)
+                        .firstMs();
             default:
                 try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
                     admin.deleteTopics(List.of(topic)).all().get();
@@ -169,8 +170,7 @@ public final class TierLoad {
                 left -= records.count();
                 bytes += (long) records.count() * RECORD_BYTES;
             }
-            return new Read(
-                    bytes, nowMs() - startMs, firstMs.values().stream().reduce(0L, Math::max));
+            return new Read(bytes, nowMs() - startMs, firstMs.values().stream().reduce(0L, Math::max));
         }
     }
 
