@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.LongStream;
 
 /** The chunks of a remote segment. It is all that the broker keeps of an offset index: one entry for each chunk. Thread-safe. */
 final class ChunkLayout implements IndexCache.Value {
@@ -15,15 +16,18 @@ final class ChunkLayout implements IndexCache.Value {
     private final List<ChunkRange> chunks;
 
     /**
-     * For each chunk, an offset from which on no earlier chunk has records. An index entry may name any offset of the batches that one
+     * For each chunk, and for the segment's end, an offset from which on no earlier chunk has records. An index entry may name any offset of the batches that one
      * append has written, so these values fall as downloads show where the chunks end.
      */
     private final AtomicLongArray starts;
 
     private ChunkLayout(List<ChunkRange> chunks) {
         this.chunks = chunks;
-        this.starts = new AtomicLongArray(
-                chunks.stream().mapToLong(ChunkRange::indexedOffset).toArray());
+        RemoteSegment segment = chunks.get(0).segment();
+        this.starts = new AtomicLongArray(LongStream.concat(
+                        chunks.stream().mapToLong(ChunkRange::indexedOffset),
+                        LongStream.of(segment.sizeBytes() == 0 ? -1 : segment.endOffset() + 1))
+                .toArray());
     }
 
     /** Returns the layout of a segment that is one chunk, which needs no index. */
@@ -74,10 +78,10 @@ final class ChunkLayout implements IndexCache.Value {
         return chunks.get(chunk);
     }
 
-    /** Returns the number of the first chunk that may have this offset or a later one. */
+    /** Returns the number of the first chunk that may have this offset or a later one; {@link #size} if none has. */
     int floor(long offset) {
         int low = 0;
-        for (int high = chunks.size() - 1; low < high; ) {
+        for (int high = chunks.size(); low < high; ) {
             int middle = (low + high + 1) >>> 1;
             if (starts.get(middle) <= offset) {
                 low = middle;
@@ -90,9 +94,7 @@ final class ChunkLayout implements IndexCache.Value {
 
     /** Records where a chunk ends, so that a reader of the next one does not need it any more. */
     void setEndOffset(int chunk, long endOffset) {
-        if (chunk + 1 < chunks.size()) {
-            starts.accumulateAndGet(chunk + 1, endOffset, Math::min);
-        }
+        starts.accumulateAndGet(chunk + 1, endOffset, Math::min);
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.barnabas.storage.producer.ProducerSnapshotFile;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteStore;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -168,15 +169,31 @@ final class FollowerStart {
 
     private static TierStart download(RemoteStore store, RemoteSegment segment) throws IOException {
         try {
-            List<EpochEntry> epochs = parseEpochs(
-                    StoreReads.readIndex(store, segment, RemoteStore.Index.LEADER_EPOCH, MAX_EPOCH_BYTES), segment);
+            List<EpochEntry> epochs =
+                    parseEpochs(readIndex(store, segment, RemoteStore.Index.LEADER_EPOCH, MAX_EPOCH_BYTES), segment);
             // The producers of all lanes must fit into the heap, where they take several times as much.
             int maxBytes = (int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / (8 * LANES));
-            ByteBuffer snapshot = StoreReads.readIndex(store, segment, RemoteStore.Index.PRODUCER_SNAPSHOT, maxBytes);
+            ByteBuffer snapshot = readIndex(store, segment, RemoteStore.Index.PRODUCER_SNAPSHOT, maxBytes);
             ProducerSnapshotFile.parse(snapshot.duplicate());
             return new TierStart(segment.endOffset() + 1, epochs, snapshot);
         } catch (IOException | NumberFormatException e) {
             throw new IOException("Could not read " + segment + ": " + e, e);
+        }
+    }
+
+    /**
+     * Reads a whole index into the heap.
+     *
+     * @throws IOException also if it is larger than the limit
+     */
+    private static ByteBuffer readIndex(RemoteStore store, RemoteSegment segment, RemoteStore.Index index, int maxBytes)
+            throws IOException {
+        try (InputStream in = store.readIndex(segment, index)) {
+            byte[] bytes = in.readNBytes(maxBytes);
+            if (in.read() >= 0) {
+                throw new IOException("Its " + index + " index has more than " + maxBytes + " bytes");
+            }
+            return ByteBuffer.wrap(bytes);
         }
     }
 

@@ -12,6 +12,7 @@ import io.barnabas.storage.log.UnifiedLog;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +103,25 @@ final class IndexCache {
         return null;
     }
 
+    /** Returns a value that needs no lookup, and creates it if it is missing. */
+    @SuppressWarnings("unchecked")
+    synchronized <V extends Value> V keep(Record key, Supplier<V> create) {
+        Entry entry = done.get(key);
+        if (entry == null) {
+            entry = new Entry();
+            entry.value = create.get();
+            add(key, entry);
+        }
+        entry.usedMs = loop.nowMs();
+        return (V) Objects.requireNonNull(entry.value);
+    }
+
+    private void add(Record key, Entry entry) {
+        evict();
+        done.put(key, entry);
+        heapBytes += entry.heapBytes();
+    }
+
     private void onEnd(Record key, @Nullable Value value, @Nullable Throwable thrown) {
         Entry entry = new Entry();
         entry.value = value;
@@ -113,9 +133,7 @@ final class IndexCache {
         UnifiedLog log;
         synchronized (this) {
             log = running.remove(key);
-            evict();
-            done.put(key, entry);
-            heapBytes += entry.heapBytes();
+            add(key, entry);
         }
         if (log != null) {
             log.tier().notifyReaders();

@@ -5,10 +5,12 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.index.AbortedTxn;
+import io.barnabas.storage.producer.CorruptSnapshotException;
 import io.barnabas.storage.producer.ProducerSnapshotFile;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteStore;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -30,9 +32,7 @@ final class RemoteAborts {
 
     private record InLocalLog(ChunkRange.Key chunk, long localStartOffset, long endOffset, int truncations) {}
 
-    private record SnapshotOf(Uuid segmentId) {}
-
-    /** @param stableOffset all transactions that begin below it have ended in the index that was searched */
+    /** @param stableOffset all transactions that begin below it have ended in what was searched */
     private record Found(List<AbortedTxn> aborted, long stableOffset) implements IndexCache.Value {
         @Override
         public int heapBytes() {
@@ -66,7 +66,7 @@ final class RemoteAborts {
             RemoteSegment segment = from >= localStart ? null : remote.segment(from, need);
             Found found = from >= localStart
                     ? inLocalLog(remote, chunk, localStart, endOffset, need)
-                    : segment == null ? null : inSegment(remote, chunk, segment, endOffset, need);
+                    : segment == null ? null : inSegment(remote, chunk, segment, need);
             if (found == null) {
                 return null;
             }
@@ -82,19 +82,14 @@ final class RemoteAborts {
         }
     }
 
-    private @Nullable Found inSegment(RemoteLog remote, Chunk chunk, RemoteSegment segment, long endOffset, Need need) {
-        Found indexed = segment.txnIndexEmpty()
-                ? new Found(List.of(), -1)
-                : remote.lookUp(
-                        new InSegment(chunk.range().key(), segment.id()),
-                        segment,
-                        need,
-                        store -> searchIndex(store, segment, chunk));
-        if (indexed == null || indexed.stableOffset() >= endOffset) {
-            return indexed;
-        }
-        Found atEnd = remote.lookUp(new SnapshotOf(segment.id()), segment, need, store -> readSnapshot(store, segment));
-        return atEnd == null ? null : new Found(indexed.aborted(), atEnd.stableOffset());
+    private static @Nullable Found inSegment(RemoteLog remote, Chunk chunk, RemoteSegment segment, Need need) {
+        return remote.lookUp(new InSegment(chunk.range().key(), segment.id()), segment, need, store -> {
+            Found indexed = segment.txnIndexEmpty() ? new Found(List.of(), -1) : searchIndex(store, segment, chunk);
+            // A store reports the index of a missing segment as empty. The snapshot shows that the segment is there.
+            return indexed.stableOffset() >= chunk.endOffset()
+                    ? indexed
+                    : new Found(indexed.aborted(), firstOpenOffset(store, segment));
+        });
     }
 
     private static Found searchIndex(RemoteStore store, RemoteSegment segment, Chunk chunk) throws IOException {
@@ -130,19 +125,15 @@ final class RemoteAborts {
                 && chunk.open().containsKey(txn.producerId());
     }
 
-    /** The snapshot only shortens the search. Without it, the next segment decides. */
-    private static Found readSnapshot(RemoteStore store, RemoteSegment segment) {
-        try {
-            ByteBuffer snapshot =
-                    StoreReads.readIndex(store, segment, RemoteStore.Index.PRODUCER_SNAPSHOT, MAX_SNAPSHOT_BYTES);
-            return new Found(
-                    List.of(),
-                    ProducerSnapshotFile.parse(snapshot).stream()
-                            .flatMapToLong(producer -> producer.currentTxnFirstOffset().stream())
-                            .min()
-                            .orElse(Long.MAX_VALUE));
-        } catch (IOException e) {
-            return new Found(List.of(), -1);
+    /** Returns the first offset of the transactions that are open at a segment's end; -1 if its snapshot is damaged or too large. */
+    private static long firstOpenOffset(RemoteStore store, RemoteSegment segment) throws IOException {
+        try (InputStream in = store.readIndex(segment, RemoteStore.Index.PRODUCER_SNAPSHOT)) {
+            return ProducerSnapshotFile.parse(ByteBuffer.wrap(in.readNBytes(MAX_SNAPSHOT_BYTES))).stream()
+                    .flatMapToLong(producer -> producer.currentTxnFirstOffset().stream())
+                    .min()
+                    .orElse(Long.MAX_VALUE);
+        } catch (CorruptSnapshotException e) {
+            return -1;
         }
     }
 

@@ -81,7 +81,7 @@ final class RemoteLog {
             if (segment == null || layout == null) {
                 return null;
             }
-            for (int i = layout.floor(from); i < layout.size() && segment.sizeBytes() > 0; i++) {
+            for (int i = layout.floor(from); i < layout.size(); i++) {
                 Chunk chunk = chunk(layout.range(i), need, 0);
                 if (chunk == null) {
                     isLoading = services.chunks().isLoading(layout.range(i));
@@ -91,6 +91,7 @@ final class RemoteLog {
                 if (from < chunk.endOffset()) {
                     return new Place(chunk, from);
                 }
+                services.chunks().onServed(chunk.range(), 1, true);
             }
             // A log that was once compacted may lack the last offsets of a segment.
             from = segment.endOffset() + 1;
@@ -112,7 +113,7 @@ final class RemoteLog {
                 ChunkRange range = layout.range(i);
                 if (range.position() > position) {
                     left--;
-                    Chunk chunk = range.sizeBytes() == 0 ? null : chunk(range, Need.AHEAD, depth);
+                    Chunk chunk = chunk(range, Need.AHEAD, depth);
                     if (chunk != null) {
                         action.accept(chunk);
                     }
@@ -136,7 +137,7 @@ final class RemoteLog {
     private @Nullable ChunkLayout layout(RemoteSegment segment, Need need) {
         int chunkBytes = services.chunkBytes();
         return segment.sizeBytes() <= chunkBytes
-                ? ChunkLayout.whole(segment)
+                ? services.indexes().keep(new LayoutOf(segment.id()), () -> ChunkLayout.whole(segment))
                 : lookUp(
                         new LayoutOf(segment.id()),
                         segment,

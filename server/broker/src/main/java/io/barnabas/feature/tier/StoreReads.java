@@ -7,10 +7,6 @@ import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.tier.RemoteSegment;
-import io.barnabas.storage.tier.RemoteStore;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -76,21 +72,5 @@ final class StoreReads {
     /** Returns a number that is higher the later the segment has failed, and 0 if it has not. */
     synchronized long lastFailure(RemoteSegment segment) {
         return failed.getOrDefault(segment.id(), 0L);
-    }
-
-    /**
-     * Reads a whole index into the heap.
-     *
-     * @throws IOException also if it is larger than the limit
-     */
-    static ByteBuffer readIndex(RemoteStore store, RemoteSegment segment, RemoteStore.Index index, int maxBytes)
-            throws IOException {
-        try (InputStream in = store.readIndex(segment, index)) {
-            byte[] bytes = in.readNBytes(maxBytes);
-            if (in.read() >= 0) {
-                throw new IOException("Its " + index + " index has more than " + maxBytes + " bytes");
-            }
-            return ByteBuffer.wrap(bytes);
-        }
     }
 }

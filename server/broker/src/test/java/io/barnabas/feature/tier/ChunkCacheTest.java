@@ -6,6 +6,7 @@ import static io.barnabas.feature.tier.RemoteReadFixture.offsets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.protocol.Errors;
@@ -103,7 +104,7 @@ class ChunkCacheTest {
         // When
         for (int round = 0; round < 60; round++) {
             for (int i = 0; i < next.length; i++) {
-                FetchDataInfo read = next[i] < 12 * (i + 1) ? tier.tryRead(next[i], 10_000) : null;
+                FetchDataInfo read = next[i] < 12L * (i + 1) ? tier.tryRead(next[i], 10_000) : null;
                 next[i] += read == null || read.pending() != null
                         ? 0
                         : offsets(read).size();
@@ -116,6 +117,24 @@ class ChunkCacheTest {
         // Then
         assertEquals("[12, 24, 36, 48]", Arrays.toString(next));
         assertEquals(8, tier.readsOf(RECORDS));
+    }
+
+    @Test
+    void shouldPassAGapBetweenTwoChunksThatDoNotFitTogether() {
+        // Given
+        tier.set("barnabas.tier.cache.bytes", 1);
+        tierChunks(2);
+        tier.compactEnd(0, 1);
+
+        // When
+        for (int round = 0; round < 6 && tier.tryRead(5, 1).pending() != null; round++) {
+            tier.settle();
+            tier.pass(500);
+        }
+
+        // Then
+        assertNull(tier.tryRead(5, 1).pending());
+        assertEquals(List.of(6L), offsets(tier.read(5, 1)));
     }
 
     @Test

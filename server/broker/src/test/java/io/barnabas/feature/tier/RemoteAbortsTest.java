@@ -92,6 +92,21 @@ class RemoteAbortsTest {
         assertEquals(List.of("1:0-1"), aborted(0));
     }
 
+    @Test
+    void shouldNotTakeAMissingSegmentForOneWithoutAborts() {
+        // Given
+        tier.appendInTransaction(1).roll().end(1, ABORT).tier();
+        Runnable restoreIndex = tier.damage(1, Index.TRANSACTION, bytes -> new byte[0]);
+        Runnable restoreSnapshot = tier.damage(1, Index.PRODUCER_SNAPSHOT, bytes -> null);
+
+        // When / Then
+        assertError(Errors.UNKNOWN_SERVER_ERROR, () -> aborted(0));
+        restoreIndex.run();
+        restoreSnapshot.run();
+        tier.pass(StoreReads.FAILURE_LIFETIME_MS);
+        assertEquals(List.of("1:0-1"), aborted(0));
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 34, 50})
     void shouldFailForATransactionIndexThatLacksEntries(int remainingBytes) {

@@ -206,23 +206,35 @@ final class RemoteReadFixture implements AutoCloseable, StoreCalls, SegmentSourc
         notifications = 0;
     }
 
-    /** Adds a second copy of a segment, which claims the given end. */
-    void copyAgain(int index, long endOffset) {
-        RemoteSegment first = segments.get(index);
-        RemoteSegment second = new RemoteSegment(
+    /** Removes the last batches from a segment, as if compaction had done that before the copy. */
+    void compactEnd(int index, int batches) {
+        RemoteSegment whole = segments.get(index);
+        segments.set(index, like(whole, whole.id(), whole.endOffset(), whole.sizeBytes() - 170 * batches));
+        replay = new MetadataReplay();
+        segments.forEach(segment -> publish(segment, replay));
+    }
+
+    private static RemoteSegment like(RemoteSegment model, Uuid id, long endOffset, int sizeBytes) {
+        return new RemoteSegment(
                 TOPIC_ID,
                 PARTITION,
-                new Uuid(1, segments.size() + 1),
-                first.startOffset(),
+                id,
+                model.startOffset(),
                 endOffset,
-                first.maxTimestampMs(),
+                model.maxTimestampMs(),
                 1,
                 0,
-                first.epochs(),
-                first.sizeBytes(),
+                model.epochs(),
+                sizeBytes,
                 null,
                 State.COPY_STARTED,
                 false);
+    }
+
+    /** Adds a second copy of a segment, which claims the given end. */
+    void copyAgain(int index, long endOffset) {
+        RemoteSegment first = segments.get(index);
+        RemoteSegment second = like(first, new Uuid(1, segments.size() + 1), endOffset, first.sizeBytes());
         Map.copyOf(objects).forEach((name, bytes) -> {
             if (name.startsWith(first.id().toString())) {
                 objects.put(name.replace(first.id().toString(), second.id().toString()), bytes);
@@ -378,9 +390,13 @@ final class RemoteReadFixture implements AutoCloseable, StoreCalls, SegmentSourc
     }
 
     @Override
-    public InputStream readIndex(RemoteSegment segment, Index index) {
+    public InputStream readIndex(RemoteSegment segment, Index index) throws IOException {
         reads.add(index.name());
-        return new ByteArrayInputStream(objects.get(segment.id() + "/" + index));
+        byte[] bytes = objects.get(segment.id() + "/" + index);
+        if (bytes == null) {
+            throw new IOException("No such object");
+        }
+        return new ByteArrayInputStream(bytes);
     }
 
     @Override

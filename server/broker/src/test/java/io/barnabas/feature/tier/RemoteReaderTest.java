@@ -132,14 +132,16 @@ class RemoteReaderTest {
     @Test
     void shouldPassGapsAtTheEndsOfSegmentsKafka15388() {
         // Given
-        tier.append(8).roll().append(tier.batch(20, 100).build());
-        tier.roll().append(tier.batch(30, 100).build());
-        tier.tierRolled();
+        tier.append(4).roll().append(2).roll().append(tier.batch(20, 100).build());
+        tier.append(3).tier();
+        tier.compactEnd(0, 2);
+        tier.compactEnd(1, 2);
+        tier.compactEnd(2, 1);
 
         // When / Then
-        assertEquals(List.of(20L), offsets(tier.read(8, 1000)));
-        assertEquals(List.of(20L), offsets(tier.read(19, 1000)));
-        assertEquals(List.of(30L), offsets(tier.read(21, 1000)));
+        assertEquals(List.of(0L, 1L, 20L, 21L, 22L, 24L), tier.consume(0, 1000, new ArrayList<>()));
+        assertEquals(20, search(1002).offset());
+        assertEquals(TimestampAndOffset.NOT_FOUND, search(1023));
     }
 
     /** The positions are in the length, offset, checksum and value of batches, also at the edges of chunks. */
