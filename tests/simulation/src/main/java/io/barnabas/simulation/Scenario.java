@@ -22,6 +22,9 @@ public final class Scenario {
     private static final long MORE_CHAOS_MS = 22_000;
     private static final long RECOVERY_LIMIT_MS = 180_000;
 
+    /** In real time. An event takes microseconds. */
+    private static final long EVENT_LIMIT_MS = 120_000;
+
     /** Of each thousand seeds, those from this one on have a balancer that moves replicas. */
     static final long FIRST_BALANCER_SEED = 800;
 
@@ -111,57 +114,61 @@ public final class Scenario {
 
     Outcome play(Focus focus) {
         try {
-            begin();
-            Faults faults =
-                    new Faults(cluster, admin, clientNodes, 300 + random.nextInt(2_500), random.nextInt(3) == 0, focus);
-            Cleaners cleaners = new Cleaners(cluster, hooks, 100 + random.nextInt(1_500));
-            cleaners.start();
-            if (balancer != null) {
-                balancer.start(faults);
-            }
-            if (!calm) {
-                faults.start();
-                admin.start();
-                if (protection != null) {
-                    protection.start(faults, erasableTopics());
-                }
-            }
-            // A scenario with transactions has several times as many events per second. An accident takes time too.
-            int share = (transactional ? 2 : 1) * (accidents == null ? 1 : 2);
-            cluster.run((MIN_CHAOS_MS + random.nextInt((int) MORE_CHAOS_MS)) / share);
-            faults.stop();
-            admin.stop();
-            if (protection != null) {
-                protection.stop();
-            }
-            cast.calm();
-            if (accidents != null && !calm) {
-                accidents.play();
-            }
-            cluster.run(500);
-            cast.stop();
-            if (balancer != null) {
-                balancer.stop();
-            }
-            recover();
-            if (hasMembers) {
-                topic(ConsumerCast.LATE_TOPIC, 1);
-                recover();
-            }
-            cast.audit();
-            if (keepsTombstones) {
-                cleaners.dropTombstones(RECOVERY_LIMIT_MS);
-                restartAll();
-                cast.audit();
-            }
-            if (accidents != null) {
-                accidents.audit();
-            }
-            queue.note("everything is well again");
+            Watchdog.run(() -> run(focus), queue::happened, EVENT_LIMIT_MS);
         } catch (RuntimeException e) {
             throw new SimulationFailure(seed, cluster, e);
         }
         return outcome();
+    }
+
+    private void run(Focus focus) {
+        begin();
+        Faults faults =
+                new Faults(cluster, admin, clientNodes, 300 + random.nextInt(2_500), random.nextInt(3) == 0, focus);
+        Cleaners cleaners = new Cleaners(cluster, hooks, 100 + random.nextInt(1_500));
+        cleaners.start();
+        if (balancer != null) {
+            balancer.start(faults);
+        }
+        if (!calm) {
+            faults.start();
+            admin.start();
+            if (protection != null) {
+                protection.start(faults, erasableTopics());
+            }
+        }
+        // A scenario with transactions has several times as many events per second. An accident takes time too.
+        int share = (transactional ? 2 : 1) * (accidents == null ? 1 : 2);
+        cluster.run((MIN_CHAOS_MS + random.nextInt((int) MORE_CHAOS_MS)) / share);
+        faults.stop();
+        admin.stop();
+        if (protection != null) {
+            protection.stop();
+        }
+        cast.calm();
+        if (accidents != null && !calm) {
+            accidents.play();
+        }
+        cluster.run(500);
+        cast.stop();
+        if (balancer != null) {
+            balancer.stop();
+        }
+        recover();
+        if (hasMembers) {
+            topic(ConsumerCast.LATE_TOPIC, 1);
+            recover();
+        }
+        cast.audit();
+        if (keepsTombstones) {
+            cleaners.dropTombstones(RECOVERY_LIMIT_MS);
+            restartAll();
+            cast.audit();
+        }
+        if (accidents != null) {
+            accidents.audit();
+        }
+        queue.note("everything is well again");
     }
 
     private Outcome outcome() {
