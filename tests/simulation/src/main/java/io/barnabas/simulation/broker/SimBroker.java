@@ -43,6 +43,7 @@ import io.barnabas.simulation.world.SimExecutor;
 import io.barnabas.simulation.world.SimNetwork;
 import io.barnabas.simulation.world.SimProcess;
 import io.barnabas.simulation.world.SimTime;
+import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.encryption.MasterKey;
 import io.barnabas.storage.log.LogDir;
@@ -261,6 +262,7 @@ public final class SimBroker {
         serving = false;
         disk.beforeStart();
         storage = new SimStorage(queue, process, config, disk.paths(), time, this::uuid);
+        storage.manager().limitRetentionTo(this::isInMetadata);
         try {
             storage.manager().lockLogDirs();
             for (Path directory : disk.paths()) {
@@ -304,6 +306,11 @@ public final class SimBroker {
         } else {
             loadLogs(quotas);
         }
+    }
+
+    /** As in {@code KafkaServer}. */
+    private boolean isInMetadata(UnifiedLog log) {
+        return broker.metadataCache().image().hasPartition(log.topicPartition(), log.topicId());
     }
 
     private void listen() {
