@@ -32,6 +32,7 @@ final class Cast {
     private ShareCast shareCast;
     private BalancerCast balancer;
     private ProtectionCast protection;
+    private TierCast tier;
     private List<TopicPartition> inputs = List.of();
     private List<TopicPartition> watched = List.of();
     private SimAudience audience;
@@ -97,6 +98,16 @@ final class Cast {
     void addProtection(ProtectionCast newProtection) {
         protection = newProtection;
         producers.forEach(producer -> producer.useKeys(ProtectionCast.KEYS));
+    }
+
+    /** Adds a producer for these tiered partitions, and waits for the tier in the end. Transfers write to them too, if there are any. */
+    void addTier(TierCast newTier, List<TopicPartition> partitions) {
+        tier = newTier;
+        addProducer(partitions);
+        if (!transfers.isEmpty()) {
+            Applications applications = new Applications(cluster.network(), nodes, ids, cluster.witnesses());
+            transfers.add(applications.transfers("transfers-" + transfers.size(), partitions, pace()));
+        }
     }
 
     /** Adds processors that turn inputs into outputs, applications that write to the outputs and the table, and a reader. */
@@ -165,6 +176,7 @@ final class Cast {
         }
         missing.addAll(balancer == null ? List.of() : balancer.missing());
         missing.addAll(protection == null ? List.of() : protection.missing());
+        missing.addAll(tier == null ? List.of() : tier.missing());
         // After too many disk losses, a coordinator may have lost state that it had acknowledged.
         if (histories.forgiven() == 0) {
             missing.addAll(missingTransactions());

@@ -14,6 +14,7 @@ import io.barnabas.simulation.world.SimProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 
 /** Causes all kinds of faults, at times that the seed decides, until it is stopped. */
 final class Faults {
@@ -100,7 +101,7 @@ final class Faults {
             case ALL -> strikeAny(broker);
             case APPEND_ERRORS -> breakAppends(broker);
             case LAST_REPLICA -> strikeLast(broker);
-            case LATE_REQUESTS -> {}
+            case LATE_REQUESTS, TIER -> {}
         }
     }
 
@@ -189,10 +190,21 @@ final class Faults {
         if (!powerFails || !broker.isAlive()) {
             return;
         }
+        cutPower(broker, () -> random.nextInt(4) == 0);
+    }
+
+    /** Gives the broker empty disks, unless a replica still lacks records that it has lost. Two losses at once would end the guarantee. */
+    void replaceDisks(SimBroker broker) {
+        if (broker.isAlive() && !cluster.histories().isDamaged()) {
+            cutPower(broker, () -> true);
+        }
+    }
+
+    private void cutPower(SimBroker broker, BooleanSupplier wipes) {
         queue.note("the machine of " + broker.process() + " loses power");
         var before = cluster.histories().ends(broker);
         broker.losePower();
-        if (random.nextInt(4) == 0) {
+        if (wipes.getAsBoolean()) {
             queue.note("broker " + broker.id() + " gets empty disks");
             broker.disk().wipe();
         }

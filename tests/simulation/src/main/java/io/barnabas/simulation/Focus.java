@@ -9,5 +9,7 @@ enum Focus {
     APPEND_ERRORS,
     /** The other brokers die, and the last one loses power. */
     LAST_REPLICA,
-    LATE_REQUESTS
+    LATE_REQUESTS,
+    /** Only the faults of {@link TierCast}, which include crashes and replaced disks. */
+    TIER
 }

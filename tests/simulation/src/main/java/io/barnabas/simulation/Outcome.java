@@ -20,6 +20,7 @@ import java.util.Map;
  * @param balancer how often each case of the balancer has occurred; empty for a seed without it
  * @param protection the same for encryption and erasure
  * @param accidents the same for accidents
+ * @param tier the same for tiered storage
  */
 public record Outcome(
         long traceHash,
@@ -36,11 +37,12 @@ public record Outcome(
         int forgiven,
         Map<String, Integer> balancer,
         Map<String, Integer> protection,
-        Map<String, Integer> accidents) {
+        Map<String, Integer> accidents,
+        Map<String, Integer> tier) {
     @Override
     public String toString() {
         return String.format(
-                "trace %016x: %,d events in %.1f s, %d records acknowledged, %d batches read, %d commits, %d transactions, %d store requests, %d starts, %d tombstones dropped, %d of %d partitions forgiven%s%s%s",
+                "trace %016x: %,d events in %.1f s, %d records acknowledged, %d batches read, %d commits, %d transactions, %d store requests, %d starts, %d tombstones dropped, %d of %d partitions forgiven%s%s%s%s",
                 traceHash,
                 events,
                 simulatedMs / 1e3,
@@ -55,6 +57,7 @@ public record Outcome(
                 partitions,
                 balancer.isEmpty() ? "" : ", balancer " + balancer,
                 protection.isEmpty() ? "" : ", protection " + protection,
-                accidents.isEmpty() ? "" : ", accidents " + accidents);
+                accidents.isEmpty() ? "" : ", accidents " + accidents,
+                tier.isEmpty() ? "" : ", tier " + tier);
     }
 }

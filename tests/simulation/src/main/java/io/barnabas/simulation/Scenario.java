@@ -6,6 +6,7 @@ import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.client.SimAdmin;
 import io.barnabas.simulation.disk.SimLogs;
 import io.barnabas.simulation.invariant.ShareGroup;
+import io.barnabas.simulation.tier.TieredTopic;
 import io.barnabas.simulation.world.EventQueue;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,9 @@ public final class Scenario {
     /** Of each thousand seeds, those from this one to the ones that encrypt end with an accident. */
     static final long FIRST_ACCIDENT_SEED = 400;
 
+    /** Of each thousand seeds, those from this one to the ones with an accident have tiered storage. */
+    static final long FIRST_TIER_SEED = 300;
+
     private static final long FIRST_SEED_WITH_BOTH = 950;
 
     private final long seed;
@@ -52,6 +56,7 @@ public final class Scenario {
     private final BalancerCast balancer;
     private final ProtectionCast protection;
     private final Accidents accidents;
+    private final TierCast tier;
     private Cast cast;
 
     /** @param calm true for a run without faults */
@@ -76,7 +81,11 @@ public final class Scenario {
         if (hasAccident) {
             Accidents.settings(accident).forEach(settings::putIfAbsent);
         }
-        this.keepsTombstones = hasMembers || balances || protects || hasAccident;
+        boolean tiers = accident < 0 && Math.floorMod(seed, 1_000L) >= FIRST_TIER_SEED;
+        if (tiers) {
+            TierCast.settings(seed).forEach(settings::putIfAbsent);
+        }
+        this.keepsTombstones = hasMembers || balances || protects || hasAccident || tiers;
         if (keepsTombstones) {
             // A replica that is away or throttled for longer misses tombstones, and would load members that have left.
             settings.putIfAbsent("log.cleaner.delete.retention.ms", Long.toString(RECOVERY_LIMIT_MS));
@@ -96,6 +105,7 @@ public final class Scenario {
         this.balancer = balances ? new BalancerCast(cluster, admin, clientNode()) : null;
         this.protection = protects ? new ProtectionCast(cluster, admin, clientNode()) : null;
         this.accidents = hasAccident ? new Accidents(cluster, admin, accident) : null;
+        this.tier = tiers ? new TierCast(cluster, admin, clientNode(), hooks) : null;
     }
 
     private int clientNode() {
@@ -136,6 +146,9 @@ public final class Scenario {
             if (protection != null) {
                 protection.start(faults, erasableTopics());
             }
+            if (tier != null) {
+                tier.start(faults);
+            }
         }
         // A scenario with transactions has several times as many events per second. An accident takes time too.
         int share = (transactional ? 2 : 1) * (accidents == null ? 1 : 2);
@@ -144,6 +157,9 @@ public final class Scenario {
         admin.stop();
         if (protection != null) {
             protection.stop();
+        }
+        if (tier != null) {
+            tier.stop();
         }
         cast.calm();
         if (accidents != null && !calm) {
@@ -154,6 +170,13 @@ public final class Scenario {
         if (balancer != null) {
             balancer.stop();
         }
+        // The faults may have lost more than the guarantee allows.
+        if (tier == null || !tier.isMetadataForgiven()) {
+            recoverAndAudit(cleaners);
+        }
+    }
+
+    private void recoverAndAudit(Cleaners cleaners) {
         recover();
         if (hasMembers) {
             topic(ConsumerCast.LATE_TOPIC, 1);
@@ -167,6 +190,11 @@ public final class Scenario {
         }
         if (accidents != null) {
             accidents.audit();
+        }
+        if (tier != null) {
+            tier.readAll();
+            recover();
+            tier.awaitCleanUp();
         }
         queue.note("everything is well again");
     }
@@ -187,7 +215,8 @@ public final class Scenario {
                 cluster.histories().forgiven(),
                 balancer == null ? Map.of() : balancer.counts(),
                 protection == null ? Map.of() : protection.counts(),
-                accidents == null ? Map.of() : accidents.counts());
+                accidents == null ? Map.of() : accidents.counts(),
+                tier == null ? Map.of() : tier.counts());
     }
 
     /** The rules of processors and share groups expect every record of their input. */
@@ -296,7 +325,21 @@ public final class Scenario {
         if (accidents != null) {
             addAccidentTopics();
         }
+        if (tier != null) {
+            addTieredTopics();
+        }
         cast.start(calm);
+    }
+
+    private void addTieredTopics() {
+        List<TopicPartition> written = new ArrayList<>();
+        for (TieredTopic topic : List.of(TierCast.AGING, TierCast.CAPPED, TierCast.TRIMMED)) {
+            topic(topic.name(), topic.partitionCount());
+            written.addAll(topic.partitions());
+        }
+        topic(TierCast.DOOMED.name(), TierCast.DOOMED.partitionCount());
+        cast.addTier(tier, written);
+        tier.startClients();
     }
 
     private void addAccidentTopics() {

@@ -4,8 +4,10 @@ import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.simulation.disk.WatchedLog;
+import io.barnabas.simulation.tier.TieredTopic;
 import io.barnabas.storage.encryption.MasterKey;
 import io.barnabas.storage.log.PartitionLog;
+import io.barnabas.storage.tier.RemoteStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -39,6 +41,16 @@ public interface Hooks {
     /** Wraps a broker's master key. */
     default MasterKey masterKey(MasterKey key) {
         return key;
+    }
+
+    /** Wraps the remote store for one call. */
+    default RemoteStore remoteStore(RemoteStore store) {
+        return store;
+    }
+
+    /** Returns the retention that the brokers get for a tiered topic. The rules keep the original. */
+    default TieredTopic tieredTopic(TieredTopic topic) {
+        return topic;
     }
 
     /** Wraps a broker's access to ZooKeeper. */

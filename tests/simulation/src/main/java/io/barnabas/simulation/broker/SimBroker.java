@@ -38,15 +38,18 @@ import io.barnabas.simulation.disk.WatchedLog;
 import io.barnabas.simulation.invariant.InvariantViolation;
 import io.barnabas.simulation.store.SimSession;
 import io.barnabas.simulation.store.SimZooKeeper;
+import io.barnabas.simulation.tier.SimBucket;
+import io.barnabas.simulation.tier.SimStoreCalls;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimExecutor;
 import io.barnabas.simulation.world.SimNetwork;
 import io.barnabas.simulation.world.SimProcess;
 import io.barnabas.simulation.world.SimTime;
-import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.encryption.MasterKey;
+import io.barnabas.storage.log.LogConfigKeys;
 import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import io.barnabas.storage.log.cleaner.SegmentRewriter;
 import io.barnabas.storage.validation.SchemaIds;
@@ -76,7 +79,8 @@ public final class SimBroker {
             "group-metadata-manager",
             "transaction-log-manager",
             "record-unpacker",
-            "slow-work-");
+            "slow-work-",
+            SimStoreCalls.THREAD);
 
     private final int id;
     private final SimNetwork network;
@@ -87,7 +91,8 @@ public final class SimBroker {
     private final SimTime time;
     private final EventQueue queue;
     private Optional<String> rack = Optional.empty();
-    private final Map<String, Boolean> encrypted = new TreeMap<>();
+    private final Map<String, Map<String, String>> topicSettings = new TreeMap<>();
+    private SimBucket bucket;
     private MasterKey masterKey;
     private LogRewrites rewrites;
     private BrokerFeatures logFeatures;
@@ -162,15 +167,24 @@ public final class SimBroker {
         masterKey = hooks.masterKey(key);
     }
 
-    /** A running process learns of it soon, and a new one before it loads its logs. */
+    /** Call it before the first start. Only such a broker has tiered storage. */
+    public void setBucket(SimBucket newBucket) {
+        bucket = newBucket;
+    }
+
     public void setEncrypted(String topic, boolean on) {
-        encrypted.put(topic, on);
+        setTopicSettings(topic, Map.of(LogConfigKeys.ENCRYPTION, Boolean.toString(on)));
+    }
+
+    /** Changes some settings of a topic. A running process learns of it soon, and a new one before it loads its logs. */
+    public void setTopicSettings(String topic, Map<String, String> changes) {
+        topicSettings.computeIfAbsent(topic, name -> new TreeMap<>()).putAll(changes);
         if (isAlive()) {
             queue.after(
                     process,
                     queue.random().nextInt(200_000_000),
                     "topic setting",
-                    () -> storage.setEncrypted(topic, encrypted.get(topic)));
+                    () -> storage.setTopicSettings(topic, topicSettings.get(topic)));
         }
     }
 
@@ -268,7 +282,7 @@ public final class SimBroker {
             for (Path directory : disk.paths()) {
                 hooks.beforeRecovery(directory);
             }
-            encrypted.forEach(storage::setEncrypted);
+            topicSettings.forEach(storage::setTopicSettings);
             if (masterKey == null) {
                 storage.start();
             }
@@ -405,7 +419,7 @@ public final class SimBroker {
                 Auditor.NONE,
                 new Metrics(),
                 BrokerPlugins.NONE,
-                null);
+                bucket == null ? null : new SimStoreCalls(queue, process, bucket, hooks::remoteStore));
     }
 
     private StorageContext storageContext(BrokerExecutors executors) {

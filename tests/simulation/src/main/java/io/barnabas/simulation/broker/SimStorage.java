@@ -14,7 +14,6 @@ import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimExecutor;
 import io.barnabas.simulation.world.SimProcess;
 import io.barnabas.storage.log.LogConfig;
-import io.barnabas.storage.log.LogConfigKeys;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.SegmentReplacement;
 import io.barnabas.storage.log.UnifiedLog;
@@ -90,10 +89,10 @@ final class SimStorage {
         manager.useCleaning(cleaner);
     }
 
-    /** Passes on a topic's setting, as if it came from the store. */
-    void setEncrypted(String topic, boolean on) {
+    /** Passes on a topic's settings, as if they came from the store. */
+    void setTopicSettings(String topic, Map<String, String> changes) {
         Map<String, String> configs = new TreeMap<>(overrides.apply(topic));
-        configs.put(LogConfigKeys.ENCRYPTION, Boolean.toString(on));
+        configs.putAll(changes);
         overrides.onConfigChange(ConfigEntity.topic(topic), configs);
         manager.updateTopicConfig(topic, configs);
     }

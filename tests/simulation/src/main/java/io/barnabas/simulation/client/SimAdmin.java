@@ -60,7 +60,7 @@ public final class SimAdmin extends SimClient {
     }
 
     /** Moves the partition to random brokers, or cancels its move. */
-    void reassign(TopicPartition partition) {
+    public void reassign(TopicPartition partition) {
         List<Integer> replicas = null;
         if (queue.random().nextInt(4) > 0) {
             List<Integer> shuffled = new ArrayList<>(brokers);
@@ -117,10 +117,25 @@ public final class SimAdmin extends SimClient {
                 () -> later(BACKOFF_MS, () -> create(topic)));
     }
 
-    private void delete(String topic) {
+    /** Deletes a topic, and asks again until it is gone. */
+    public void deleteForGood(String topic) {
+        queue.note("the administrator deletes topic " + topic);
+        delete(topic, () -> later(BACKOFF_MS, () -> deleteForGood(topic)));
+    }
+
+    private void delete(String topic, Runnable failed) {
         DeleteTopicsRequestData request = new DeleteTopicsRequestData().setTimeoutMs(TIMEOUT_MS / 2);
         request.topics().add(new DeleteTopicState().setName(topic));
-        this.<DeleteTopicsResponseData>toController(request, VERSION_DELETE, response -> {}, () -> {});
+        this.<DeleteTopicsResponseData>toController(
+                request,
+                VERSION_DELETE,
+                response -> {
+                    Errors error = Errors.forCode(response.responses().get(0).errorCode());
+                    if (error != Errors.NONE && error != Errors.UNKNOWN_TOPIC_OR_PARTITION) {
+                        failed.run();
+                    }
+                },
+                failed);
     }
 
     private <T extends io.barnabas.common.protocol.ApiMessage> void toController(
@@ -164,7 +179,7 @@ public final class SimAdmin extends SimClient {
                         1 + queue.random().nextInt(3));
             } else {
                 queue.note("the administrator deletes topic " + topic);
-                delete(topic);
+                delete(topic, () -> {});
             }
             busy();
         });

@@ -102,6 +102,11 @@ public final class SimProducer extends SimClient {
         stopping = true;
     }
 
+    /** Ends its process at once. */
+    public void kill() {
+        process.end();
+    }
+
     /** Whether all batches are acknowledged. */
     public boolean isDone() {
         return producerId >= 0 && streams.stream().allMatch(stream -> stream.idle);

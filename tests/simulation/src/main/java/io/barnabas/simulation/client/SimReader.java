@@ -36,6 +36,7 @@ final class SimReader {
     private int sessionEpoch;
     private SimClient.Leader sessionLeader;
     private long sessionPosition;
+    private Runnable outOfRangeListener = () -> {};
 
     /**
      * @param committedOnly whether it reads with read_committed
@@ -59,6 +60,10 @@ final class SimReader {
     /** The offset to be read next. */
     long position() {
         return position;
+    }
+
+    void setOutOfRangeListener(Runnable listener) {
+        outOfRangeListener = listener;
     }
 
     void stop() {
@@ -115,6 +120,9 @@ final class SimReader {
         }
         FetchResponseData.PartitionData data =
                 response.responses().get(0).partitions().get(0);
+        if (data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
+            outOfRangeListener.run();
+        }
         if (data.errorCode() != Errors.NONE.code()) {
             again();
             return;

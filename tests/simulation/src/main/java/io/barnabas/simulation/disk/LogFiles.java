@@ -23,6 +23,7 @@ public final class LogFiles {
 
     private final TopicPartition topicPartition;
     private final Map<String, SimVolume> volumes;
+    private final boolean isTiered;
     private IdentityHashMap<Inode, Segment> segments = new IdentityHashMap<>();
     private List<StoredBatch> batches = List.of();
     private Uuid topicId = Uuid.ZERO_UUID;
@@ -62,7 +63,8 @@ public final class LogFiles {
     }
 
     /** @param volumes by the path of their log directory */
-    LogFiles(TopicPartition topicPartition, Map<String, SimVolume> volumes) {
+    LogFiles(TopicPartition topicPartition, Map<String, SimVolume> volumes, boolean isTiered) {
+        this.isTiered = isTiered;
         this.topicPartition = topicPartition;
         this.volumes = volumes;
     }
@@ -115,8 +117,14 @@ public final class LogFiles {
 
     /** Whether the log deletes its oldest records, as those of the share coordinators do. */
     public boolean isPruned() {
-        return topicPartition.topic().equals(InternalTopics.SHARE_GROUP_STATE)
+        return isTiered
+                || topicPartition.topic().equals(InternalTopics.SHARE_GROUP_STATE)
                 || topicPartition.topic().equals(SimLogs.RECENT);
+    }
+
+    /** Whether its oldest records may be only in the remote store. */
+    public boolean isTiered() {
+        return isTiered;
     }
 
     /** Whether its folder exists, on a volume that works. */

@@ -3,6 +3,7 @@ package io.barnabas.simulation.disk;
 import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.index.AbortedTxn;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -58,15 +59,30 @@ final class RecoveryCheck {
             }
         }
         try {
-            return log.config().compact() ? null : whatIsWrongWithProducers(log, batches);
+            return log.config().compact()
+                    ? null
+                    : whatIsWrongWithProducers(log, batches, files.isTiered() ? files.startOffset() : 0);
         } catch (IOException e) {
             // The volume has failed again.
             return null;
         }
     }
 
-    private static String whatIsWrongWithProducers(UnifiedLog log, List<StoredBatch> batches) throws IOException {
-        Map<Long, Long> open = new TreeMap<>();
+    /** @param localStart the log is believed about transactions that begin below it. The rules of the tier check those */
+    private static String whatIsWrongWithProducers(UnifiedLog log, List<StoredBatch> batches, long localStart)
+            throws IOException {
+        Map<Long, Long> knownOpen = new TreeMap<>();
+        log.activeProducers().forEach(producer -> producer.currentTxnFirstOffset()
+                .ifPresent(first -> knownOpen.put(producer.producerId(), first)));
+        Map<Long, Long> open = new TreeMap<>(knownOpen);
+        open.values().removeIf(first -> first >= localStart);
+        Map<Long, Long> indexed = new TreeMap<>();
+        for (AbortedTxn txn : log.abortedTransactions(0, Long.MAX_VALUE)) {
+            indexed.put(txn.firstOffset(), txn.lastOffset());
+            if (txn.firstOffset() < localStart) {
+                open.put(txn.producerId(), txn.firstOffset());
+            }
+        }
         Map<Long, Long> aborted = new TreeMap<>();
         for (StoredBatch stored : batches) {
             RecordBatch batch = stored.view();
@@ -79,14 +95,9 @@ final class RecoveryCheck {
                 open.putIfAbsent(batch.producerId(), batch.baseOffset());
             }
         }
-        Map<Long, Long> knownOpen = new TreeMap<>();
-        log.activeProducers().forEach(producer -> producer.currentTxnFirstOffset()
-                .ifPresent(first -> knownOpen.put(producer.producerId(), first)));
         if (!knownOpen.equals(open)) {
             return "it knows the open transactions " + knownOpen + ", but its batches have " + open;
         }
-        Map<Long, Long> indexed = new TreeMap<>();
-        log.abortedTransactions(0, Long.MAX_VALUE).forEach(txn -> indexed.put(txn.firstOffset(), txn.lastOffset()));
         return indexed.equals(aborted)
                 ? null
                 : "its index has the aborted transactions " + indexed + ", but its batches have " + aborted;

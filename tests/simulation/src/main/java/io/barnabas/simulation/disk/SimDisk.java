@@ -27,6 +27,7 @@ public final class SimDisk implements RegistrationMemory {
     private final List<Path> paths = new ArrayList<>();
     private final Map<TopicPartition, LogFiles> logs = new LinkedHashMap<>();
     private final Set<TopicPartition> hitByErrors = new HashSet<>();
+    private final Set<String> tieredTopics = new HashSet<>();
     private long rememberedEpoch = -1;
     private long progress;
     private int errorsToThrow;
@@ -63,8 +64,13 @@ public final class SimDisk implements RegistrationMemory {
         return logs.get(partition);
     }
 
+    /** The logs of this topic may lack their oldest records, because it is tiered or is going to be. */
+    public void expectTiering(String topic) {
+        tieredTopics.add(topic);
+    }
+
     LogFiles logOrNew(TopicPartition partition) {
-        return logs.computeIfAbsent(partition, key -> new LogFiles(key, volumes));
+        return logs.computeIfAbsent(partition, key -> new LogFiles(key, volumes, tieredTopics.contains(key.topic())));
     }
 
     void onDeleted(TopicPartition partition) {

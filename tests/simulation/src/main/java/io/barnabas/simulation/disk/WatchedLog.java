@@ -4,6 +4,7 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LeaderAppend;
 import io.barnabas.storage.log.LogAppendInfo;
+import io.barnabas.storage.log.TierStart;
 import io.barnabas.storage.log.UnifiedLog;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -84,6 +85,12 @@ public final class WatchedLog extends ForwardingLog {
     public void truncateFullyAndStartAt(long offset) {
         truncations++;
         real.truncateFullyAndStartAt(offset);
+    }
+
+    @Override
+    public void startFromTier(long logStartOffset, TierStart start) {
+        truncations++;
+        real.startFromTier(logStartOffset, start);
     }
 
     /** Only the first directory is ever slow, so that the same broker also has partitions that are not. */

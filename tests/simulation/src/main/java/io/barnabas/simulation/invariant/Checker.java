@@ -7,6 +7,8 @@ import io.barnabas.partition.PartitionState;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.disk.StoredBatch;
 import io.barnabas.simulation.disk.WatchedLog;
+import io.barnabas.simulation.tier.SimBucket;
+import io.barnabas.simulation.tier.TieredTopic;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.storage.log.UnifiedLog;
 import java.util.ArrayList;
@@ -25,6 +27,7 @@ public final class Checker {
     private final IdentityHashMap<Partition, Seen> seen = new IdentityHashMap<>();
 
     private ErasureRules erasures;
+    private TierRules tier;
 
     /** A replica as it was after the last event of its broker. */
     private static final class Seen {
@@ -85,6 +88,13 @@ public final class Checker {
         return erasures;
     }
 
+    /** Adds the rules of tiered storage. */
+    public TierRules addTier(SimBucket bucket, List<TieredTopic> topics) {
+        tier = new TierRules(histories, queue, bucket, topics);
+        invariants.add(tier);
+        return tier;
+    }
+
     /** ZooKeeper has gone back to an older copy, while all brokers are down. */
     public void onRestore() {
         histories.onRestore();
@@ -122,6 +132,9 @@ public final class Checker {
             erasures.onStep(broker);
         }
         broker.broker().replicaManager().forEachPartition(partition -> look(broker, partition));
+        if (tier != null) {
+            tier.onStep(broker);
+        }
         if (checksStandbys) {
             standbys.onStep(broker);
         }

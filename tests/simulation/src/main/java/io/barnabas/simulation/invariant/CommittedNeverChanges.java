@@ -2,6 +2,7 @@ package io.barnabas.simulation.invariant;
 
 import io.barnabas.partition.Replica;
 import io.barnabas.simulation.disk.StoredBatch;
+import io.barnabas.simulation.disk.WatchedLog;
 
 /** Checks that all replicas have the same records at the same offsets below the high watermark. */
 final class CommittedNeverChanges extends Invariant {
@@ -11,7 +12,9 @@ final class CommittedNeverChanges extends Invariant {
 
     /** Only compaction, pruning and erasures may leave a gap between the end of a batch and the next batch. */
     void checkFollows(Replica replica, StoredBatch batch, long endBefore) {
-        long start = replica.log().files().isPruned() ? replica.log().logStartOffset() : 0;
+        WatchedLog log = replica.log();
+        long start =
+                log.files().isTiered() ? log.localStartOffset() : log.files().isPruned() ? log.logStartOffset() : 0;
         if (batch.baseOffset() > Math.max(endBefore, start)
                 && !CompactedKeepsTheNewest.isCompacted(replica.history().partition)
                 && !replica.history().mayBeErased(Math.max(endBefore, start), batch.baseOffset())) {

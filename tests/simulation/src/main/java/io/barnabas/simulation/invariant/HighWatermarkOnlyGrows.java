@@ -9,7 +9,7 @@ final class HighWatermarkOnlyGrows extends Invariant {
     @Override
     void onHighWatermark(Replica replica, long before) {
         long now = replica.log().highWatermark();
-        if (now < before && !hasMissedACompaction(replica, before)) {
+        if (now < before && !hasMissedACompaction(replica, before) && !isStartingFromTier(replica, before)) {
             violated("the high watermark of the " + replica + " went from " + before + " to " + now);
         }
     }
@@ -19,9 +19,17 @@ final class HighWatermarkOnlyGrows extends Invariant {
      * follower that ends in such an epoch goes back to an earlier one, and fetches the rest again.
      */
     private static boolean hasMissedACompaction(Replica replica, long highWatermark) {
+        return highWatermark < replica.history().compactedTo && isOutOfSync(replica);
+    }
+
+    /** A follower whose records are all in the tier empties its log first. It stays so if its disk is too full for the next step. */
+    private static boolean isStartingFromTier(Replica replica, long highWatermark) {
+        return highWatermark < replica.history().highestLocalStart && isOutOfSync(replica);
+    }
+
+    private static boolean isOutOfSync(Replica replica) {
         PartitionHistory history = replica.history();
-        return highWatermark < history.compactedTo
-                && !history.state.leaderAndIsr().isr().contains(replica.brokerId())
+        return !history.state.leaderAndIsr().isr().contains(replica.brokerId())
                 && !history.eligible.contains(replica.brokerId());
     }
 }

@@ -51,9 +51,11 @@ public final class Histories {
         return minIsr;
     }
 
-    /** The transaction log has a setting of its own that forbids it. */
+    /** The transaction log and the metadata of the tier have a setting of their own that forbids it. */
     boolean mayElectUncleanly(PartitionHistory history) {
-        return electsUncleanly && !history.partition.topic().equals(InternalTopics.TRANSACTION_STATE);
+        return electsUncleanly
+                && !history.partition.topic().equals(InternalTopics.TRANSACTION_STATE)
+                && !TierLedger.isMetadata(history.partition);
     }
 
     InMemoryMetadataServer store() {
@@ -101,6 +103,12 @@ public final class Histories {
         return topic == null || topic.topicId().isEmpty()
                 ? null
                 : of(topic.topicId().get(), partition);
+    }
+
+    /** The deletion of the partition's topic is requested next. Its replicas then lose their records in any order. */
+    public void onDeleting(TopicPartition partition) {
+        of(partition).isDeleted = true;
+        of(partition).forgiven = true;
     }
 
     /** Names a partition of an existing topic as Kafka 4's groups do. */
@@ -232,6 +240,12 @@ public final class Histories {
                 forgive(history);
             }
         }
+    }
+
+    /** Whether a replica has lost records that are still guaranteed, and does not have them again. */
+    public boolean isDamaged() {
+        judgeDamage();
+        return all().stream().anyMatch(history -> !history.damaged.isEmpty() && exists(history));
     }
 
     private void forgive(PartitionHistory history) {

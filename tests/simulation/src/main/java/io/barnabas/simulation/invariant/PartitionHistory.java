@@ -58,6 +58,18 @@ public final class PartitionHistory {
     /** The highest high watermark with which any replica was compacted. */
     long compactedTo;
 
+    /** The highest log start offset that any replica of a tiered partition has had. */
+    long highestStart;
+
+    /** The same for the local start offset. */
+    long highestLocalStart;
+
+    /** The highest offset of any DeleteRecords request. */
+    long deletableBelow;
+
+    /** Whether the deletion of its topic was requested. */
+    boolean isDeleted;
+
     /** The state in ZooKeeper, null before the first. */
     PartitionRegistration state;
     /** The state before that. */

@@ -1,0 +1,2 @@
+/** The simulated remote store of tiered storage, and its faults. */
+package io.barnabas.simulation.tier;
