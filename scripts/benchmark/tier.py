@@ -97,7 +97,7 @@ def measure(product, load, producer, topic, megabytes, label):
             f"{label}: first record of the last partition, ms": first_ms,
             f"{label}: broker CPU s per GB read, with the producer": cpu_seconds / (read_bytes / loads.GB),
             f"{label}: producer alone, p99 ms": alone_us / 1000,
-            f"{label}: producers beside the consumer, p99 ms": beside_us / 1000}
+            f"{label}: producer beside the consumer, p99 ms": beside_us / 1000}
 
 
 def measure_committed(product, load, label):
