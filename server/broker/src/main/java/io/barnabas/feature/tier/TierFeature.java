@@ -10,6 +10,7 @@ import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
+import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.RemoteTier;
 import io.barnabas.storage.log.TierStart;
 import io.barnabas.storage.log.UnifiedLog;
@@ -93,22 +94,22 @@ public final class TierFeature implements Feature, RemoteTier {
 
     @Override
     public FetchDataInfo tryRead(
-            UnifiedLog log,
+            PartitionLog log,
             long offset,
             int maxBytes,
             FetchIsolation isolation,
             boolean minOneMessage,
             int prepareBytes) {
-        return reader.tryRead(log, offset, maxBytes, isolation, minOneMessage, prepareBytes);
+        return reader.tryRead((UnifiedLog) log, offset, maxBytes, isolation, minOneMessage, prepareBytes);
     }
 
     @Override
-    public CompletableFuture<TimestampAndOffset> search(UnifiedLog log, long timestamp, long endOffset) {
-        return reader.search(log, timestamp, endOffset);
+    public CompletableFuture<TimestampAndOffset> search(PartitionLog log, long timestamp, long endOffset) {
+        return reader.search((UnifiedLog) log, timestamp, endOffset);
     }
 
     @Override
-    public CompletableFuture<TierStart> findStart(UnifiedLog log, int leaderId, int leaderEpoch) {
-        return followerStart.find(log, leaderId, leaderEpoch);
+    public CompletableFuture<TierStart> findStart(PartitionLog log, int leaderId, int leaderEpoch) {
+        return followerStart.find((UnifiedLog) log, leaderId, leaderEpoch);
     }
 }

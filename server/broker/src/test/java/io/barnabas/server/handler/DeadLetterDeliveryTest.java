@@ -24,6 +24,7 @@ import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.RemoteTier;
 import io.barnabas.storage.log.TierStart;
 import io.barnabas.storage.log.UnifiedLog;
@@ -135,17 +136,22 @@ class DeadLetterDeliveryTest extends ShareDeliveryFixture {
     private record SlowTier(FetchDataInfo batch, AtomicInteger pendingReads) implements RemoteTier {
         @Override
         public FetchDataInfo tryRead(
-                UnifiedLog log, long offset, int maxBytes, FetchIsolation isolation, boolean minOne, int prepareBytes) {
+                PartitionLog log,
+                long offset,
+                int maxBytes,
+                FetchIsolation isolation,
+                boolean minOne,
+                int prepareBytes) {
             return maxBytes == 1 && pendingReads.getAndDecrement() > 0 ? FetchDataInfo.notReady(1, false) : batch;
         }
 
         @Override
-        public CompletableFuture<TimestampAndOffset> search(UnifiedLog log, long timestamp, long endOffset) {
+        public CompletableFuture<TimestampAndOffset> search(PartitionLog log, long timestamp, long endOffset) {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        public CompletableFuture<TierStart> findStart(UnifiedLog log, int leaderId, int leaderEpoch) {
+        public CompletableFuture<TierStart> findStart(PartitionLog log, int leaderId, int leaderEpoch) {
             throw new UnsupportedOperationException();
         }
     }

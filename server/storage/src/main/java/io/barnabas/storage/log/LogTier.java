@@ -24,6 +24,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -293,6 +294,26 @@ public final class LogTier {
     /** Wakes the waiting fetches, after a download or a move of the log start offset. */
     public void notifyReaders() {
         readListener.run();
+    }
+
+    FetchDataInfo tryRead(
+            PartitionLog of,
+            long offset,
+            int maxBytes,
+            FetchIsolation isolation,
+            boolean minOneMessage,
+            int prepareBytes) {
+        return offset >= of.limit(isolation)
+                ? LogReader.empty(isolation == FetchIsolation.TXN_COMMITTED)
+                : remote().tryRead(of, offset, maxBytes, isolation, minOneMessage, prepareBytes);
+    }
+
+    /** Continues a search by time. The disk comes first, so that this covers what local retention has deleted meanwhile. */
+    CompletableFuture<TimestampAndOffset> search(PartitionLog of, long timestamp, TimestampAndOffset onDisk) {
+        return log.hasRemoteRecords()
+                ? remote().search(of, timestamp, localStartOffset())
+                        .thenApply(found -> found.offset() < 0 ? onDisk : found)
+                : CompletableFuture.completedFuture(onDisk);
     }
 
     RemoteTier remote() {

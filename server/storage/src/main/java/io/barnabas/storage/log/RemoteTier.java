@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The port through which logs reach the records that are only in tiered storage (KIP-405): those from the log start offset to the {@link
  * PartitionLog#localStartOffset local start offset}. No method blocks. Futures complete on any thread within a time limit, and fail with
- * an {@code ApiException}.
+ * an {@code ApiException}. Each log passes itself, never a wrapper.
  */
 public interface RemoteTier {
     /**
@@ -16,7 +16,7 @@ public interface RemoteTier {
      * @throws io.barnabas.common.protocol.ApiException never with OFFSET_OUT_OF_RANGE, after which consumers would skip records
      */
     FetchDataInfo tryRead(
-            UnifiedLog log,
+            PartitionLog log,
             long offset,
             int maxBytes,
             FetchIsolation isolation,
@@ -29,8 +29,8 @@ public interface RemoteTier {
      * @param endOffset exclusive: the local start offset
      * @return {@link TimestampAndOffset#NOT_FOUND} if there is none
      */
-    CompletableFuture<TimestampAndOffset> search(UnifiedLog log, long timestamp, long endOffset);
+    CompletableFuture<TimestampAndOffset> search(PartitionLog log, long timestamp, long endOffset);
 
     /** Finds where a follower can start whose next records the leader has only in the tier. */
-    CompletableFuture<TierStart> findStart(UnifiedLog log, int leaderId, int leaderEpoch);
+    CompletableFuture<TierStart> findStart(PartitionLog log, int leaderId, int leaderEpoch);
 }

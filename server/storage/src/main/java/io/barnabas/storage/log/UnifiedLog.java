@@ -266,9 +266,7 @@ public final class UnifiedLog implements PartitionLog {
                 throw e;
             }
         }
-        return startOffset >= limit(isolation)
-                ? LogReader.empty(isolation == FetchIsolation.TXN_COMMITTED)
-                : tier.remote().tryRead(this, startOffset, maxBytes, isolation, minOneMessage, prepareBytes);
+        return tier.tryRead(this, startOffset, maxBytes, isolation, minOneMessage, prepareBytes);
     }
 
     /** The header of the last batch; null if the log has no records. */
@@ -296,13 +294,7 @@ public final class UnifiedLog implements PartitionLog {
 
     @Override
     public CompletableFuture<TimestampAndOffset> search(long timestamp) {
-        // The local log first: the search of the tier then covers what local retention has deleted meanwhile.
-        TimestampAndOffset onDisk = offsetForTimestamp(timestamp);
-        return state.hasRemoteRecords()
-                ? tier.remote()
-                        .search(this, timestamp, localStartOffset())
-                        .thenApply(found -> found.offset() < 0 ? onDisk : found)
-                : CompletableFuture.completedFuture(onDisk);
+        return tier.search(this, timestamp, offsetForTimestamp(timestamp));
     }
 
     @Override

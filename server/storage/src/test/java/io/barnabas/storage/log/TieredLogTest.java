@@ -365,7 +365,7 @@ class TieredLogTest {
     private final class Tier implements RemoteTier {
         @Override
         public FetchDataInfo tryRead(
-                UnifiedLog of,
+                PartitionLog of,
                 long offset,
                 int maxBytes,
                 FetchIsolation isolation,
@@ -375,12 +375,12 @@ class TieredLogTest {
         }
 
         @Override
-        public CompletableFuture<TimestampAndOffset> search(UnifiedLog of, long timestamp, long endOffset) {
+        public CompletableFuture<TimestampAndOffset> search(PartitionLog of, long timestamp, long endOffset) {
             return search;
         }
 
         @Override
-        public CompletableFuture<TierStart> findStart(UnifiedLog of, int leaderId, int leaderEpoch) {
+        public CompletableFuture<TierStart> findStart(PartitionLog of, int leaderId, int leaderEpoch) {
             throw new UnsupportedOperationException();
         }
     }
