@@ -42,7 +42,8 @@ public interface EncryptionRules {
     /**
      * Checks a change of the overrides of a topic or of the default of all brokers. It may read the assignments of all topics.
      *
-     * @return fails with INVALID_CONFIG if the change turns encryption on while an unfit broker is registered or has a replica
+     * @return fails with INVALID_CONFIG if the change turns encryption on while an unfit broker is registered or has a replica, or
+     *     if it makes a topic both encrypted and tiered
      */
     CompletableFuture<Void> checkChange(ConfigEntity entity, Map<String, String> before, Map<String, String> after);
 

@@ -13,11 +13,14 @@ import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.StoreFutures;
+import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.BrokerProfileZNode;
+import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.coordination.znode.MasterKeyZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.metadata.TopicNames;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,6 +42,11 @@ import org.slf4j.LoggerFactory;
  */
 final class StoreEncryptionRules implements EncryptionRules {
     private static final Logger LOG = LoggerFactory.getLogger(StoreEncryptionRules.class);
+
+    private static final String NOT_WITH_TIERING =
+            "Encryption at rest does not work with tiered storage, because the remote store would get readable records. ";
+    private static final int TOPICS_PER_READ = 1_000;
+    private static final int NAMES_SHOWN = 10;
 
     private final MetadataStore store;
     private final ExtraTopicConfigs extras;
@@ -62,7 +70,7 @@ final class StoreEncryptionRules implements EncryptionRules {
         return extras.read(topic).thenApply(stored -> isOn(stored.configs(), byDefault));
     }
 
-    private CompletableFuture<Boolean> isOnByDefault() {
+    CompletableFuture<Boolean> isOnByDefault() {
         return isOn(ConfigEntity.DEFAULT, false);
     }
 
@@ -188,6 +196,85 @@ final class StoreEncryptionRules implements EncryptionRules {
 
     @Override
     public CompletableFuture<Void> checkChange(
+            ConfigEntity entity, Map<String, String> before, Map<String, String> after) {
+        return checkTiering(entity, before, after).thenCompose(nothing -> checkBrokers(entity, before, after));
+    }
+
+    private CompletableFuture<Void> checkTiering(
+            ConfigEntity entity, Map<String, String> before, Map<String, String> after) {
+        if (!entity.type().equals(ConfigEntity.TOPICS)) {
+            return isOn(after, false) && !isOn(before, false) ? checkDefaultAgainstTiering() : completedFuture(null);
+        }
+        return !Tiering.isOn(after)
+                ? completedFuture(null)
+                : isOnByDefault().thenAccept(byDefault -> {
+                    // A topic that has got both past this check must remain changeable.
+                    if (!Tiering.isOn(before) || !isOn(before, byDefault)) {
+                        throwIfTiered(entity.name(), after, byDefault);
+                    }
+                });
+    }
+
+    /**
+     * Refuses a topic's overrides if they make it both tiered and encrypted.
+     *
+     * @throws ApiException INVALID_CONFIG
+     */
+    static void throwIfTiered(String topic, Map<String, String> configs, boolean byDefault) {
+        if (Tiering.isOn(configs) && isOn(configs, byDefault)) {
+            throw new ApiException(
+                    Errors.INVALID_CONFIG,
+                    NOT_WITH_TIERING + "The topic " + topic + " would have both"
+                            + (isOn(configs, false) ? "" : ", because encryption is the cluster's default")
+                            + ". A tiered topic needs " + SETTING + "=false.");
+        }
+    }
+
+    /** Fails if the default would encrypt a tiered topic. Reads the settings of all topics. */
+    private CompletableFuture<Void> checkDefaultAgainstTiering() {
+        List<String> tiered = new ArrayList<>();
+        return store.children(TopicZNode.PARENT)
+                .thenCompose(topics -> {
+                    CompletableFuture<Void> chain = completedFuture(null);
+                    for (List<String> chunk : StoreFutures.chunks(topics, TOPICS_PER_READ)) {
+                        chain = chain.thenCompose(nothing -> addTiered(chunk, tiered));
+                    }
+                    return chain;
+                })
+                .thenCompose(nothing -> extras.topics())
+                .thenCompose(withExtras -> encrypted(
+                        tiered, tiered.stream().filter(withExtras::contains).toList(), true))
+                .thenAccept(both -> {
+                    if (!both.isEmpty()) {
+                        throw new ApiException(
+                                Errors.INVALID_CONFIG,
+                                NOT_WITH_TIERING + "Before you make it the default, set " + SETTING
+                                        + "=false for the tiered topics: "
+                                        + both.stream()
+                                                .sorted()
+                                                .limit(NAMES_SHOWN)
+                                                .collect(Collectors.joining(", "))
+                                        + (both.size() > NAMES_SHOWN
+                                                ? " and " + (both.size() - NAMES_SHOWN) + " more."
+                                                : "."));
+                    }
+                });
+    }
+
+    private CompletableFuture<Void> addTiered(List<String> topics, List<String> tiered) {
+        List<ConfigEntity> entities = topics.stream().map(ConfigEntity::topic).toList();
+        return store.getAll(entities.stream().map(ConfigZNode::path).toList()).thenAccept(nodes -> {
+            for (int i = 0; i < entities.size(); i++) {
+                ConfigEntity topic = entities.get(i);
+                nodes.get(i)
+                        .flatMap(node -> Unreadable.skip(() -> ConfigZNode.decode(topic, node.data())))
+                        .filter(Tiering::isOn)
+                        .ifPresent(configs -> tiered.add(topic.name()));
+            }
+        });
+    }
+
+    private CompletableFuture<Void> checkBrokers(
             ConfigEntity entity, Map<String, String> before, Map<String, String> after) {
         if (isOn(before, false)) {
             return completedFuture(null);

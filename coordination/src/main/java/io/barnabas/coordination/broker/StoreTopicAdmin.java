@@ -24,6 +24,7 @@ import io.barnabas.coordination.znode.DeleteTopicsZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.ReplicaAssignment;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.metadata.TopicAssignment;
 import io.barnabas.metadata.TopicNames;
 import java.util.ArrayList;
@@ -75,8 +76,11 @@ final class StoreTopicAdmin implements TopicAdmin {
         CompletableFuture<List<String>> obstacles = topics.stream().anyMatch(StoreTopicAdmin::turnsEncryptionOn)
                 ? encryption.obstacles()
                 : CompletableFuture.completedFuture(List.of());
-        CompletableFuture<Facts> facts = Futures.all(List.of(view, limits, obstacles))
-                .thenApply(nothing -> new Facts(view.join(), limits.join(), obstacles.join()));
+        CompletableFuture<Boolean> byDefault = topics.stream().anyMatch(topic -> Tiering.isOn(topic.configs()))
+                ? encryption.isOnByDefault()
+                : CompletableFuture.completedFuture(false);
+        CompletableFuture<Facts> facts = Futures.all(List.of(view, limits, obstacles, byDefault))
+                .thenApply(nothing -> new Facts(view.join(), limits.join(), obstacles.join(), byDefault.join()));
         Map<String, CompletableFuture<CreatedTopic>> outcomes = new LinkedHashMap<>();
         Set<String> taken = new HashSet<>();
         CompletableFuture<Void> tierCheck = topics.stream().anyMatch(topic -> TierRegistry.isTiered(topic.configs()))
@@ -95,8 +99,9 @@ final class StoreTopicAdmin implements TopicAdmin {
      * The cluster's state against which new topics are checked.
      *
      * @param obstacles the reasons why encryption cannot be turned on, if a topic asks for that
+     * @param encryptsByDefault read only if a topic is tiered
      */
-    private record Facts(ClusterView cluster, Limits limits, List<String> obstacles) {}
+    private record Facts(ClusterView cluster, Limits limits, List<String> obstacles, boolean encryptsByDefault) {}
 
     private static boolean turnsEncryptionOn(NewTopic topic) {
         return StoreEncryptionRules.isOn(topic.configs(), false);
@@ -150,6 +155,7 @@ final class StoreTopicAdmin implements TopicAdmin {
                             + " numbers or the assignment.");
         }
         TopicRules.throwIfInvalidName(topic.name());
+        StoreEncryptionRules.throwIfTiered(topic.name(), topic.configs(), facts.encryptsByDefault());
         if (turnsEncryptionOn(topic)) {
             StoreEncryptionRules.throwIfAny(facts.obstacles());
         }

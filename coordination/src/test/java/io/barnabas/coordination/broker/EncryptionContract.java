@@ -18,6 +18,8 @@ import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.Tiering;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,6 +124,54 @@ abstract class EncryptionContract extends ControllerFixture {
 
         joinWithKey(3).close();
         assertEquals("NONE", change(ConfigEntity.defaultBroker(), Map.of(), ENCRYPTED));
+    }
+
+    @Test
+    void shouldRefuseEncryptionWithTieredStorageWhicheverComesFirst() {
+        joinWithKey(0);
+        ConfigEntity topic = ConfigEntity.topic("t");
+
+        assertRefused(Errors.INVALID_CONFIG, "The topic t would have both.", create("t", 1, tiered(ENCRYPTED)));
+        assertRefused(Errors.INVALID_CONFIG, "would have both", change(topic, ENCRYPTED, tiered(ENCRYPTED)));
+        assertRefused(Errors.INVALID_CONFIG, "would have both", change(topic, tiered(Map.of()), tiered(ENCRYPTED)));
+        assertEquals("NONE", change(topic, Map.of(), tiered(Map.of())));
+        // A topic that has both already can be changed, and repaired.
+        assertEquals("NONE", change(topic, tiered(ENCRYPTED), tiered(ENCRYPTED)));
+        assertEquals("NONE", change(topic, tiered(ENCRYPTED), tiered(PLAIN)));
+    }
+
+    @Test
+    void shouldRefuseADefaultOfEncryptionForTieredTopics() {
+        // Given
+        joinWithKey(0);
+        ConfigEntity topic = ConfigEntity.topic("t");
+        assertEquals("NONE", create("t", 1, tiered(Map.of())));
+        assertEquals("NONE", create("exempt", 1, tiered(PLAIN)));
+        assertEquals("NONE", create("local", 1, Map.of()));
+
+        // When / Then
+        assertRefused(
+                Errors.INVALID_CONFIG,
+                "for the tiered topics: t.",
+                change(ConfigEntity.defaultBroker(), Map.of(), ENCRYPTED));
+        set(topic, tiered(PLAIN));
+        assertEquals("NONE", change(ConfigEntity.defaultBroker(), Map.of(), ENCRYPTED));
+
+        // When
+        set(ConfigEntity.defaultBroker(), ENCRYPTED);
+
+        // Then
+        String reason = "encryption is the cluster's default";
+        assertRefused(Errors.INVALID_CONFIG, reason, create("new", 1, tiered(Map.of())));
+        assertRefused(Errors.INVALID_CONFIG, reason, change(topic, tiered(PLAIN), tiered(Map.of())));
+        assertRefused(Errors.INVALID_CONFIG, reason, change(ConfigEntity.topic("local"), Map.of(), tiered(Map.of())));
+        assertEquals("NONE", create("new", 1, tiered(PLAIN)));
+    }
+
+    private static Map<String, String> tiered(Map<String, String> configs) {
+        Map<String, String> all = new HashMap<>(configs);
+        all.put(Tiering.TOPIC_SETTING, "true");
+        return all;
     }
 
     @Test

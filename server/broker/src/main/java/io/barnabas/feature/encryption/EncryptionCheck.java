@@ -2,17 +2,18 @@ package io.barnabas.feature.encryption;
 
 import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.server.handler.ConfigCheck;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Refuses a change of {@code barnabas.encryption} that the cluster cannot follow. */
+/** Refuses a change of {@code barnabas.encryption} that the cluster cannot follow, and tiered storage for an encrypted topic. */
 public record EncryptionCheck(EncryptionRules rules) implements ConfigCheck {
-    /** Whether the request names the setting. Only such a request changes it, also with AlterConfigs. */
+    /** Whether the request names one of the settings. Only such a request turns it on, also with AlterConfigs. */
     @Override
     public boolean appliesTo(ConfigEntity entity, Set<String> keys) {
-        return keys.contains(EncryptionRules.SETTING);
+        return keys.contains(EncryptionRules.SETTING) || keys.contains(Tiering.TOPIC_SETTING);
     }
 
     @Override

@@ -9,8 +9,10 @@ import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.server.config.keys.LogRetentionConfigs;
 import io.barnabas.storage.tier.StoreSettings;
+import io.barnabas.server.config.keys.MasterKeyConfigs;
 import java.util.List;
 import java.util.Map;
 
@@ -43,6 +45,11 @@ final class TierRules {
             refusals.add("Tiered storage needs inter.broker.protocol.version 3.5 or newer, not "
                     + config.interBrokerProtocolVersion().shortVersion()
                     + ". With an older one, a new replica cannot start from the remote store.");
+        }
+        if (config.get(MasterKeyConfigs.REQUIRED)) {
+            refusals.add(MasterKeyConfigs.REQUIRED.name()
+                    + "=true does not work with tiered storage, because the remote store would get"
+                    + " readable records. Remove that line, or the store if no topic is tiered.");
         }
         try {
             throwIfLocalExceedsTotal(config);
@@ -105,7 +112,7 @@ final class TierRules {
      * @throws ApiException INVALID_CONFIG for such a change
      */
     static void throwIfTurnedOff(String topic, Map<String, String> before, Map<String, String> after) {
-        if (isEnabled(before) && !isEnabled(after)) {
+        if (Tiering.isOn(before) && !Tiering.isOn(after)) {
             throw new ApiException(
                     Errors.INVALID_CONFIG,
                     "Tiered storage cannot be turned off for the topic " + topic
@@ -114,11 +121,6 @@ final class TierRules {
                             + "=true. To keep new records on the brokers"
                             + " too, set local.retention.ms and local.retention.bytes to -2.");
         }
-    }
-
-    private static boolean isEnabled(Map<String, String> overrides) {
-        return Boolean.parseBoolean(
-                overrides.getOrDefault(REMOTE_STORAGE_ENABLE, "").trim());
     }
 
     /**

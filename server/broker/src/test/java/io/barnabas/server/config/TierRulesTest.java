@@ -72,6 +72,7 @@ class TierRulesTest {
     @CsvSource({
         "remote.log.metadata.manager.class.name=a.C, remote.log.metadata.manager.class.name=a.C is not supported",
         "rlmm.config.remote.log.metadata.topic.num.partitions=0, between 1 and",
+        "barnabas.encryption.required=true, barnabas.encryption.required=true does not work with tiered storage",
         "inter.broker.protocol.version=3.4, 3.5 or newer",
         "log.local.retention.ms=-1, must not be -1 as log.retention.ms",
         "log.retention.bytes=5;log.local.retention.bytes=6, not be more than log.retention.bytes"

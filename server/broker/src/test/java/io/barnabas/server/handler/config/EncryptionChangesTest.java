@@ -13,6 +13,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.feature.encryption.EncryptionCheck;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.BrokerSecrets;
 import io.barnabas.server.config.ConfigOp.Type;
@@ -24,6 +25,7 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,7 +34,7 @@ class EncryptionChangesTest {
     private static final String KEY = "barnabas.encryption";
 
     private final FakeCluster store = new FakeCluster(Runnable::run);
-    private final BrokerConfigs configs = BrokerConfigs.of(KafkaConfig.of(Map.of("zookeeper.connect", "zk:2181")));
+    private BrokerConfigs configs = BrokerConfigs.of(KafkaConfig.of(Map.of("zookeeper.connect", "zk:2181")));
 
     /** Its rules refuse every change that they are asked about. */
     private ConfigAlteration alteration() {
@@ -103,6 +105,13 @@ class EncryptionChangesTest {
         assertEquals(Errors.POLICY_VIOLATION, alter(name, Type.DELETE, false));
         assertEquals(Errors.POLICY_VIOLATION, replace(name, KEY, "true"));
         assertEquals(Map.of(KEY, "false"), store.read(entity(name)).join());
+    }
+
+    @Test
+    void shouldAskTheRulesAboutTieredStorage() {
+        configs = BrokerConfigs.of(configs.effective().with(Map.of(Tiering.BROKER_SETTING, "true")));
+
+        assertEquals(Errors.POLICY_VIOLATION, replace("t", Tiering.TOPIC_SETTING, "true"));
     }
 
     @ParameterizedTest
