@@ -143,8 +143,8 @@ final class DeletedTopics {
             }
             purge.problem = failure == null
                     ? null
-                    : "Could not delete the remote segments of the deleted topic "
-                            + segments.partition().topic() + ": " + failure + ".";
+                    : "Could not delete the remote segments of the deleted topic with the id " + segments.topicId()
+                            + ": " + failure + ".";
         });
     }
 }

@@ -36,7 +36,7 @@ public class FakeContext implements RequestContext {
         public boolean authorize(
                 AuthorizableRequest request, AclOperation operation, ResourceType type, String name, Audit audit) {
             authorizations.add(operation + " " + type + " " + name);
-            return !denied.contains(operation);
+            return !denied.contains(operation) && !name.equals(deniedName);
         }
 
         @Override
@@ -49,6 +49,7 @@ public class FakeContext implements RequestContext {
             return Optional.ofNullable(aclStore).map(AclAdmin.Stored::new);
         }
     };
+    private String deniedName;
     private String clientId = "test";
     private String connectionId = "a-connection";
     private KafkaPrincipal principal = KafkaPrincipal.ANONYMOUS;
@@ -86,6 +87,12 @@ public class FakeContext implements RequestContext {
 
     public FakeContext denied(AclOperation operation) {
         denied.add(operation);
+        return this;
+    }
+
+    /** Denies all operations on the resources with this name. */
+    public FakeContext deniedOn(String name) {
+        deniedName = name;
         return this;
     }
 
