@@ -50,6 +50,11 @@ public final class EncryptionReconciler {
     private static final long CHECK_MS = 500;
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(5);
 
+    private static final String TIERED =
+            "The topic is tiered, so the remote store may have readable records, and nothing is copied any more. Set barnabas.encryption=false for it.";
+    private static final String MAY_HAVE_COPIES =
+            "The remote store has readable records of it, or the metadata of tiered storage is not loaded yet.";
+
     private final LogRewrites rewrites;
     private final LogManager logs;
     private final LogKeys keys;
@@ -176,9 +181,10 @@ public final class EncryptionReconciler {
                     .filter(copy -> !isPaused(copy))
                     .forEach(copy -> attempt(copy, copy.encryption()::updateKey));
             List<UnifiedLog> due = logs.allLogs().stream()
-                    .filter(log -> !isSettled(log) && !isPaused(log) && !isOrphan(log))
+                    .filter(log -> !isRewritten(log) && !isPaused(log) && !isOrphan(log))
                     .sorted(Comparator.comparing(UnifiedLog::topicPartition))
                     .filter(log -> attempt(log, log.encryption()::updateKey))
+                    .filter(log -> !isTieredAndEncrypted(log))
                     .toList();
             List<UnifiedLog> added = due.stream().filter(queued::add).toList();
             if (!added.isEmpty()) {
@@ -259,6 +265,11 @@ public final class EncryptionReconciler {
                                 && !log.topicId().orElse(topic.topicId()).equals(topic.topicId())));
     }
 
+    /** Whether a log has got both settings past the checks. Its old segments stay as they are, because one may be on its way to the store. */
+    private static boolean isTieredAndEncrypted(UnifiedLog log) {
+        return log.config().encrypted() && log.tier().isTiered();
+    }
+
     private boolean isPaused(UnifiedLog log) {
         Problem problem = problems.get(log);
         return problem != null && rewrites.time().nanoseconds() - problem.sinceNs() < RETRY_NS;
@@ -272,7 +283,7 @@ public final class EncryptionReconciler {
         boolean[] hasMore = {false};
         attempt(log, () -> {
             LogConfig config = log.config();
-            if (isOrphan(log)) {
+            if (isOrphan(log) || isTieredAndEncrypted(log)) {
                 return;
             }
             if (rewrites.rewriter().recode(log)) {
@@ -307,11 +318,16 @@ public final class EncryptionReconciler {
         return false;
     }
 
+    /** Whether all records of a log are stored as its settings require. */
+    private boolean isSettled(UnifiedLog log) {
+        return isRewritten(log) && !(log.config().encrypted() && log.tier().mayHaveCopies());
+    }
+
     /**
-     * Whether a log matches its settings, so that nothing is left to do. A log that has never had a key, or has given it up, has no
+     * Whether a log's files match its settings, so that nothing is left to do. A log that has never had a key, or has given it up, has no
      * encrypted segment.
      */
-    private boolean isSettled(UnifiedLog log) {
+    private boolean isRewritten(UnifiedLog log) {
         LogConfig config = log.config();
         if (!config.encrypted()) {
             return log.encryption().masterKey().isEmpty() && !problems.containsKey(log);
@@ -367,6 +383,7 @@ public final class EncryptionReconciler {
                         .mapToLong(LogSegment::size)
                         .sum())
                 .setMasterKey(log.encryption().masterKey())
+                .setMayBeRemote(log.tier().mayHaveCopies())
                 .setSettled(done)
                 .setProblem(done ? null : problem(log));
     }
@@ -383,6 +400,12 @@ public final class EncryptionReconciler {
                     : "The cluster does not know the topic of " + log.directory()
                             + ". It may be the last copy: see \"Stray logs\" in docs/storage.md.";
         }
-        return problem == null ? null : problem.sentence();
+        if (problem != null) {
+            return problem.sentence();
+        }
+        if (isTieredAndEncrypted(log)) {
+            return TIERED;
+        }
+        return isRewritten(log) ? MAY_HAVE_COPIES : null;
     }
 }

@@ -4,6 +4,7 @@ import io.barnabas.common.concurrent.Loop;
 import io.barnabas.feature.Feature;
 import io.barnabas.feature.StorageContext;
 import io.barnabas.server.handler.ApiServices;
+import io.barnabas.server.handler.ConfigCheck;
 import io.barnabas.server.handler.RequestHandler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,10 +37,19 @@ public final class ErasureFeature implements Feature {
     @Override
     public List<RequestHandler<?>> handlers(ApiServices services) {
         return ErasureHandlers.of(
-                new ErasureRequests(erasures, context.rewrites()),
+                new ErasureRequests(erasures, context.rewrites(), tieringCheck()),
                 services.metadataCache(),
                 services.slowWork().apply("erasure"),
                 new Loop(context.executors().scheduler(), context.rewrites().time()));
+    }
+
+    @Override
+    public List<ConfigCheck> configChecks() {
+        return List.of(tieringCheck());
+    }
+
+    private TieringCheck tieringCheck() {
+        return new TieringCheck(erasures.store(), context.coordination().configStore());
     }
 
     /** Reads the erasures again. Erasures did not wait for this broker until now. Its first roles must know those that have finished. */

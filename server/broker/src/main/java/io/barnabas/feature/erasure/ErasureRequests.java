@@ -52,17 +52,19 @@ public final class ErasureRequests {
     private final ErasureRunner erasures;
     private final ErasureStore store;
     private final LogRewrites rewrites;
+    private final TieringCheck tiering;
 
-    public ErasureRequests(ErasureRunner erasures, LogRewrites rewrites) {
+    ErasureRequests(ErasureRunner erasures, LogRewrites rewrites, TieringCheck tiering) {
         this.erasures = erasures;
         this.store = erasures.store();
         this.rewrites = rewrites;
+        this.tiering = tiering;
     }
 
     /**
      * Counts the records that an erasure would remove from a part of a log. It may wait for the disk.
      *
-     * @throws ApiException INVALID_TOPIC_EXCEPTION for an internal topic, INVALID_REQUEST for invalid hashes, NOT_LEADER_OR_FOLLOWER if
+     * @throws ApiException INVALID_TOPIC_EXCEPTION for an internal or tiered topic, INVALID_REQUEST for invalid hashes, NOT_LEADER_OR_FOLLOWER if
      *     this broker has no such log, KAFKA_STORAGE_ERROR if the log cannot be read
      */
     public PreviewErasureResponseData preview(PreviewErasureRequestData request) {
@@ -70,6 +72,9 @@ public final class ErasureRequests {
         KeyHashes keys = keys(request.secret(), request.hashes());
         TopicPartition partition = new TopicPartition(request.topic(), request.partition());
         UnifiedLog log = rewrites.logs().getLog(partition).orElseThrow(Errors.NOT_LEADER_OR_FOLLOWER::exception);
+        if (log.tier().isTiered()) {
+            throw TieringCheck.refusal(request.topic());
+        }
         try {
             SegmentRewriter.Inspected part =
                     SegmentRewriter.inspect(log, keys, Math.max(0, request.fromOffset()), PREVIEW_BYTES);
@@ -90,7 +95,7 @@ public final class ErasureRequests {
 
     /**
      * Opens an erasure. The future completes when the request is stored, and fails with INVALID_REQUEST if the topics have too many
-     * partitions.
+     * partitions, or with INVALID_TOPIC_EXCEPTION if one is tiered.
      *
      * @throws ApiException INVALID_REQUEST for an invalid id, reference, hashes or number of topics; INVALID_TOPIC_EXCEPTION for an
      *     internal topic
@@ -107,6 +112,7 @@ public final class ErasureRequests {
         }
         names.forEach(ErasureRequests::throwIfInternal);
         return store.topics(names)
+                .thenCompose(topics -> tiering.checkErasure(names).thenApply(nothing -> topics))
                 .thenCompose(topics -> {
                     if (topics.stream()
                                     .mapToInt(topic -> topic.endOffsets().size())

@@ -26,6 +26,7 @@ import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import io.barnabas.storage.manager.LoadHook;
+import io.barnabas.storage.tier.MetadataRecords;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -182,6 +183,10 @@ public final class ErasureRunner implements AutoCloseable {
         return ages;
     }
 
+    private boolean clusterHasTier() {
+        return requireNonNull(cluster).metadata().image().topic(MetadataRecords.TOPIC) != null;
+    }
+
     boolean leads(TopicPartition name) {
         PartitionImage partition = requireNonNull(cluster).metadata().image().partition(name);
         return partition != null && partition.leader() == brokerId;
@@ -271,8 +276,8 @@ public final class ErasureRunner implements AutoCloseable {
                         return CompletableFuture.completedFuture(Optional.of(known));
                     }
                     return store.keys(id)
-                            .thenApply(keys ->
-                                    keys.map(each -> new OpenErasure(brokerId, found.get(), each, rewrites, ages)));
+                            .thenApply(keys -> keys.map(each -> new OpenErasure(
+                                    brokerId, found.get(), each, rewrites, ages, this::clusterHasTier)));
                 })
                 // One invalid node must not hold up the other erasures, or the start of the broker.
                 .exceptionally(thrown -> Unreadable.<OpenErasure>skip(() -> {

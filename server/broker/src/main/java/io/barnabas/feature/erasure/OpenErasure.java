@@ -13,6 +13,7 @@ import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import io.barnabas.storage.manager.LogManager;
+import io.barnabas.storage.tier.MetadataRecords;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,7 @@ final class OpenErasure {
     private final LogRewrites rewrites;
     private final LogManager logs;
     private final LogAges ages;
+    private final BooleanSupplier clusterHasTier;
     private final Map<TopicPartition, LogErasure> byPartition = new ConcurrentHashMap<>();
     private final Map<TopicPartition, MarkFailure> markFailures = new ConcurrentHashMap<>();
     /** The partitions whose work is queued or runs. */
@@ -69,13 +71,20 @@ final class OpenErasure {
         }
     }
 
-    OpenErasure(int brokerId, Progress progress, KeyHashes keys, LogRewrites rewrites, LogAges ages) {
+    OpenErasure(
+            int brokerId,
+            Progress progress,
+            KeyHashes keys,
+            LogRewrites rewrites,
+            LogAges ages,
+            BooleanSupplier clusterHasTier) {
         this.brokerId = brokerId;
         this.id = progress.erasure().id();
         this.keys = keys;
         this.rewrites = rewrites;
         this.logs = rewrites.logs();
         this.ages = ages;
+        this.clusterHasTier = clusterHasTier;
         this.view = new View(progress);
         this.nextSweepNs = rewrites.time().nanoseconds();
     }
@@ -111,7 +120,7 @@ final class OpenErasure {
     /** Erases a log before it is served. Whatever it has is older than an end offset that is pinned later. */
     void eraseAtStart(UnifiedLog log, BooleanSupplier cancelled) throws IOException {
         long end = requireNonNull(view.ends().get(log.topicPartition()));
-        if (isOfTopic(log)) {
+        if (isOfTopic(log) && !log.tier().isTiered()) {
             erase(log, end == Erasure.UNFIXED ? Long.MAX_VALUE : end, cancelled);
         }
     }
@@ -130,7 +139,7 @@ final class OpenErasure {
                         keys,
                         end,
                         rewrites.rewriter(),
-                        () -> ended || cancelled.getAsBoolean(),
+                        () -> ended || cancelled.getAsBoolean() || log.tier().isTiered(),
                         rewrites.time());
         markIfErased(log, end);
     }
@@ -194,6 +203,9 @@ final class OpenErasure {
                     || !progress().replicas().containsKey(partition);
             if (log == null || end == Erasure.UNFIXED) {
                 clean &= !replica;
+            } else if (log.tier().isTiered()) {
+                // A segment must not change while it is copied.
+                clean = false;
             } else {
                 long committed = replica ? end : 0;
                 clean &= of(partition).isProven(log, end, committed);
@@ -281,6 +293,20 @@ final class OpenErasure {
         return receipts;
     }
 
+    /** Says why tiered storage may have records of a log, which no erasure reaches. Null if it has none. */
+    private @Nullable String whyRemote(UnifiedLog log) {
+        if (log.tier().isTiered()) {
+            return "The topic is tiered, and records in the remote store cannot be erased.";
+        } else if (log.tier().mayHaveCopies()) {
+            return "The remote store has records of it, which cannot be erased, or the metadata of tiered storage is not loaded yet.";
+        } else if (!log.config().brokerHasTier() && clusterHasTier.getAsBoolean()) {
+            return "The cluster has " + MetadataRecords.TOPIC
+                    + ", but this broker has no remote store. So it cannot tell whether"
+                    + " the store has records of the topic. See \"Tiered topics\" in docs/erasure.md.";
+        }
+        return null;
+    }
+
     private Receipt receipt(TopicPartition partition, long end, @Nullable String postponed) {
         LogErasure erasure = of(partition);
         UnifiedLog log = logs.getLog(partition).filter(this::isOfTopic).orElse(null);
@@ -293,6 +319,10 @@ final class OpenErasure {
         if (sweptFor == NOT_SWEPT) {
             // An erasure does not wait for a broker that has confirmed and then stopped.
             return erasure.unsigned(sweepProblem);
+        }
+        String remote = log == null ? null : whyRemote(log);
+        if (remote != null) {
+            return erasure.unsigned(remote);
         }
         // A copy in another directory may have old records. It is erased when it has taken the log's place.
         if (log == null || end == Erasure.UNFIXED || logs.copies().hasOtherLog(partition)) {

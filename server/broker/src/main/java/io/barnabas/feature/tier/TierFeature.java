@@ -5,6 +5,7 @@ import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.feature.Feature;
 import io.barnabas.feature.FeatureContext;
+import io.barnabas.feature.tier.rules.PartitionSegments;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.link.BrokerClient;
@@ -53,12 +54,16 @@ public final class TierFeature implements Feature, RemoteTier {
         this.followerStart =
                 new FollowerStart(broker.brokerId(), leaders::sendInVersion, loop, metadata, store, metrics);
         broker.metrics().gauge(MetricName.of("kafka.server", "TierCache", "SizeBytes"), reader::cacheBytes);
+        broker.metrics()
+                .gauge(MetricName.of("kafka.server", "Tier", "MaxCopyStalledMs"), () -> replicas.status().stream()
+                        .mapToLong(TierStatus.Partition::stalledMs)
+                        .reduce(0, Math::max));
         logs.useTier(this);
     }
 
     @Override
     public List<RequestHandler<?>> handlers(ApiServices services) {
-        return List.of();
+        return List.of(DescribeTierHandler.of(this::status));
     }
 
     @Override
@@ -85,11 +90,10 @@ public final class TierFeature implements Feature, RemoteTier {
         return new TierStatus(replicas.status(), problems, deletedTopics.unknownTopics());
     }
 
-    /** Whether the store may have a segment of this topic. Also true while the metadata is loading. Any thread may call it. */
-    public boolean hasSegments(Uuid topicId) {
-        return !metadata.isLoaded()
-                || metadata.all().stream()
-                        .anyMatch(segments -> segments.topicId().equals(topicId));
+    @Override
+    public boolean mayHaveSegments(Uuid topicId, int partition) {
+        PartitionSegments segments = metadata.segments(topicId, partition);
+        return segments == null || !segments.all().isEmpty();
     }
 
     @Override

@@ -109,11 +109,6 @@ public final class TierMetadata implements SegmentSource {
                 .toList();
     }
 
-    /** Whether {@link #all} is complete. */
-    public boolean isLoaded() {
-        return reader.partitions().stream().allMatch(MetadataPartition::isLoaded);
-    }
-
     /** Whether this broker leads the partition of the metadata topic that has the records about a partition. */
     public boolean leadsMetadataOf(Uuid topicId, int partition) {
         return topic.leaderOf(indexOf(topicId, partition)) == context.brokerId();

@@ -72,6 +72,32 @@ class EncryptionReconcilerTest {
     }
 
     @Test
+    void shouldLeaveTheSegmentsOfATieredLogAloneAndNotReportItAsEncrypted() throws IOException {
+        logs.tier(true, true);
+        logs.encrypt(true);
+
+        assertFalse(settles());
+        assertTrue(logs.isOnDisk("MARK"));
+        String problem = encryption.describe(topic -> true).replicas().get(0).problem();
+        assertTrue(problem.startsWith("The topic is tiered"), problem);
+        logs.append(1, "SECRET");
+        assertFalse(logs.isOnDisk("SECRET"));
+    }
+
+    @Test
+    void shouldNotReportALogAsEncryptedWhileTheTierMayHaveSegmentsOfIt() throws IOException {
+        logs.tier(false, true);
+        logs.encrypt(true);
+
+        assertFalse(settles());
+        assertFalse(logs.isOnDisk("MARK"));
+        assertTrue(encryption.describe(topic -> true).replicas().get(0).mayBeRemote());
+
+        logs.tier(false, false);
+        assertTrue(settles());
+    }
+
+    @Test
     void shouldNotDecryptALogWhoseSettingsAreNotConfirmed() throws IOException {
         // Given
         MetadataDelta delta = new MetadataDelta(MetadataImage.EMPTY);

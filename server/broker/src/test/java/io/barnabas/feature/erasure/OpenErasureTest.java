@@ -40,6 +40,7 @@ class OpenErasureTest {
     private final ManualScheduler thread = new ManualScheduler();
     private RewrittenLogs logs;
     private OpenErasure erasure;
+    private boolean clusterHasTier;
 
     @BeforeEach
     void start(@TempDir Path root) throws IOException {
@@ -54,7 +55,8 @@ class OpenErasureTest {
                 progress(end, BROKER),
                 KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], List.of("alice".getBytes(ISO_8859_1))),
                 new LogRewrites(logs.manager, logs.rewriter, thread, Time.SYSTEM),
-                new LogAges(logs.manager));
+                new LogAges(logs.manager),
+                () -> clusterHasTier);
     }
 
     private static Progress progress(long end, int replica) {
@@ -86,6 +88,38 @@ class OpenErasureTest {
 
         assertTrue(round().isConfirmed());
         assertFalse(logs.isOnDisk("alice"));
+    }
+
+    @Test
+    void shouldNeitherRewriteNorConfirmATieredLog() throws IOException {
+        logs.tier(true, false);
+
+        erasure.eraseAtStart(logs.log(), () -> false);
+        Receipt receipt = round();
+
+        assertTrue(receipt.problem().startsWith("The topic is tiered"), receipt.problem());
+        assertTrue(logs.isOnDisk("alice"));
+        assertFalse(erasure.work(() -> {}));
+    }
+
+    @Test
+    void shouldNotConfirmWhileTheTierMayHaveSegmentsWhateverTheSetting() {
+        clusterHasTier = true;
+        logs.tier(false, true);
+        assertTrue(round().problem().contains("remote store has records"));
+
+        logs.tier(false, false);
+        assertTrue(round().isConfirmed());
+
+        logs.tier(true, false);
+        assertFalse(round().isConfirmed());
+    }
+
+    @Test
+    void shouldNotConfirmOnABrokerThatCannotSeeTheTierOfItsCluster() {
+        clusterHasTier = true;
+
+        assertTrue(round().problem().contains("this broker has no remote store"));
     }
 
     @Test

@@ -67,7 +67,7 @@ class DeletedTopicsTest {
         assertEquals(
                 new TierStatus(List.of(), List.of(), List.of()),
                 broker.feature().status());
-        assertFalse(broker.feature().hasSegments(TierBroker.TOPIC_ID));
+        assertFalse(broker.feature().mayHaveSegments(TierBroker.TOPIC_ID, 0));
         assertNull(broker.metric("RemoteCopyBytesPerSec"));
         assertNull(broker.metric("RemoteLogSizeBytes"));
         assertEquals(0, markers());
@@ -129,7 +129,8 @@ class DeletedTopicsTest {
         broker.deleteTopic();
         broker.rounds(4);
         assertEquals(
-                List.of("Could not delete the remote segments of the deleted topic orders: Connection refused."),
+                List.of("Could not delete the remote segments of the deleted topic with the id " + TierBroker.TOPIC_ID
+                        + ": Connection refused."),
                 broker.feature().status().problems());
 
         // When

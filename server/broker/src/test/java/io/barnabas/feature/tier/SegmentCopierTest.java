@@ -90,8 +90,8 @@ class SegmentCopierTest {
                                 "RemoteCopyLagBytes")
                         .map(broker::metric)
                         .toList());
-        assertTrue(broker.feature().hasSegments(TierBroker.TOPIC_ID));
-        assertFalse(broker.feature().hasSegments(new Uuid(3, 3)));
+        assertTrue(broker.feature().mayHaveSegments(TierBroker.TOPIC_ID, 0));
+        assertFalse(broker.feature().mayHaveSegments(new Uuid(3, 3), 0));
     }
 
     @Test

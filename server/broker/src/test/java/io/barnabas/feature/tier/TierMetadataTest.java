@@ -6,6 +6,7 @@ import static io.barnabas.storage.tier.RemoteSegment.State.DELETE_FINISHED;
 import static io.barnabas.storage.tier.RemoteSegment.State.DELETE_STARTED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -125,7 +126,7 @@ class TierMetadataTest {
                         "unclean.leader.election.enable",
                         "false"),
                 topic.configs());
-        assertTrue(metadata.isLoaded());
+        assertNotNull(metadata.segments(new Uuid(1, 1), 0));
         assertEquals(Optional.empty(), metadata.problem());
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.FileBatchCursor;
@@ -134,6 +135,11 @@ class DeadLetterDeliveryTest extends ShareDeliveryFixture {
 
     /** Has one batch. Reads of a single byte, as for a dead letter, first find it pending. */
     private record SlowTier(FetchDataInfo batch, AtomicInteger pendingReads) implements RemoteTier {
+        @Override
+        public boolean mayHaveSegments(Uuid topicId, int partition) {
+            return true;
+        }
+
         @Override
         public FetchDataInfo tryRead(
                 PartitionLog log,

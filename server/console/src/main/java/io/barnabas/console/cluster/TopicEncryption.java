@@ -24,7 +24,7 @@ public record TopicEncryption(State state, List<ReplicaNote> unsettled) {
     /** The state of the records on the brokers that answer. */
     public enum State {
         YES,
-        /** Segments are being rewritten in either direction, or an encrypted topic has a replica on Apache's broker. */
+        /** Segments are being rewritten in either direction, or an encrypted topic has a replica on Apache's broker or remote segments. */
         PARTLY,
         NO,
         /** No replica has answered. */
@@ -62,7 +62,8 @@ public record TopicEncryption(State state, List<ReplicaNote> unsettled) {
         boolean wanted = logs.stream().anyMatch(EncryptedReplica::wanted);
         State state;
         if (wanted) {
-            boolean readable = onApache || logs.stream().anyMatch(log -> !log.wanted() || log.plainBytes() > 0);
+            boolean readable = onApache
+                    || logs.stream().anyMatch(log -> !log.wanted() || log.plainBytes() > 0 || log.mayBeRemote());
             state = readable ? State.PARTLY : State.YES;
         } else if (logs.stream().anyMatch(log -> !log.masterKey().isEmpty())) {
             state = State.PARTLY;

@@ -184,7 +184,7 @@ public final class LogConfig {
         return tiered;
     }
 
-    boolean brokerHasTier() {
+    public boolean brokerHasTier() {
         return brokerHasTier;
     }
 

@@ -40,7 +40,9 @@ public final class LogTier {
 
     private final LogState log;
     private final LocalLog local;
+    private final LogTopicId topicId;
     private final LogTruncation truncation;
+    private final LogRepair repair;
     private final Runnable readListener;
 
     private volatile Copied copied = new Copied(0, 0);
@@ -64,10 +66,12 @@ public final class LogTier {
             SegmentFiles files,
             int truncations) {}
 
-    LogTier(LogState log, LogTruncation truncation, Runnable readListener) {
+    LogTier(LogState log, LogTopicId topicId, LogTruncation truncation, LogRepair repair, Runnable readListener) {
         this.log = log;
         this.local = log.local;
+        this.topicId = topicId;
         this.truncation = truncation;
+        this.repair = repair;
         this.readListener = readListener;
     }
 
@@ -79,6 +83,24 @@ public final class LogTier {
     /** Whether it is enabled, or has records that are only in the tier although its setting is off. */
     public boolean isTiered() {
         return isEnabled() || log.hasRemoteRecords();
+    }
+
+    /**
+     * Whether the tier may have records of this log, now or soon. That includes a topic whose setting is off, and every log while the
+     * metadata of the tier is not loaded. A broker without tiered storage knows only the setting.
+     */
+    public boolean mayHaveCopies() {
+        String setting = local.config().overrides().getOrDefault(LogConfigKeys.REMOTE_STORAGE_ENABLE, "");
+        if (isTiered() || Boolean.parseBoolean(setting.trim())) {
+            return true;
+        }
+        RemoteTier remote = log.logDir().tier();
+        return local.config().brokerHasTier()
+                && topicId.id()
+                        .filter(id -> remote == null
+                                || remote.mayHaveSegments(
+                                        id, log.topicPartition().partition()))
+                        .isPresent();
     }
 
     public long localStartOffset() {
@@ -147,7 +169,7 @@ public final class LogTier {
      * it must not be a damaged one.
      *
      * @return null if that segment is not rolled, or ends above the last stable offset
-     * @throws ApiException if the segment is encrypted, damaged or without a leader epoch, or if the disk fails
+     * @throws ApiException if the segment is encrypted, damaged, withheld or without a leader epoch, or if the disk fails
      */
     public @Nullable SegmentCopy prepareCopy(long fromOffset) {
         int truncations = truncation.truncations();
@@ -159,6 +181,10 @@ public final class LogTier {
         if (segment.isEncrypted() || local.config().encrypted()) {
             throw new ApiException(
                     Errors.INVALID_CONFIG, "The log is encrypted, and tiered storage does not take encrypted logs");
+        }
+        if (repair.isWithheld()) {
+            throw new ApiException(
+                    Errors.REPLICA_NOT_AVAILABLE, "The log is older than an erasure, and may have erased records");
         }
         local.gaps().throwIfAnyBetween(fromOffset, next.baseOffset());
         try {

@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.Uuid;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import java.util.concurrent.CompletableFuture;
 
@@ -33,4 +34,7 @@ public interface RemoteTier {
 
     /** Finds where a follower can start whose next records the leader has only in the tier. */
     CompletableFuture<TierStart> findStart(PartitionLog log, int leaderId, int leaderEpoch);
+
+    /** Whether the store has a segment of this partition, or may have one, because its metadata is not loaded. */
+    boolean mayHaveSegments(Uuid topicId, int partition);
 }

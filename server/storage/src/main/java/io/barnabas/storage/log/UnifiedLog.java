@@ -77,7 +77,7 @@ public final class UnifiedLog implements PartitionLog {
         this.lifecycle = new LogLifecycle(state, topicId, replacements);
         this.repair = new LogRepair(state, topicId, flush, replacements);
         this.nonBlocking = new NonBlockingReader(state, () -> readListener.run());
-        this.tier = new LogTier(state, truncation, () -> readListener.run());
+        this.tier = new LogTier(state, topicId, truncation, repair, () -> readListener.run());
         this.retention = new LogRetention(state, deleter, appender, tier);
         state.setMissingFileListener(repair::schedule);
     }

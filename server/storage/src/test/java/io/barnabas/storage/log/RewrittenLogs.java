@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
@@ -17,6 +18,7 @@ import io.barnabas.storage.manager.LogManager;
 import io.barnabas.storage.manager.LogManagers;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,6 +85,23 @@ public final class RewrittenLogs implements AutoCloseable {
         if (manager != null) {
             manager.updateTopicConfig(TP.topic(), settings);
         }
+    }
+
+    /**
+     * Gives the broker tiered storage, and the log a topic id.
+     *
+     * @param on the topic's setting
+     * @param mayHaveSegments the state of the tier
+     */
+    public void tier(boolean on, boolean mayHaveSegments) {
+        log().assignTopicId(new Uuid(7, 7));
+        manager.useTier((RemoteTier) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {RemoteTier.class},
+                (proxy, method, args) -> mayHaveSegments));
+        manager.reconfigureDefaultLogConfig(LogConfig.of(Map.of(LogConfigKeys.REMOTE_STORAGE_SYSTEM_ENABLE, "true")));
+        settings.put(LogConfigKeys.REMOTE_STORAGE_ENABLE, Boolean.toString(on));
+        manager.updateTopicConfig(TP.topic(), settings);
     }
 
     void recode() throws IOException {

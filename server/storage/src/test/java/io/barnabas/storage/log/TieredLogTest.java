@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
@@ -94,6 +95,13 @@ class TieredLogTest {
         // Then
         assertEquals(4, log.localStartOffset());
         assertEquals(4, log.tier().prepareCopy(4).endOffset());
+    }
+
+    @Test
+    void shouldNotCopyALogThatIsOlderThanAnErasure() {
+        log.repair().setWithheld(true);
+
+        assertError(Errors.REPLICA_NOT_AVAILABLE, () -> log.tier().prepareCopy(0));
     }
 
     @Test
@@ -363,6 +371,11 @@ class TieredLogTest {
     }
 
     private final class Tier implements RemoteTier {
+        @Override
+        public boolean mayHaveSegments(Uuid topicId, int partition) {
+            return true;
+        }
+
         @Override
         public FetchDataInfo tryRead(
                 PartitionLog of,
