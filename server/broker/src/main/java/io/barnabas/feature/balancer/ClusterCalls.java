@@ -13,6 +13,9 @@ import io.barnabas.common.message.AlterReplicaLogDirsRequestData;
 import io.barnabas.common.message.AlterReplicaLogDirsRequestData.AlterReplicaLogDir;
 import io.barnabas.common.message.AlterReplicaLogDirsRequestData.AlterReplicaLogDirTopic;
 import io.barnabas.common.message.AlterReplicaLogDirsResponseData;
+import io.barnabas.common.message.DescribeConfigsRequestData;
+import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import io.barnabas.common.message.DescribeConfigsResponseData;
 import io.barnabas.common.message.DescribeLogDirsRequestData;
 import io.barnabas.common.message.DescribeLogDirsRequestData.DescribableLogDirTopic;
 import io.barnabas.common.message.DescribeLogDirsResponseData;
@@ -33,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -42,6 +46,8 @@ import org.jspecify.annotations.Nullable;
 final class ClusterCalls implements AutoCloseable {
     /** The time-out in requests to the controller. It is shorter than that of {@link BrokerClient}, which closes the connection. */
     private static final int TIMEOUT_MS = 3_000;
+
+    private static final byte BROKER_RESOURCE = 4;
 
     private final BrokerClient brokers;
     private final Supplier<MetadataImage> metadata;
@@ -94,6 +100,25 @@ final class ClusterCalls implements AutoCloseable {
     /** Describes the log directories of all live brokers, with all partitions. */
     CompletableFuture<Map<Integer, LogDirs>> allLogDirs() {
         return logDirs(metadata().brokers().keySet(), null);
+    }
+
+    /** Finds the live brokers that describe one of their settings as {@code false}. Those that do not describe it are left out. */
+    CompletableFuture<Set<Integer>> brokersWithout(String setting) {
+        Set<Integer> found = new TreeSet<>();
+        List<CompletableFuture<?>> responses = new ArrayList<>();
+        for (int id : metadata().brokers().keySet()) {
+            ApiMessage request = new DescribeConfigsRequestData()
+                    .setResources(List.of(new DescribeConfigsResource()
+                            .setResourceType(BROKER_RESOURCE)
+                            .setResourceName(Integer.toString(id))
+                            .setConfigurationKeys(List.of(setting))));
+            responses.add(this.<DescribeConfigsResponseData>send(id, request, 4)
+                    .thenAccept(response -> response.results().stream()
+                            .flatMap(result -> result.configs().stream())
+                            .filter(config -> "false".equals(config.value()))
+                            .forEach(config -> found.add(id))));
+        }
+        return Futures.allSettled(responses).thenApply(nothing -> found);
     }
 
     /** Lists the running reassignments, including an operator's. */

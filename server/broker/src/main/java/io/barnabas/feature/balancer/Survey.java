@@ -34,6 +34,7 @@ final class Survey {
     private final SharedVolumes volumes;
     private final Set<Integer> drained;
     private final Limits limits;
+    private final TierLimits tierLimits;
     private final Set<Integer> brokerIds = new TreeSet<>();
     private final Set<Integer> restarting = new TreeSet<>();
     private final List<Snapshot.Broker> brokers = new ArrayList<>();
@@ -74,7 +75,8 @@ final class Survey {
             Map<TopicPartition, ReplicaAssignment> reassignments,
             Map<Integer, LogDirs> logDirs,
             Set<Integer> drained,
-            Limits limits) {
+            Limits limits,
+            TierLimits tierLimits) {
         this.image = image;
         this.reassignments = reassignments;
         this.logDirs = new TreeMap<>(logDirs);
@@ -82,20 +84,15 @@ final class Survey {
         this.volumes = SharedVolumes.guess(this.logDirs, this::hostOf);
         this.drained = drained;
         this.limits = limits;
+        this.tierLimits = tierLimits;
     }
 
     /** Surveys the cluster, with the write rates that were measured last. The future fails if the controller does not respond. */
     static CompletableFuture<Survey> take(
             BalancerParts parts, Map<Integer, LogDirs> logDirs, WriteRates rates, Own own, Set<Integer> drained) {
-        ClusterCalls calls = parts.calls();
-        return calls.reassignments()
-                .thenCompose(reassignments -> {
-                    MetadataImage image = calls.metadata();
-                    return parts.loop()
-                            .adopt(parts.encryption()
-                                    .limits(image.topicNames(), image.brokers().keySet()))
-                            .thenApply(limits -> new Survey(image, reassignments, logDirs, drained, limits));
-                })
+        // First, so that a broker that does not respond does not make the other facts old.
+        return TierLimits.find(parts.calls(), parts.configs(), parts.loop())
+                .thenCompose(tierLimits -> measure(parts, logDirs, drained, tierLimits))
                 .thenApply(survey -> {
                     survey.image.forEachTopic(topic -> topic.partitions()
                             .forEach(each -> survey.add(
@@ -103,6 +100,17 @@ final class Survey {
                     survey.finish(parts.restarts(), rates, own.demotions());
                     return survey;
                 });
+    }
+
+    private static CompletableFuture<Survey> measure(
+            BalancerParts parts, Map<Integer, LogDirs> logDirs, Set<Integer> drained, TierLimits tierLimits) {
+        return parts.calls().reassignments().thenCompose(reassignments -> {
+            MetadataImage image = parts.calls().metadata();
+            return parts.loop()
+                    .adopt(parts.encryption()
+                            .limits(image.topicNames(), image.brokers().keySet()))
+                    .thenApply(limits -> new Survey(image, reassignments, logDirs, drained, limits, tierLimits));
+        });
     }
 
     /**
@@ -144,7 +152,7 @@ final class Survey {
                 bytes,
                 rates.of(name),
                 movable,
-                limits.barred(name.topic()).keySet()));
+                tierLimits.barred(name.topic(), limits.barred(name.topic()).keySet())));
     }
 
     private boolean isMovable(PartitionImage partition, boolean moving, boolean avoided) {
@@ -173,6 +181,9 @@ final class Survey {
             notes.add("Partitions without a leader cannot move: " + leaderless + ".");
         }
         limits.brokers().values().forEach(reason -> notes.add("Encrypted topics avoid a broker: " + reason + "."));
+        tierLimits
+                .brokers()
+                .forEach(id -> notes.add("Tiered topics avoid broker " + id + ", which has no tiered storage."));
         if (rates.isBlind() && !partitions.isEmpty()) {
             notes.add(
                     "No write rates are known. With an authorizer, the brokers' principal needs Describe on the topics.");

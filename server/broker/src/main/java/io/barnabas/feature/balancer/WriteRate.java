@@ -10,7 +10,7 @@ package io.barnabas.feature.balancer;
  * @param bytesPerOffset of the latest writes that showed in the size; 0 if unknown
  */
 record WriteRate(Sample last, double bytesPerSecond, long observedMs, double bytesPerOffset) {
-    /** The leader's log at one time: its start offset, high watermark and size. */
+    /** The leader's log at one time: its local start offset, high watermark and local size. */
     record Sample(long timeMs, int leader, long start, long end, long bytes) {}
 
     WriteRate(Sample first) {

@@ -69,7 +69,7 @@ final class WriteRates {
         Map<TopicPartition, PartitionImage> all = new HashMap<>();
         calls.metadata().forEachTopic(topic -> topic.partitions()
                 .forEach(each -> all.put(new TopicPartition(topic.name(), each.partitionIndex()), each)));
-        return calls.offsets(all.keySet(), PartitionOffsets.EARLIEST)
+        return calls.offsets(all.keySet(), PartitionOffsets.EARLIEST_LOCAL)
                 .thenCompose(starts -> calls.offsets(starts.keySet(), PartitionOffsets.LATEST)
                         .thenCompose(ends -> calls.allLogDirs().thenApply(logDirs -> {
                             update(all, starts, ends, logDirs);

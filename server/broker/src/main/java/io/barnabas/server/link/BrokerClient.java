@@ -71,6 +71,12 @@ public final class BrokerClient implements AutoCloseable {
      */
     public <T extends ApiMessage, R> CompletableFuture<R> send(
             int brokerId, ApiMessage request, int maxVersion, Function<T, R> reader) {
+        return send(brokerId, request.apiKey(), version -> request, maxVersion, reader);
+    }
+
+    /** Sends like {@link #send(int, ApiMessage, int, Function)} a request whose content depends on its version. */
+    <T extends ApiMessage, R> CompletableFuture<R> send(
+            int brokerId, short apiKey, IntFunction<ApiMessage> request, int maxVersion, Function<T, R> reader) {
         Peer peer = peer(brokerId);
         if (peer == null) {
             // The broker may come back at the same address with other versions.
@@ -79,8 +85,8 @@ public final class BrokerClient implements AutoCloseable {
         }
         return peer.versions()
                 .thenCompose(versions -> {
-                    int known = versions.getOrDefault(request.apiKey(), (short) 0);
-                    return peer.call(request, (short) Math.min(known, maxVersion), reader);
+                    short version = (short) Math.min(versions.getOrDefault(apiKey, (short) 0), maxVersion);
+                    return peer.call(request.apply(version), version, reader);
                 })
                 .whenComplete((result, thrown) -> {
                     if (thrown != null) {

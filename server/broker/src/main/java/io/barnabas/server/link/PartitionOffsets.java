@@ -29,11 +29,14 @@ public final class PartitionOffsets {
     /** The time that stands for the oldest message. */
     public static final long EARLIEST = -2;
 
+    /** The time that stands for the oldest message on the leader's disk. Older ones may be in tiered storage. */
+    public static final long EARLIEST_LOCAL = -4;
+
     /** The offset if there is no message at or after a time. */
     public static final long NONE = -1;
 
     private static final int MAX_IN_REQUEST = 1_000;
-    private static final int MAX_VERSION = 7;
+    private static final int VERSION_WITH_EARLIEST_LOCAL = 8;
     private static final int CONSUMER = -1;
     private static final int DEBUGGING_CONSUMER = -2;
     private static final int ANY_EPOCH = -1;
@@ -43,7 +46,12 @@ public final class PartitionOffsets {
 
     public PartitionOffsets(BrokerClient brokers, Supplier<MetadataImage> metadata) {
         this(
-                (leader, request) -> brokers.send(leader, request, MAX_VERSION, (ListOffsetsResponseData read) -> read),
+                (leader, request) -> brokers.send(
+                        leader,
+                        request.apiKey(),
+                        version -> inVersion(request, version),
+                        VERSION_WITH_EARLIEST_LOCAL,
+                        (ListOffsetsResponseData read) -> read),
                 metadata);
     }
 
@@ -66,7 +74,7 @@ public final class PartitionOffsets {
     /**
      * Finds the first message at or after a time in each partition.
      *
-     * @param time milliseconds since 1970, {@link #LATEST} or {@link #EARLIEST}
+     * @param time milliseconds since 1970, {@link #LATEST}, {@link #EARLIEST} or {@link #EARLIEST_LOCAL}
      * @return offsets; partitions without an answer are missing. It does not fail
      */
     public CompletableFuture<Map<TopicPartition, Long>> send(Collection<TopicPartition> partitions, long time) {
@@ -86,6 +94,22 @@ public final class PartitionOffsets {
                 partitions,
                 committed ? CONSUMER : DEBUGGING_CONSUMER,
                 tp -> partitionRequest(tp, LATEST, image.partition(tp).leaderEpoch()));
+    }
+
+    /** Whether the leader may have this offset only in tiered storage. An empty fetch is no proof of the log's end then. Blocks like {@link #find}. */
+    public boolean mayBeRemote(TopicPartition partition, long offset) {
+        return offset < find(List.of(partition), EARLIEST_LOCAL).getOrDefault(partition, Long.MAX_VALUE);
+    }
+
+    /** A leader that is too old for {@link #EARLIEST_LOCAL} has no tiered storage, and would search for that timestamp. */
+    private static ListOffsetsRequestData inVersion(ListOffsetsRequestData request, int version) {
+        if (version < VERSION_WITH_EARLIEST_LOCAL) {
+            request.topics().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .filter(partition -> partition.timestamp() == EARLIEST_LOCAL)
+                    .forEach(partition -> partition.setTimestamp(EARLIEST));
+        }
+        return request;
     }
 
     private static ListOffsetsPartition partitionRequest(TopicPartition tp, long time, int leaderEpoch) {

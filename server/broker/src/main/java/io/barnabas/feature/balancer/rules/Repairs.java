@@ -124,7 +124,7 @@ final class Repairs {
         }
         for (Host host : steady) {
             if (part.fits(from, host) && part.isBarredFrom(host)) {
-                return "it is encrypted, and " + host + " runs Apache Kafka or has no master key";
+                return host + " lacks the encryption or the tiered storage that it needs";
             }
         }
         return from.broker.rack() == null

@@ -45,7 +45,7 @@ public record Snapshot(List<Broker> brokers, List<Partition> partitions) {
      * @param bytes the size of one replica
      * @param writeRate bytes per second
      * @param movable false while it moves already, or while a move would make it less safe
-     * @param barred the brokers that must not get a new replica, because it is encrypted and they cannot encrypt
+     * @param barred the brokers that must not get a new replica, because they lack the encryption or the tiered storage that it needs
      */
     public record Partition(
             TopicPartition name,

@@ -398,8 +398,7 @@ class PlannerTest {
                 moves.stream().map(move -> move.partition().toString()).toList());
         assertEquals(
                 Optional.of(
-                        "t1-1 cannot leave broker 2: it is encrypted, and broker 3 runs Apache Kafka or has no master"
-                                + " key."),
+                        "t1-1 cannot leave broker 2: broker 3 lacks the encryption or the tiered storage that it needs."),
                 whyNot(cluster.drain(2)));
     }
 
