@@ -137,6 +137,15 @@ groups:
 
   - name: kafka-disks
     rules:
+      - alert: KafkaTierCopyStalled
+        expr: kafka_server_tier_maxcopystalledms / 1000 > 600
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has failed to copy a segment to tiered storage for {{ $value | humanizeDuration }}"
+          description: >-
+            Local retention deletes only copied segments, so the disks fill up. To see the partitions and the reason:
+            bin/kafka-doctor.sh --bootstrap-server HOST:9092
+
       - alert: KafkaLogDirectoryFailed
         expr: kafka_log_logmanager_offlinelogdirectorycount > 0
         labels: {severity: critical}

@@ -17,7 +17,16 @@
       @if(page.total() != null)
         <div><dt>Messages</dt><dd>${page.total().messages()}<small><a href="${page.messages()}">Browse</a></small></dd></div>
         <div><dt>Rate</dt><dd>${page.total().rate()}<small>in the last minute</small></dd></div>
-        <div><dt>Size</dt><dd>${page.total().size()}<small>${page.total().sizeOfReplicas()} with all replicas</small></dd></div>
+        <div><dt>${page.tier() == null ? "Size" : "Local size"}</dt><dd>${page.total().size()}<small>${page.total().sizeOfReplicas()} with all replicas</small></dd></div>
+      @endif
+      @if(page.tier() != null)
+        <div><dt>Remote size</dt><dd>${Format.bytes(page.tier().remoteBytes())}<small>
+          ${Format.count(page.tier().remoteSegments(), "segment")}
+          @if(page.tier().partitions().size() < page.partitionCount())
+            of ${Format.count(page.tier().partitions().size(), "partition")}; the others are unknown
+          @endif
+        </small></dd></div>
+        <div><dt>Lag of copying</dt><dd>${Format.bytes(page.tier().lagBytes())}<small>${Format.count(page.tier().lagSegments(), "rolled segment")}</small></dd></div>
       @endif
       @if(page.retention() != null)
         <div><dt>Retention</dt><dd>${page.retention().words()}<small>${page.retention().isDefault() ? "default of the brokers" : "set for this topic"}</small></dd></div>
@@ -31,6 +40,15 @@
         <pre class="command"><code>${page.tolerance().problem().command()}</code></pre>
       </article>
     @endif
+    @for(var problem : page.tierProblems())
+      <article class="problem">
+        <h3>${problem.title()}</h3>
+        <p>${problem.explanation()}</p>
+        @if(!problem.command().isEmpty())
+          <pre class="command"><code>${problem.command()}</code></pre>
+        @endif
+      </article>
+    @endfor
     @if(!page.encryption().unsettled().isEmpty())
       <article class="problem">
         <h3>Encryption is not settled on ${Format.count(page.encryption().unsettled().size(), "replica")}</h3>
@@ -68,8 +86,15 @@
         <th class="number">Partition</th>
         <th class="number">Leader</th>
         <th>In sync</th>
-        <th class="number">Size</th>
+        <th class="number">${page.tier() == null ? "Size" : "Local size"}</th>
+        @if(page.tier() != null)
+          <th class="number">Remote size</th>
+          <th class="number">Lag of copying</th>
+        @endif
         <th class="number">First offset</th>
+        @if(page.tier() != null)
+          <th class="number">First local offset</th>
+        @endif
         <th class="number">End offset</th>
         <th class="number">Rate</th>
       </tr></thead>
@@ -91,7 +116,20 @@
             @endif
           </td>
           <td class="number">${partition.size()}</td>
+          !{var tier = page.tier() == null ? null : page.tier().partitions().get(partition.partition());}
+          @if(page.tier() != null)
+            <td class="number">${tier == null ? "" : Format.bytes(tier.remoteBytes())}</td>
+            <td class="number">
+              @if(tier != null && tier.stalledMs() > 0)
+                <mark>stalled</mark>
+              @endif
+              ${tier == null ? "" : Format.bytes(tier.lagBytes())}
+            </td>
+          @endif
           <td class="number">${partition.start()}</td>
+          @if(page.tier() != null)
+            <td class="number">${tier == null ? "" : Format.count(tier.localStartOffset())}</td>
+          @endif
           <td class="number">${partition.end()}</td>
           <td class="number">${partition.rate()}</td>
         </tr>

@@ -1,4 +1,5 @@
 @import io.barnabas.console.cluster.TopicEncryption.State
+@import io.barnabas.console.page.Format
 @import io.barnabas.console.page.Frame
 @import io.barnabas.console.topics.TopicsPage.Topics
 @param Frame frame
@@ -33,6 +34,12 @@
               <mark class="good">encrypted</mark>
             @elseif(topic.encrypted() == State.PARTLY)
               <mark>partly encrypted</mark>
+            @endif
+            @if(topic.tier() != null)
+              <mark class="good">tiered: ${Format.bytes(topic.tier().remoteBytes())} remote</mark>
+              @if(topic.tier().isStalled())
+                <mark>copying is stalled</mark>
+              @endif
             @endif
             @if(topic.health().leaderless() > 0)
               <mark class="bad">${topic.health().leaderless()} without a leader</mark>

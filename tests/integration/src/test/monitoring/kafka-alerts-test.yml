@@ -15,6 +15,7 @@ tests:
       - {series: 'kafka_server_sessionexpirelistener_zookeeperexpires_total{job="kafka",instance="b2"}', values: 0+1x60}
       - {series: 'kafka_server_storedstate_agems{job="kafka",instance="b2",state="acls"}', values: 0+60000x60}
       - {series: 'kafka_server_balancer_maxstalledms{job="kafka",instance="b2"}', values: 0+60000x60}
+      - {series: 'kafka_server_tier_maxcopystalledms{job="kafka",instance="b2"}', values: 0+60000x60}
       - {series: 'kafka_server_encryption_postponedlogs{job="kafka",instance="b2"}', values: 2+0x60}
       - {series: 'kafka_server_encryption_keycheckfailed{job="kafka",instance="b2"}', values: 1+0x60}
       - {series: 'kafka_server_encryption_exposedreplicas{job="kafka",instance="b2"}', values: 3+0x60}
@@ -59,6 +60,7 @@ tests:
           - {labels: '{alertname="KafkaKeyCheckFailed"}', value: 1}
           - {labels: '{alertname="KafkaEncryptedTopicExposed"}', value: 1}
           - {labels: '{alertname="KafkaErasureOpen"}', value: 1}
+          - {labels: '{alertname="KafkaTierCopyStalled"}', value: 1}
           - {labels: '{alertname="KafkaLogDirectoryFailed"}', value: 1}
           - {labels: '{alertname="KafkaLogDirectoryHangs"}', value: 1}
           - {labels: '{alertname="KafkaStrayLogs"}', value: 1}
@@ -90,6 +92,7 @@ tests:
       - {series: 'kafka_server_sessionexpirelistener_zookeeperexpires_total{job="kafka",instance="b2"}', values: 3+0x60}
       - {series: 'kafka_server_storedstate_agems{job="kafka",instance="b2",state="acls"}', values: 20+0x60}
       - {series: 'kafka_server_balancer_maxstalledms{job="kafka",instance="b2"}', values: 120000+0x60}
+      - {series: 'kafka_server_tier_maxcopystalledms{job="kafka",instance="b2"}', values: 120000+0x60}
       - {series: 'kafka_server_encryption_postponedlogs{job="kafka",instance="b2"}', values: 0+0x60}
       - {series: 'kafka_server_encryption_keycheckfailed{job="kafka",instance="b2"}', values: 0+0x60}
       - {series: 'kafka_server_encryption_exposedreplicas{job="kafka",instance="b2"}', values: 0+0x60}

@@ -18,7 +18,7 @@ final class StoredMessages {
     /** Without the partitions whose leaders do not respond. */
     private final Map<TopicPartition, Log> logs = new TreeMap<>();
 
-    /** @param bytes of its largest replica; 0 if no replica reports its size */
+    /** @param bytes of its largest replica; 0 if no replica reports its size, or if some messages are only in tiered storage */
     record Log(TopicPartition partition, long start, long end, long bytes) {
         /** An upper limit: compaction and transactions leave gaps between offsets. */
         long messages() {
@@ -54,12 +54,14 @@ final class StoredMessages {
                 .toList();
         var replicas = sizes.request(partitions);
         var starts = offsets.send(partitions, PartitionOffsets.EARLIEST);
+        var localStarts = offsets.send(partitions, PartitionOffsets.EARLIEST_LOCAL);
         Map<TopicPartition, Long> ends = offsets.find(partitions, PartitionOffsets.LATEST);
         Map<TopicPartition, Long> bytes = new HashMap<>();
         replicas.join().forEach(replica -> bytes.merge(replica.partition(), replica.bytes(), Math::max));
         starts.join().forEach((tp, start) -> {
             if (ends.containsKey(tp)) {
-                logs.put(tp, new Log(tp, start, ends.get(tp), bytes.getOrDefault(tp, 0L)));
+                boolean isLocal = localStarts.join().getOrDefault(tp, start) <= start;
+                logs.put(tp, new Log(tp, start, ends.get(tp), isLocal ? bytes.getOrDefault(tp, 0L) : 0));
             }
         });
     }

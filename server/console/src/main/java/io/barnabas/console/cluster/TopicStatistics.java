@@ -2,6 +2,7 @@ package io.barnabas.console.cluster;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.DescribeTierResponseData;
 import io.barnabas.console.cluster.ReplicaSizes.ReplicaSize;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.TopicImage;
@@ -11,11 +12,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads how much topics hold, how fast they grow, and whether they are encrypted. It keeps nothing between two calls: the rate is
+ * Reads how much topics hold, how fast they grow, and whether they are encrypted or tiered. It keeps nothing between two calls: the rate is
  * the distance from the first record of the last minute to the end. Thread-safe.
  */
 public final class TopicStatistics {
@@ -24,19 +26,22 @@ public final class TopicStatistics {
     private final PartitionOffsets offsets;
     private final ReplicaSizes sizes;
     private final EncryptionClient encryption;
+    private final TierClient tier;
     private final Time time;
 
-    public TopicStatistics(PartitionOffsets offsets, ReplicaSizes sizes, EncryptionClient encryption, Time time) {
+    public TopicStatistics(
+            PartitionOffsets offsets, ReplicaSizes sizes, EncryptionClient encryption, TierClient tier, Time time) {
         this.offsets = offsets;
         this.sizes = sizes;
         this.encryption = encryption;
+        this.tier = tier;
         this.time = time;
     }
 
     /**
      * The content of a partition, or the sum of several ones.
      *
-     * @param bytes of the largest replica
+     * @param bytes of the largest replica, without its remote segments
      * @param bytesOfReplicas of all replicas together
      * @param start offset of the first record
      * @param end offset after the last record
@@ -109,6 +114,11 @@ public final class TopicStatistics {
         Map<String, Content> sums = new HashMap<>();
         read(topics).forEach((partition, content) -> sums.merge(partition.topic(), content, Content::plus));
         return sums;
+    }
+
+    /** Begins to read the state of tiered storage. See {@link TierClient#request}. */
+    public CompletableFuture<SortedMap<Integer, DescribeTierResponseData>> requestTier(Collection<TopicImage> topics) {
+        return tier.request(topics.stream().map(TopicImage::name).toList());
     }
 
     /** By the name of the topic. It blocks like {@link #read}. */

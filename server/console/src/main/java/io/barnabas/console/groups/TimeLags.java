@@ -42,6 +42,7 @@ final class TimeLags {
 
     private final BrokerClient brokers;
     private final MetadataImage metadata;
+    private final PartitionOffsets offsets;
     private final Time time;
     private final long startNs;
     private int fetches;
@@ -58,6 +59,7 @@ final class TimeLags {
     TimeLags(BrokerClient brokers, MetadataImage metadata, Time time) {
         this.brokers = brokers;
         this.metadata = metadata;
+        this.offsets = new PartitionOffsets(brokers, () -> metadata);
         this.time = time;
         this.startNs = time.nanoseconds();
     }
@@ -70,8 +72,8 @@ final class TimeLags {
                 .filter(offset -> offset.lag() == 0)
                 .forEach(offset -> lagsMs.put(offset, 0L));
         List<GroupOffset> behind = inTurns(groups);
-        Map<TopicPartition, Long> starts = new PartitionOffsets(brokers, () -> metadata)
-                .find(behind.stream().map(GroupOffset::partition).distinct().toList(), PartitionOffsets.EARLIEST);
+        Map<TopicPartition, Long> starts = offsets.find(
+                behind.stream().map(GroupOffset::partition).distinct().toList(), PartitionOffsets.EARLIEST);
         for (GroupOffset offset : behind) {
             Long start = starts.get(offset.partition());
             if (start != null) {
@@ -124,6 +126,8 @@ final class TimeLags {
             } else if (isolation == READ_COMMITTED) {
                 // An open transaction hides the rest. Its messages wait, too.
                 isolation = READ_UNCOMMITTED;
+            } else if (offsets.mayBeRemote(tp, position)) {
+                return null;
             } else {
                 break;
             }

@@ -147,7 +147,7 @@ final class Download implements Body {
             return;
         }
         budget.onFetched(fetched.records().sizeInBytes());
-        if (fetched.records().firstBatch() == null) {
+        if (fetched.records().firstBatch() == null && !search.mayBeRemote(topic, partition, positions.get(partition))) {
             positions.remove(partition);
         }
         for (RecordBatch batch : fetched.records().batches()) {

@@ -199,7 +199,10 @@ public final class MessageSearch {
                                     ? "Its leader does not answer."
                                     : part.error().message());
                     scan.stop();
-                } else if (part.records().firstBatch() != null || (isEmpty && scan == scans.get(0))) {
+                } else if (part.records().firstBatch() != null
+                        || (isEmpty
+                                && scan == scans.get(0)
+                                && !mayBeRemote(topic, scan.partition, scan.fetchOffset()))) {
                     budget.onFetched(part.records().sizeInBytes());
                     // The messages of another partition can have made this one unnecessary.
                     if (!scan.isStopped()) {
@@ -208,6 +211,11 @@ public final class MessageSearch {
                 }
             }
         });
+    }
+
+    /** Whether an empty part may only mean that the remote store is slow. */
+    boolean mayBeRemote(String topic, int partition, long offset) {
+        return offsets.mayBeRemote(new TopicPartition(topic, partition), offset);
     }
 
     record Fetched(Errors error, MemoryRecords records) {}

@@ -1,25 +1,32 @@
 package io.barnabas.console.overview;
 
+import io.barnabas.common.message.DescribeTierRequestData;
+import io.barnabas.common.message.DescribeTierResponseData;
 import io.barnabas.console.cluster.ProblemsClient;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Problem;
 import io.barnabas.metadata.ReportedProblem;
+import io.barnabas.metadata.TierProblems;
 import io.barnabas.server.link.BrokerClient;
+import io.barnabas.server.link.PrivateApis;
 import io.barnabas.server.replica.BrokerProblems;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Asks the brokers for the problems that only they know, such as offline replicas and stray logs. */
+/** Asks the brokers for the problems that only they know, such as offline replicas, stray logs and stalled copying. */
 final class ReportedProblems {
     /** {@link DiskProblems} and {@link EncryptionProblems} say more about these. */
     private static final Set<String> SHOWN_ELSEWHERE =
             Set.of(BrokerProblems.FAILED_DIRECTORIES, BrokerProblems.POSTPONED, BrokerProblems.KEY_CHECK);
 
+    private final BrokerClient brokers;
     private final ProblemsClient problems;
 
     ReportedProblems(BrokerClient brokers) {
+        this.brokers = brokers;
         this.problems = new ProblemsClient(brokers);
     }
 
@@ -31,15 +38,14 @@ final class ReportedProblems {
      */
     List<Problem> find(
             Collection<Integer> brokerIds, boolean hasZooKeeper, Commands commands, Predicate<String> isVisible) {
-        String connection = commands.server() + (commands.isSecured() ? " --command-config client.properties" : "");
-        return ReportedProblem.of(problems.read(brokerIds)).stream()
+        var tiers = PrivateApis.<DescribeTierResponseData>sendToAll(
+                brokers, brokerIds, new DescribeTierRequestData().setOnlyProblems(true));
+        return Stream.concat(
+                        ReportedProblem.of(problems.read(brokerIds)).stream(),
+                        TierProblems.of(tiers.join().received()).stream())
                 .filter(problem -> !SHOWN_ELSEWHERE.contains(problem.kind()))
                 .filter(problem -> hasZooKeeper || !problem.kind().equals(BrokerProblems.NO_ZOOKEEPER))
-                .map(problem -> new Problem(
-                        problem.isOutage(),
-                        problem.title(),
-                        String.join(" ", problem.lines(isVisible)),
-                        String.join("\n", problem.commands(connection))))
+                .map(problem -> Problem.of(problem, commands, isVisible))
                 .toList();
     }
 }

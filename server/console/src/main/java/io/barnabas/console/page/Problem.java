@@ -1,5 +1,8 @@
 package io.barnabas.console.page;
 
+import io.barnabas.metadata.ReportedProblem;
+import java.util.function.Predicate;
+
 /**
  * A problem of the cluster.
  *
@@ -8,4 +11,18 @@ package io.barnabas.console.page;
  * @param explanation what it means, and what to do
  * @param command does it, or shows more; can be empty
  */
-public record Problem(boolean isSevere, String title, String explanation, String command) {}
+public record Problem(boolean isSevere, String title, String explanation, String command) {
+    /**
+     * Converts a problem that brokers have reported.
+     *
+     * @param isVisible whether the user may see a topic
+     */
+    public static Problem of(ReportedProblem problem, Commands commands, Predicate<String> isVisible) {
+        String connection = commands.server() + (commands.isSecured() ? " --command-config client.properties" : "");
+        return new Problem(
+                problem.isOutage(),
+                problem.title(),
+                String.join(" ", problem.lines(isVisible)),
+                String.join("\n", problem.commands(connection)));
+    }
+}

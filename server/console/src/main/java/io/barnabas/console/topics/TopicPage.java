@@ -9,6 +9,7 @@ import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.cluster.TopicSettings.Setting;
 import io.barnabas.console.cluster.TopicStatistics;
 import io.barnabas.console.cluster.TopicStatistics.Content;
+import io.barnabas.console.cluster.TopicTier;
 import io.barnabas.console.groups.GroupTable;
 import io.barnabas.console.history.Graph;
 import io.barnabas.console.history.History;
@@ -19,6 +20,7 @@ import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
+import io.barnabas.console.page.Problem;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.SettingText;
 import io.barnabas.console.page.Slice;
@@ -27,6 +29,7 @@ import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
+import io.barnabas.metadata.TierProblems;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.config.ConfigSource;
 import io.barnabas.server.config.ListenerConfig;
@@ -97,6 +100,7 @@ public final class TopicPage implements Page {
      *
      * @param address of this page with its parameters
      * @param messages address of the page with the messages
+     * @param tier null unless the topic is known to be tiered
      * @param total all partitions together; null if it is unknown
      * @param retention null if the user may not see the settings
      * @param lags of the readers, in all their topics
@@ -110,6 +114,8 @@ public final class TopicPage implements Page {
             int replicas,
             FaultTolerance tolerance,
             TopicEncryption encryption,
+            TopicTier tier,
+            List<Problem> tierProblems,
             Commands commands,
             Total total,
             Retention retention,
@@ -136,7 +142,9 @@ public final class TopicPage implements Page {
         List<Setting> all = user.maySee(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, name)
                 ? settings.request(name).join()
                 : null;
+        var tierResponses = statistics.requestTier(List.of(topic));
         Map<TopicPartition, Content> contents = statistics.read(List.of(topic));
+        TopicTier tier = TopicTier.of(tierResponses.join().values()).get(name);
         Commands commands = Commands.of(listeners, image.brokers().get(brokerId));
         FaultTolerance tolerance = new FaultTolerance(topic, image, minInSync(all), commands);
         GroupTable.Readers readers = groups.readers(name, user);
@@ -149,6 +157,12 @@ public final class TopicPage implements Page {
                 replicas(topic),
                 tolerance,
                 statistics.readEncryption(List.of(topic)).get(name),
+                tier,
+                tier == null
+                        ? List.of()
+                        : TierProblems.of(tierResponses.join()).stream()
+                                .map(problem -> Problem.of(problem, commands, name::equals))
+                                .toList(),
                 commands,
                 contents.values().stream()
                         .reduce(Content::plus)

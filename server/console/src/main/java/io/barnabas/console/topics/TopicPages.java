@@ -2,6 +2,7 @@ package io.barnabas.console.topics;
 
 import io.barnabas.console.cluster.EncryptionClient;
 import io.barnabas.console.cluster.ReplicaSizes;
+import io.barnabas.console.cluster.TierClient;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.cluster.TopicStatistics;
 import io.barnabas.console.groups.ClusterGroups;
@@ -37,8 +38,12 @@ public final class TopicPages {
         int id = broker.brokerId();
         Supplier<MetadataImage> metadata = broker.broker().metadataCache()::image;
         ReplicaSizes sizes = new ReplicaSizes(brokers, metadata);
-        TopicStatistics statistics =
-                new TopicStatistics(offsets, sizes, new EncryptionClient(brokers, metadata), broker.time());
+        TopicStatistics statistics = new TopicStatistics(
+                offsets,
+                sizes,
+                new EncryptionClient(brokers, metadata),
+                new TierClient(brokers, metadata),
+                broker.time());
         TopicSettings settings = new TopicSettings(brokers, id);
         MessageSearch search = new MessageSearch(brokers, metadata, offsets, broker.time());
         return Map.of(

@@ -5,6 +5,7 @@ import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.cluster.TopicEncryption;
 import io.barnabas.console.cluster.TopicStatistics;
 import io.barnabas.console.cluster.TopicStatistics.Content;
+import io.barnabas.console.cluster.TopicTier;
 import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Frame;
@@ -56,7 +57,11 @@ public final class TopicsPage implements Page {
         this.templates = templates;
     }
 
-    /** A topic. Numbers are empty if they are unknown. */
+    /**
+     * A topic. Numbers are empty if they are unknown.
+     *
+     * @param tier null unless it is known to be tiered
+     */
     public record TopicRow(
             String name,
             String address,
@@ -64,6 +69,7 @@ public final class TopicsPage implements Page {
             int replicas,
             PartitionHealth health,
             TopicEncryption.State encrypted,
+            TopicTier tier,
             String size,
             String records,
             String rate) {}
@@ -147,8 +153,10 @@ public final class TopicsPage implements Page {
     }
 
     private Slice<TopicRow> rows(MetadataImage image, Slice<TopicImage> topics) {
+        var tierResponses = statistics.requestTier(topics.rows());
         Map<String, Content> contents = statistics.readSums(topics.rows());
         Map<String, TopicEncryption> encryption = statistics.readEncryption(topics.rows());
+        Map<String, TopicTier> tiers = TopicTier.of(tierResponses.join().values());
         return topics.map(topic -> {
             Content content = contents.get(topic.name());
             return new TopicRow(
@@ -158,6 +166,7 @@ public final class TopicsPage implements Page {
                     TopicPage.replicas(topic),
                     PartitionHealth.of(topic, image),
                     encryption.get(topic.name()).state(),
+                    tiers.get(topic.name()),
                     content == null ? "" : Format.bytes(content.bytesOfReplicas()),
                     content == null ? "" : Format.count(content.records()),
                     content == null ? "" : Format.rate(content.recordsPerSecond()));

@@ -345,6 +345,16 @@ class PreviewsTest {
     }
 
     @Test
+    void shouldNotTakeTheLocalSizeForThatOfATieredTopic() {
+        appendFourAges();
+        logs.moveToTier(2, 0);
+
+        assertShows(
+                "deletes an unknown number of messages",
+                preview("setting", "setting", "retention.bytes", "value", "1000000"));
+    }
+
+    @Test
     void shouldNotChangeASettingWhosePreviewIsOutOfDate() {
         topics.overrides.put("cleanup.policy", "compact");
         String preview = preview("setting", "setting", "retention.ms", "value", "1");

@@ -11,6 +11,8 @@ import io.barnabas.common.message.DescribeGroupsRequestData;
 import io.barnabas.common.message.DescribeGroupsResponseData;
 import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroup;
 import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroupMember;
+import io.barnabas.common.message.DescribeTierRequestData;
+import io.barnabas.common.message.DescribeTierResponseData;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.message.FetchResponseData.FetchableTopicResponse;
@@ -66,7 +68,6 @@ import java.util.function.IntFunction;
  * real brokers.
  */
 public final class FakeCluster implements IntFunction<BrokerClient> {
-    private static final long EARLIEST = -2;
     private static final Set<ApiKeys> KAFKA_4 =
             Set.of(ApiKeys.CONSUMER_GROUP_DESCRIBE, ApiKeys.SHARE_GROUP_DESCRIBE, ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS);
 
@@ -79,6 +80,10 @@ public final class FakeCluster implements IntFunction<BrokerClient> {
     public final Set<Integer> silent = new HashSet<>();
     /** The first offset and the end of partitions. */
     public final Map<TopicPartition, long[]> logs = new HashMap<>();
+    /** The first local offset of tiered partitions. */
+    public final Map<TopicPartition, Long> localStarts = new HashMap<>();
+    /** The brokers that have tiered storage, with their state. They must also be in {@link #encryption}. */
+    public final Map<Integer, DescribeTierResponseData> tier = new HashMap<>();
     /** Whether the brokers announce the APIs of Kafka 4's groups. The test must then {@link #sendResponse} them. */
     public boolean hasKafka4Groups;
 
@@ -212,11 +217,14 @@ public final class FakeCluster implements IntFunction<BrokerClient> {
                     .setReplicas(all.replicas().stream()
                             .filter(log -> describe.topics().contains(log.topic()))
                             .toList());
+        } else if (request instanceof DescribeTierRequestData) {
+            return tier.get(brokerId);
         } else if (request instanceof ApiVersionsRequestData asked) {
             boolean own = encryption.containsKey(brokerId)
                     && asked.clientSoftwareName().equals(ApiKeys.OWN_CLIENT_SOFTWARE);
             return new ApiVersionsResponseData()
                     .setApiKeys(Arrays.stream(ApiKeys.values())
+                            .filter(api -> api != ApiKeys.DESCRIBE_TIER || tier.containsKey(brokerId))
                             .filter(api -> KAFKA_4.contains(api)
                                     ? hasKafka4Groups
                                     : api.isPrivate()
@@ -291,6 +299,13 @@ public final class FakeCluster implements IntFunction<BrokerClient> {
                         .toList());
     }
 
+    private long offset(TopicPartition tp, long time) {
+        if (time == PartitionOffsets.EARLIEST_LOCAL) {
+            return localStarts.getOrDefault(tp, logs.get(tp)[0]);
+        }
+        return logs.get(tp)[time == PartitionOffsets.EARLIEST ? 0 : 1];
+    }
+
     private ListOffsetsResponseData offsets(int brokerId, ListOffsetsRequestData request) {
         return new ListOffsetsResponseData()
                 .setTopics(request.topics().stream()
@@ -308,7 +323,7 @@ public final class FakeCluster implements IntFunction<BrokerClient> {
                                                     .setPartitionIndex(tp.partition())
                                                     .setErrorCode((leads ? Errors.NONE : Errors.NOT_LEADER_OR_FOLLOWER)
                                                             .code())
-                                                    .setOffset(logs.get(tp)[partition.timestamp() == EARLIEST ? 0 : 1]);
+                                                    .setOffset(offset(tp, partition.timestamp()));
                                         })
                                         .toList()))
                         .toList());

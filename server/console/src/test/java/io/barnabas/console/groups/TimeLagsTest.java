@@ -111,6 +111,14 @@ class TimeLagsTest {
     }
 
     @Test
+    void shouldNotTakeASlowRemoteStoreForAGroupWithoutLag() {
+        bounds[1] = 9;
+        cluster.localStarts.put(ORDERS, 5L);
+
+        assertNull(lagMs(0));
+    }
+
+    @Test
     void shouldReadNothingForAGroupAtTheEndOfAnIdleTopic() {
         message(0, 900);
         assertEquals(0, lagMs(1));

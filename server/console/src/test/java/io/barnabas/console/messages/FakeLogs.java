@@ -25,6 +25,8 @@ import java.util.Map;
 public final class FakeLogs {
     private final Map<TopicPartition, List<MemoryRecords>> logs = new HashMap<>();
     private int coldPartition = -1;
+    private long localStart;
+    private int slowFetches;
 
     public FakeLogs(FakeCluster cluster) {
         cluster.sendResponse(FetchRequestData.class, this::fetch);
@@ -40,6 +42,12 @@ public final class FakeLogs {
     /** The next fetch of this partition gets no records for it, as if they were being read from the disk. */
     void makeCold(int partition) {
         coldPartition = partition;
+    }
+
+    /** The records of all partitions below the offset are only in a remote store. The next fetches of them get nothing. */
+    public void moveToTier(long offset, int emptyFetches) {
+        localStart = offset;
+        slowFetches = emptyFetches;
     }
 
     private List<MemoryRecords> log(String topic, int partition) {
@@ -58,6 +66,9 @@ public final class FakeLogs {
                 MemoryRecords part = read(log(topic.topic(), asked.partition()), asked.fetchOffset(), max, isEmpty);
                 if (asked.partition() == coldPartition) {
                     coldPartition = -1;
+                    part = MemoryRecords.EMPTY;
+                }
+                if (asked.fetchOffset() < localStart && slowFetches-- > 0) {
                     part = MemoryRecords.EMPTY;
                 }
                 left = Math.max(0, left - part.sizeInBytes());
@@ -102,9 +113,11 @@ public final class FakeLogs {
                         .toList());
     }
 
-    private static long offset(List<MemoryRecords> log, long time) {
+    private long offset(List<MemoryRecords> log, long time) {
         if (time == PartitionOffsets.LATEST) {
             return log.isEmpty() ? 0 : log.get(log.size() - 1).firstBatch().nextOffset();
+        } else if (time == PartitionOffsets.EARLIEST_LOCAL) {
+            return Math.max(localStart, offset(log, PartitionOffsets.EARLIEST));
         } else if (time == PartitionOffsets.EARLIEST) {
             return log.isEmpty() ? 0 : log.get(0).firstBatch().baseOffset();
         }

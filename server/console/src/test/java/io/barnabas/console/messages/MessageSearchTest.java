@@ -100,6 +100,15 @@ class MessageSearchTest {
         assertEquals(List.of("a", "b"), values(search(false, ALL, 10)));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldNotTakeASlowRemoteStoreForTheEndOfAPartition(boolean newestFirst) {
+        append(0, CompressionType.NONE, record(0, 10, "k", "a"));
+        logs.moveToTier(1, 3);
+
+        assertEquals(List.of("a"), values(search(newestFirst, ALL, 10)));
+    }
+
     /** Batches of all sizes and codecs, gaps between offsets, and times that go back. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

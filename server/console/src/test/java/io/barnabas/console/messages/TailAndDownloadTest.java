@@ -118,6 +118,14 @@ class TailAndDownloadTest {
     }
 
     @Test
+    void shouldDownloadFromASlowRemoteStore() {
+        append(0, 0, 2, "x");
+        logs.moveToTier(2, 3);
+
+        assertEquals(2, lines(show("download", "true")).size());
+    }
+
+    @Test
     void shouldDownloadStoredBytesAndMarkCutOnes() {
         Header[] headers = {new Header("a", null), new Header("a", new byte[] {0})};
         logs.append(

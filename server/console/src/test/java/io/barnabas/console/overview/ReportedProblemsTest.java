@@ -1,12 +1,15 @@
 package io.barnabas.console.overview;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.message.DescribeEncryptionResponseData;
 import io.barnabas.common.message.DescribeProblemsRequestData;
 import io.barnabas.common.message.DescribeProblemsResponseData;
 import io.barnabas.common.message.DescribeProblemsResponseData.DescribedProblem;
 import io.barnabas.common.message.DescribeProblemsResponseData.ProblemExample;
+import io.barnabas.common.message.DescribeTierResponseData;
+import io.barnabas.common.message.DescribeTierResponseData.TieredReplica;
 import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Problem;
@@ -42,5 +45,31 @@ class ReportedProblemsTest {
                         "On brokers 1, 2: orders-0. Look:",
                         "look --bootstrap-server host:1")),
                 problems);
+    }
+
+    @Test
+    void shouldReportStalledCopyingWithoutForbiddenTopics() {
+        // Given
+        FakeCluster cluster = new FakeCluster(1);
+        cluster.encryption.put(1, new DescribeEncryptionResponseData());
+        cluster.sendResponse(DescribeProblemsRequestData.class, request -> new DescribeProblemsResponseData());
+        cluster.tier.put(
+                1,
+                new DescribeTierResponseData()
+                        .setReplicas(List.of(
+                                new TieredReplica().setTopic("secret").setStalledMs(1),
+                                new TieredReplica().setTopic("orders").setStalledMs(1))));
+
+        // When
+        Problem problem = new ReportedProblems(cluster.brokers)
+                .find(List.of(1), true, new Commands("host:1", false), "orders"::equals)
+                .get(0);
+
+        // Then
+        assertEquals("Stalled copying to tiered storage on broker 1: 2", problem.title());
+        assertTrue(
+                problem.explanation().contains("orders-0")
+                        && !problem.explanation().contains("secret"),
+                problem.explanation());
     }
 }

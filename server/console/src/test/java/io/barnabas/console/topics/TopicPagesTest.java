@@ -17,6 +17,8 @@ import io.barnabas.common.message.DescribeLogDirsResponseData;
 import io.barnabas.common.message.DescribeLogDirsResponseData.DescribeLogDirsPartition;
 import io.barnabas.common.message.DescribeLogDirsResponseData.DescribeLogDirsResult;
 import io.barnabas.common.message.DescribeLogDirsResponseData.DescribeLogDirsTopic;
+import io.barnabas.common.message.DescribeTierResponseData;
+import io.barnabas.common.message.DescribeTierResponseData.TieredReplica;
 import io.barnabas.common.message.ListOffsetsRequestData;
 import io.barnabas.common.message.ListOffsetsResponseData;
 import io.barnabas.common.protocol.Errors;
@@ -25,6 +27,7 @@ import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.EncryptionClient;
 import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.cluster.ReplicaSizes;
+import io.barnabas.console.cluster.TierClient;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.cluster.TopicStatistics;
 import io.barnabas.console.groups.GroupTable;
@@ -48,7 +51,11 @@ class TopicPagesTest {
     private final FakeCluster cluster = new FakeCluster(1, 2, 3);
     private final ReplicaSizes sizes = new ReplicaSizes(cluster.brokers, cluster.metadata::image);
     private final TopicStatistics statistics = new TopicStatistics(
-            cluster.offsets, sizes, new EncryptionClient(cluster.brokers, cluster.metadata::image), Time.SYSTEM);
+            cluster.offsets,
+            sizes,
+            new EncryptionClient(cluster.brokers, cluster.metadata::image),
+            new TierClient(cluster.brokers, cluster.metadata::image),
+            Time.SYSTEM);
 
     TopicPagesTest() {
         cluster.sendResponse(DescribeLogDirsRequestData.class, this::sizes);
@@ -127,6 +134,37 @@ class TopicPagesTest {
         assertFalse(html.contains(">topic-4899<"));
         assertTrue(html.contains("4,901 to 5,000 of 5,000"));
         assertEquals(List.of(100, 100, 100), asked);
+    }
+
+    @Test
+    void shouldShowTheRemoteSizeAndTheLagThatTheLeaderReports() {
+        // Given
+        cluster.topic("orders", List.of(2, 1)).topic("local", List.of(1));
+        respondToSettings();
+        for (int id : List.of(1, 2)) {
+            TieredReplica replica = new TieredReplica()
+                    .setTopic("orders")
+                    .setIsLeader(id == 2)
+                    .setRemoteBytes(id * 3_000_000L)
+                    .setLagBytes(id * 7_000L);
+            cluster.encryption.put(id, new DescribeEncryptionResponseData());
+            cluster.tier.put(
+                    id,
+                    new DescribeTierResponseData()
+                            .setReplicas(List.of(
+                                    id == 2 ? replica.setStalledMs(120_000).setProblem("No bucket.") : replica)));
+        }
+
+        // When
+        String html = topic(ADMIN, "orders");
+
+        // Then
+        assertTrue(
+                html.matches("(?s).*Local size.*Remote size</dt><dd>6(.0)? MB.*Lag of copying</dt><dd>14(.0)? kB.*"),
+                html);
+        assertTrue(html.contains("Stalled copying to tiered storage on broker 2") && html.contains("No bucket."), html);
+        assertFalse(topic(ADMIN, "local").matches("(?s).*(Remote size|Stalled).*"));
+        assertTrue(list(ADMIN).matches("(?s).*tiered: 6(.0)? MB remote.*copying is stalled.*"));
     }
 
     @Test

@@ -1,0 +1,106 @@
+package io.barnabas.metadata;
+
+import io.barnabas.common.Quantities;
+import io.barnabas.common.message.DescribeProblemsResponseData;
+import io.barnabas.common.message.DescribeProblemsResponseData.DescribedProblem;
+import io.barnabas.common.message.DescribeProblemsResponseData.ProblemExample;
+import io.barnabas.common.message.DescribeTierResponseData;
+import io.barnabas.common.message.DescribeTierResponseData.TieredReplica;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Finds the problems of tiered storage in the DescribeTier responses of all brokers. The console and the doctor show them. */
+public final class TierProblems {
+    private static final String GUIDE = "See \"When something goes wrong\" in docs/tiered-storage.md.";
+    private static final String STATUS = "bin/kafka-tier.sh --bootstrap-server HOST:PORT --status";
+
+    private TierProblems() {}
+
+    /** Merges the responses, which are by broker id, into one problem for each kind. */
+    public static List<ReportedProblem> of(SortedMap<Integer, DescribeTierResponseData> responses) {
+        SortedMap<Integer, DescribeProblemsResponseData> byBroker = new TreeMap<>();
+        responses.forEach((id, response) -> byBroker.put(
+                id,
+                new DescribeProblemsResponseData()
+                        .setProblems(Stream.of(
+                                        ofBroker(response),
+                                        stalled(response),
+                                        ofReplicas(response),
+                                        foreign(response),
+                                        unknown(response))
+                                .filter(problem -> problem.count() > 0)
+                                .toList())));
+        return ReportedProblem.of(byBroker);
+    }
+
+    private static DescribedProblem ofBroker(DescribeTierResponseData response) {
+        return problem(
+                "Problems of tiered storage",
+                GUIDE,
+                response.problems().stream().map(text -> new ProblemExample().setText(text)));
+    }
+
+    private static DescribedProblem stalled(DescribeTierResponseData response) {
+        return problem(
+                        "Stalled copying to tiered storage",
+                        "Local retention deletes only copied segments, so the disks fill up. The broker keeps trying. To see the lag of all topics:",
+                        response.replicas().stream()
+                                .filter(replica -> replica.stalledMs() > 0)
+                                .map(replica -> example(
+                                        replica,
+                                        " has been stalled for " + Quantities.duration(replica.stalledMs())
+                                                + ", with a lag of " + Quantities.bytes(replica.lagBytes()) + ". "
+                                                + Objects.toString(replica.problem(), ""))))
+                .setCommands(List.of(STATUS));
+    }
+
+    private static DescribedProblem ofReplicas(DescribeTierResponseData response) {
+        return problem(
+                "Problems of tiered replicas",
+                GUIDE,
+                response.replicas().stream()
+                        .filter(replica -> replica.stalledMs() == 0 && replica.problem() != null)
+                        .map(replica -> example(replica, ": " + replica.problem())));
+    }
+
+    private static DescribedProblem foreign(DescribeTierResponseData response) {
+        return problem(
+                "Partitions with foreign remote segments",
+                "These segments are not part of the log, for example after an unclean election or the loss of a disk. Clients do"
+                        + " not see them. They may be the last copy of lost records, and stay until retention.ms has passed.",
+                response.replicas().stream()
+                        .filter(replica -> replica.foreignSegments() > 0)
+                        .map(replica -> example(
+                                replica, " has " + Quantities.count(replica.foreignSegments(), "segment") + ".")));
+    }
+
+    private static DescribedProblem unknown(DescribeTierResponseData response) {
+        return problem(
+                "Remote segments of unknown topics",
+                "ZooKeeper lacks these topic ids, and no deletion is recorded. It may have been restored from an older backup,"
+                        + " so the segments stay until you delete them. " + GUIDE,
+                response.unknownTopics().stream().map(topic -> new ProblemExample()
+                        .setTopic(topic.topic())
+                        .setText(topic.topic() + " with the id " + topic.topicId() + " has "
+                                + Quantities.bytes(topic.remoteBytes()) + " in "
+                                + Quantities.count(topic.remoteSegments(), "segment") + ".")));
+    }
+
+    private static ProblemExample example(TieredReplica replica, String text) {
+        return new ProblemExample()
+                .setTopic(replica.topic())
+                .setText((replica.topic() + "-" + replica.partition() + text).strip());
+    }
+
+    private static DescribedProblem problem(String title, String advice, Stream<ProblemExample> examples) {
+        List<ProblemExample> all = examples.toList();
+        return new DescribedProblem()
+                .setTitle(title)
+                .setAdvice(advice)
+                .setCount(all.size())
+                .setExamples(all);
+    }
+}
