@@ -46,18 +46,25 @@ final class BrokersStep implements Step {
             return Finding.skipped("not looked at: Apache Kafka's brokers do not report their problems");
         }
         List<ReportedProblem> problems = ReportedProblem.of(responses);
-        String connection =
-                examination.speaking() + (commandConfig == null ? "" : " --command-config " + commandConfig);
-        for (ReportedProblem problem : problems) {
-            lines.add(problem.title());
-            problem.lines(topic -> true).forEach(line -> lines.add(INDENT + line));
-            problem.commands(connection).forEach(command -> lines.add(INDENT + INDENT + command));
-        }
+        lines.addAll(lines(problems, examination, commandConfig));
         String text = MetadataStep.counted(responses.size(), "broker") + " reported "
                 + MetadataStep.counted(problems.size(), "problem");
         if (problems.stream().anyMatch(ReportedProblem::isOutage)) {
             return new Finding(Verdict.FAIL, text + ", and reads or writes fail", lines);
         }
         return new Finding(lines.isEmpty() ? Verdict.OK : Verdict.WARN, text, lines);
+    }
+
+    /** Describes each problem with its examples, advice and commands. */
+    static List<String> lines(List<ReportedProblem> problems, Examination examination, String commandConfig) {
+        String connection =
+                examination.speaking() + (commandConfig == null ? "" : " --command-config " + commandConfig);
+        List<String> lines = new ArrayList<>();
+        for (ReportedProblem problem : problems) {
+            lines.add(problem.title());
+            problem.lines(topic -> true).forEach(line -> lines.add(INDENT + line));
+            problem.commands(connection).forEach(command -> lines.add(INDENT + INDENT + command));
+        }
+        return lines;
     }
 }

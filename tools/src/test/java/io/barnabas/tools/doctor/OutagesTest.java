@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.InternalTopics;
+import io.barnabas.common.Uuid;
 import io.barnabas.common.message.DescribeAuditLogResponseData;
 import io.barnabas.common.message.DescribeAuditLogResponseData.DescribedAuditFile;
 import io.barnabas.common.message.DescribeConfigsResponseData;
@@ -11,6 +12,9 @@ import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsRes
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import io.barnabas.common.message.DescribeProblemsResponseData;
 import io.barnabas.common.message.DescribeProblemsResponseData.DescribedProblem;
+import io.barnabas.common.message.DescribeTierResponseData;
+import io.barnabas.common.message.DescribeTierResponseData.TieredReplica;
+import io.barnabas.common.message.DescribeTierResponseData.UnknownTieredTopic;
 import io.barnabas.common.message.ListOffsetsResponseData;
 import io.barnabas.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import io.barnabas.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
@@ -37,11 +41,12 @@ class OutagesTest {
     private final MetadataResponsePartition offsets = partition();
     private final DescribeProblemsResponseData problems = new DescribeProblemsResponseData();
     private final DescribeAuditLogResponseData auditLog = new DescribeAuditLogResponseData();
+    private final DescribeTierResponseData tier = new DescribeTierResponseData();
+    private final MetadataResponseData cluster = new MetadataResponseData();
     private final ScriptedBroker broker = new ScriptedBroker(Map.of());
 
     OutagesTest() throws IOException {
-        var cluster = new MetadataResponseData()
-                .setClusterId("c")
+        cluster.setClusterId("c")
                 .setControllerId(1)
                 .setBrokers(List.of(new MetadataResponseBroker()
                         .setNodeId(1)
@@ -55,6 +60,7 @@ class OutagesTest {
                         .setConfigs(List.of(new DescribeConfigsResourceResult().setValue("2"))))));
         broker.serve(ApiKeys.LIST_OFFSETS, request -> responseTo(Errors.NONE));
         broker.serve(ApiKeys.DESCRIBE_PROBLEMS, request -> problems);
+        broker.serve(ApiKeys.DESCRIBE_TIER, request -> tier);
         broker.serve(ApiKeys.DESCRIBE_AUDIT_LOG, request -> auditLog);
     }
 
@@ -95,6 +101,43 @@ class OutagesTest {
     @Test
     void shouldPassIfTheLeadersAnswer() {
         assertDoctor(0, "All checks passed");
+    }
+
+    @Test
+    void shouldReportTheSizeAndEachKindOfProblemOfTieredStorage() {
+        TieredReplica replica =
+                new TieredReplica().setTopic("t").setIsLeader(true).setRemoteBytes(500);
+        tier.setReplicas(List.of(replica));
+        assertDoctor(0, "ok   1 tiered partition led by 1 broker: 500 B remote");
+
+        replica.setProblem("Its setting is off.");
+        assertDoctor(0, "On broker 1: t-0: Its setting is off.");
+
+        replica.setStalledMs(120_000).setForeignSegments(2);
+        assertDoctor(0, "t-0 has been stalled for 2 min");
+        assertDoctor(0, "t-0 has 2 segments.");
+
+        tier.setProblems(List.of("Its retention is finite."))
+                .setUnknownTopics(
+                        List.of(new UnknownTieredTopic().setTopic("old").setTopicId(new Uuid(1, 1))));
+        assertDoctor(0, "On broker 1: Its retention is finite.");
+        assertDoctor(0, "old with the id " + new Uuid(1, 1));
+    }
+
+    @Test
+    void shouldWarnIfTheMetadataOfTheTierHasFewerReplicasThanTheClusterAllows() {
+        MetadataResponseBroker first = cluster.brokers().get(0);
+        cluster.setTopics(List.of(topic("__remote_log_metadata", partition())))
+                .setBrokers(List.of(
+                        first,
+                        new MetadataResponseBroker()
+                                .setNodeId(2)
+                                .setHost(first.host())
+                                .setPort(first.port())));
+
+        assertEquals(
+                "__remote_log_metadata has only 1 replica",
+                TierStep.tooFewReplicas(cluster).orElseThrow().split(",", 2)[0]);
     }
 
     @Test

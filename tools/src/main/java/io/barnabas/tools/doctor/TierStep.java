@@ -1,0 +1,123 @@
+package io.barnabas.tools.doctor;
+
+import io.barnabas.clients.DirectConnection;
+import io.barnabas.clients.admin.ConfigResource;
+import io.barnabas.common.Quantities;
+import io.barnabas.common.message.DescribeConfigsRequestData;
+import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import io.barnabas.common.message.DescribeConfigsResponseData;
+import io.barnabas.common.message.DescribeTierRequestData;
+import io.barnabas.common.message.DescribeTierResponseData;
+import io.barnabas.common.message.DescribeTierResponseData.TieredReplica;
+import io.barnabas.common.message.MetadataResponseData;
+import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.protocol.SchemaException;
+import io.barnabas.metadata.TierProblems;
+import io.barnabas.metadata.Tiering;
+import io.barnabas.storage.tier.MetadataRecords;
+import io.barnabas.tools.doctor.Finding.Verdict;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Reports the size and the problems of tiered storage, and the brokers that lack it. */
+final class TierStep implements Step {
+    private static final int SAFE_REPLICAS = 3;
+
+    private final String commandConfig;
+
+    /** @param commandConfig the file with the client's settings, or null */
+    TierStep(String commandConfig) {
+        this.commandConfig = commandConfig;
+    }
+
+    @Override
+    public String name() {
+        return "tier";
+    }
+
+    @Override
+    public boolean isPrerequisite() {
+        return false;
+    }
+
+    @Override
+    public Finding examine(Examination examination) {
+        var responses = examination.sendToAll(
+                ApiKeys.DESCRIBE_TIER, new DescribeTierRequestData(), DescribeTierResponseData::new);
+        if (responses.received().isEmpty()) {
+            return Finding.skipped("no broker reports tiered storage");
+        }
+        if (responses.received().values().stream()
+                .anyMatch(response -> response.errorCode() == Errors.CLUSTER_AUTHORIZATION_FAILED.code())) {
+            return Finding.skipped("not looked at: it needs the permission Describe on the cluster");
+        }
+        List<String> lines = new ArrayList<>();
+        responses
+                .failed()
+                .forEach((id, failure) -> lines.add("Broker " + id + " has not answered: " + failure.getMessage()));
+        for (MetadataResponseBroker broker : examination.metadata().brokers()) {
+            if (responses.unsupported().contains(broker.nodeId()) && lacksTiering(examination, broker)) {
+                lines.add("Broker " + broker.nodeId()
+                        + " has no tiered storage, so it cannot serve tiered topics. Give it the store of the others.");
+            }
+        }
+        tooFewReplicas(examination.metadata()).ifPresent(lines::add);
+        lines.addAll(BrokersStep.lines(TierProblems.of(responses.received()), examination, commandConfig));
+        List<TieredReplica> leaders = responses.received().values().stream()
+                .flatMap(response -> response.replicas().stream())
+                .filter(TieredReplica::isLeader)
+                .toList();
+        return new Finding(
+                lines.isEmpty() ? Verdict.OK : Verdict.WARN,
+                summary(responses.received().size(), leaders),
+                lines);
+    }
+
+    private static String summary(int brokers, List<TieredReplica> leaders) {
+        return Quantities.count(leaders.size(), "tiered partition") + " led by " + Quantities.count(brokers, "broker")
+                + ": "
+                + Quantities.bytes(
+                        leaders.stream().mapToLong(TieredReplica::remoteBytes).sum()) + " remote, "
+                + Quantities.bytes(
+                        leaders.stream().mapToLong(TieredReplica::lagBytes).sum()) + " to be copied";
+    }
+
+    /** Whether a broker's settings say so. Apache's brokers lack DescribeTier also if they have tiered storage. */
+    private static boolean lacksTiering(Examination examination, MetadataResponseBroker broker) {
+        var request = new DescribeConfigsRequestData()
+                .setResources(List.of(new DescribeConfigsResource()
+                        .setResourceType(ConfigResource.Type.BROKER.id())
+                        .setResourceName(Integer.toString(broker.nodeId()))
+                        .setConfigurationKeys(List.of(Tiering.BROKER_SETTING))));
+        try (DirectConnection connection = examination.connect(broker)) {
+            return connection
+                    .sendRequest(ApiKeys.DESCRIBE_CONFIGS, request, new DescribeConfigsResponseData())
+                    .results()
+                    .stream()
+                    .flatMap(result -> result.configs().stream())
+                    .anyMatch(config -> "false".equals(config.value()));
+        } catch (IOException | SchemaException | ApiException e) {
+            // The other steps report a broker that fails.
+            return false;
+        }
+    }
+
+    /** Checks the replicas of the metadata topic. The brokers check its settings. */
+    static Optional<String> tooFewReplicas(MetadataResponseData cluster) {
+        int wanted = Math.min(SAFE_REPLICAS, cluster.brokers().size());
+        return cluster.topics().stream()
+                .filter(topic -> MetadataRecords.TOPIC.equals(topic.name()))
+                .flatMap(topic -> topic.partitions().stream())
+                .map(partition -> partition.replicaNodes().size())
+                .filter(replicas -> replicas < wanted)
+                .min(Integer::compare)
+                .map(replicas -> MetadataRecords.TOPIC + " has only " + Quantities.count(replicas, "replica")
+                        + ", and a remote segment cannot be found without its record. Raise that to " + wanted
+                        + " with kafka-reassign-partitions.sh.");
+    }
+}
