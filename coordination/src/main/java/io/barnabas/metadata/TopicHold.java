@@ -22,7 +22,23 @@ public final class TopicHold {
             "max.compaction.lag.ms", LIMIT,
             "unclean.leader.election.enable", "false");
 
+    /**
+     * The further settings of a tiered topic: its local retention is the total one. Its own values could be invalid beside the hold, or
+     * beside a retention that the operator sets meanwhile. Other topics lack them, because Apache Kafka 2.8 does not know them.
+     */
+    private static final Map<String, String> TIER_SETTINGS =
+            Map.of("local.retention.ms", "-2", "local.retention.bytes", "-2");
+
     private TopicHold() {}
+
+    /** The settings of the hold for a topic with these overrides. */
+    public static Map<String, String> settingsOf(Map<String, String> overrides) {
+        Map<String, String> settings = new TreeMap<>(SETTINGS);
+        if (Tiering.isOn(overrides)) {
+            settings.putAll(TIER_SETTINGS);
+        }
+        return settings;
+    }
 
     /** Whether any limit of the hold is among a topic's overrides. */
     public static boolean isIn(Map<String, String> overrides) {
@@ -37,12 +53,27 @@ public final class TopicHold {
     public static Map<String, String> release(Map<String, String> overrides, Map<String, String> replaced) {
         Map<String, String> released = new TreeMap<>(overrides);
         if (isIn(overrides)) {
-            SETTINGS.forEach((name, held) -> {
+            settingsOf(overrides).forEach((name, held) -> {
                 if (released.remove(name, held) && replaced.containsKey(name)) {
                     released.put(name, replaced.get(name));
                 }
             });
+            if (Tiering.isOn(overrides)) {
+                // Brokers refuse every change of a topic whose local retention exceeds the total one.
+                TIER_SETTINGS.forEach((local, asTotal) -> {
+                    long total = number(released, local.substring("local.".length()), -1);
+                    long own = number(released, local, -2);
+                    if (total >= 0 && (own == -1 || own > total)) {
+                        released.put(local, asTotal);
+                    }
+                });
+            }
         }
         return released;
+    }
+
+    private static long number(Map<String, String> overrides, String name, long fallback) {
+        String value = overrides.get(name);
+        return value == null ? fallback : Long.parseLong(value.trim());
     }
 }

@@ -24,7 +24,7 @@ public final class UnconfirmedZNode {
     /** Encodes those of a topic's overrides that the hold replaces. */
     public static byte[] encode(Map<String, String> overrides) {
         Map<String, String> replaced = new TreeMap<>(overrides);
-        replaced.keySet().retainAll(TopicHold.SETTINGS.keySet());
+        replaced.keySet().retainAll(TopicHold.settingsOf(overrides).keySet());
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("version", 1);
         json.put("config", replaced);

@@ -15,6 +15,7 @@ import io.barnabas.storage.log.checkpoint.CleanShutdownFile;
 import io.barnabas.storage.log.checkpoint.MetaProperties;
 import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
 import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.tier.MetadataRecords;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -124,6 +125,7 @@ final class DiskScan {
         }
         boolean isClean = new CleanShutdownFile(dir).exists();
         Map<TopicPartition, Long> recoveryPoints = checkpoint(dir, OffsetCheckpointFile.RECOVERY_POINT);
+        Map<TopicPartition, Long> starts = checkpoint(dir, OffsetCheckpointFile.LOG_START_OFFSET);
         Set<TopicPartition> compacted =
                 checkpoint(dir, OffsetCheckpointFile.CLEANER).keySet();
         for (String name : new TreeSet<>(LogFileNames.list(dir))) {
@@ -133,7 +135,7 @@ final class DiskScan {
                 unfinishedCopies.put(partition, folder);
             } else if (partition != null && name.equals(LogFileNames.directoryName(partition))) {
                 new LogScan(folder, recoveryPoints.getOrDefault(partition, 0L), isClean)
-                        .read(partition, compacted.contains(partition))
+                        .read(partition, compacted.contains(partition), starts.getOrDefault(partition, Long.MAX_VALUE))
                         .ifPresent(logs::add);
             }
         }
@@ -170,7 +172,10 @@ final class DiskScan {
     private static Inventory.Settings settings(KafkaConfig config) {
         Map<String, Inventory.InternalTopic> internal = new TreeMap<>();
         for (String name : List.of(
-                InternalTopics.GROUP_METADATA, InternalTopics.TRANSACTION_STATE, InternalTopics.SHARE_GROUP_STATE)) {
+                InternalTopics.GROUP_METADATA,
+                InternalTopics.TRANSACTION_STATE,
+                InternalTopics.SHARE_GROUP_STATE,
+                MetadataRecords.TOPIC)) {
             var topic = NewTopics.creation(name, config);
             internal.put(name, new Inventory.InternalTopic(topic.numPartitions(), new TreeMap<>(topic.configs())));
         }

@@ -31,7 +31,7 @@ record Inventory(Broker broker, List<Log> logs) {
      * The parts of server.properties that a plan needs.
      *
      * @param reservedMaxId the id above which broker ids are generated; the largest int if none are
-     * @param internalTopics the topics that the broker creates for its coordinators, by name
+     * @param internalTopics the topics that the broker creates for its coordinators and for tiered storage, by name
      */
     record Settings(
             int minIsr,
@@ -50,6 +50,7 @@ record Inventory(Broker broker, List<Log> logs) {
      * @param topicId null if the log has none
      * @param compacted whether the log cleaner has a checkpoint for it
      * @param writtenMs the last change of its records, or else its creation
+     * @param tier null if it shows nothing of tiered storage
      */
     record Log(
             String topic,
@@ -58,12 +59,21 @@ record Inventory(Broker broker, List<Log> logs) {
             End end,
             boolean encrypted,
             boolean compacted,
-            long writtenMs) {
+            long writtenMs,
+            Tier tier) {
 
         TopicPartition name() {
             return new TopicPartition(topic, partition);
         }
     }
+
+    /**
+     * The signs of tiered storage in a log.
+     *
+     * @param startsInTier whether it starts below its first segment
+     * @param topicIds the topics with remote segments, if it is a log of {@code __remote_log_metadata}
+     */
+    record Tier(boolean startsInTier, List<String> topicIds) {}
 
     /**
      * The end of a log. A missing value is -1.

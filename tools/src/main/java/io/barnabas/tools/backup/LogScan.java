@@ -2,9 +2,11 @@ package io.barnabas.tools.backup;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.protocol.SchemaException;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.FileBatchCursor;
 import io.barnabas.common.record.FileRecords;
+import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint;
@@ -13,6 +15,7 @@ import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.producer.CorruptSnapshotException;
 import io.barnabas.storage.producer.ProducerSnapshotFile;
+import io.barnabas.storage.tier.MetadataRecords;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,9 +23,11 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -51,8 +56,13 @@ final class LogScan {
         this.isClean = isClean;
     }
 
-    /** Reads the log. Returns empty for a folder that has none of a log's files. */
-    Optional<Inventory.Log> read(TopicPartition partition, boolean compacted) throws IOException {
+    /**
+     * Reads the log. Returns empty for a folder that has none of a log's files.
+     *
+     * @param checkpointedStart its log start offset in the checkpoint file; the largest long if that has none
+     */
+    Optional<Inventory.Log> read(TopicPartition partition, boolean compacted, long checkpointedStart)
+            throws IOException {
         List<String> names = LogFileNames.list(folder);
         NavigableSet<Long> segments = offsets(names, LogFileNames.LOG);
         if (segments.isEmpty() && !names.contains(PartitionMetadataFile.NAME)) {
@@ -76,6 +86,12 @@ final class LogScan {
             endOffset = Math.max(endOffset, lastBase);
         }
         readProducers(offsets(names, LogFileNames.SNAPSHOT));
+        // Either file alone can lag behind the deletion of segments after a crash.
+        boolean startsInTier = !epochs.isEmpty()
+                && !segments.isEmpty()
+                && Math.max(checkpointedStart, epochs.get(0).startOffset()) < segments.first();
+        List<String> tieredIds =
+                partition.topic().equals(MetadataRecords.TOPIC) && !encrypted ? readTopicIds(filled) : List.of();
         Path written = filled.isEmpty() ? folder : segment(filled.last());
         return Optional.of(new Inventory.Log(
                 partition.topic(),
@@ -84,7 +100,31 @@ final class LogScan {
                 new Inventory.End(endOffset, lastEpoch, Math.max(lastEpoch, highest(epochs)), highestProducerId),
                 encrypted,
                 compacted,
-                Files.getLastModifiedTime(written).toMillis()));
+                Files.getLastModifiedTime(written).toMillis(),
+                startsInTier || !tieredIds.isEmpty() ? new Inventory.Tier(startsInTier, tieredIds) : null));
+    }
+
+    /** Reads the topic ids in a log of the tier's metadata. They only add to the other evidence, so damage is skipped. */
+    private List<String> readTopicIds(NavigableSet<Long> segments) throws IOException {
+        Set<Uuid> ids = new HashSet<>();
+        for (long base : segments) {
+            try (FileChannel channel = FileChannel.open(segment(base), StandardOpenOption.READ)) {
+                FileBatchCursor batches = new FileRecords(channel, 0, sizeOf(channel)).batches(0);
+                while (batches.next()) {
+                    RecordBatch batch = batches.load(MAX_BATCH_BYTES);
+                    batch.ensureValid();
+                    batch.forEach(record ->
+                            ids.add(MetadataRecords.decode(record.value()).topicId()));
+                }
+            } catch (CorruptRecordException | InvalidRecordException | SchemaException e) {
+                // The next segment may be intact.
+            }
+        }
+        return ids.stream().map(Uuid::toString).sorted().toList();
+    }
+
+    private static int sizeOf(FileChannel channel) throws IOException {
+        return (int) Math.min(Integer.MAX_VALUE, channel.size());
     }
 
     private static NavigableSet<Long> offsets(List<String> names, String suffix) {
@@ -161,7 +201,7 @@ final class LogScan {
     /** Reads the batches from a position on. Returns whether they are all intact. */
     private boolean readSegment(long base, int position) throws IOException {
         try (FileChannel channel = FileChannel.open(segment(base), StandardOpenOption.READ)) {
-            int size = (int) Math.min(Integer.MAX_VALUE, channel.size());
+            int size = sizeOf(channel);
             FileBatchCursor batches = new FileRecords(channel, 0, size).batches(position);
             while (batches.next()) {
                 RecordBatch batch = batches.load(MAX_BATCH_BYTES);

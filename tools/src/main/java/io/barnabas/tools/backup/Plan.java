@@ -24,6 +24,7 @@ final class Plan {
         WAITING("Partitions that no disk holds. They stay offline until a lost broker returns, even an empty one"),
         EMPTY("Partitions that no disk holds. THEY START EMPTY, at offset 0"),
         ENCRYPTED("Topics that get barnabas.encryption=true, because their logs are encrypted"),
+        TIERED("Topics that get remote.storage.enable=true, because the disks show that they have remote segments"),
         NOT_REPEATED("Work that was pending in the backup, and is not repeated"),
         WARNING("Warnings");
 

@@ -25,6 +25,7 @@ import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.Erasure;
 import io.barnabas.metadata.ProducerIdBlock;
 import io.barnabas.metadata.RestoredEpochs;
+import io.barnabas.storage.tier.MetadataRecords;
 import io.barnabas.tools.TerseException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Makes the {@link Plan} of a restore or a rebuild. The disks take precedence over the backup. */
@@ -94,8 +96,18 @@ final class Reconciliation {
                         log.topic(), first -> new ArrayList<>())
                 .add(new TopicReconciliation.Replica(broker, log))));
         int leaderEpoch = leaderEpoch();
+        Set<String> tieredIds = logs().filter(log -> log.tier() != null)
+                .flatMap(log -> log.tier().topicIds().stream())
+                .collect(Collectors.toSet());
         replicas.forEach((topic, found) ->
-                new TopicReconciliation(evidence, plan, topic, found).run(leaderEpoch, controllerEpoch));
+                new TopicReconciliation(evidence, plan, topic, found, tieredIds).run(leaderEpoch, controllerEpoch));
+        if (!plan.znodes().containsKey(TopicZNode.path(MetadataRecords.TOPIC))
+                && logs().anyMatch(log -> log.tier() != null)) {
+            plan.note(
+                    WARNING,
+                    "No disk holds " + MetadataRecords.TOPIC
+                            + ". Remote segments cannot be read until you rebuild it: see docs/tiered-storage.md.");
+        }
     }
 
     /**

@@ -9,6 +9,7 @@ import static io.barnabas.tools.backup.Plan.Finding.MOVED;
 import static io.barnabas.tools.backup.Plan.Finding.NEW_TOPIC;
 import static io.barnabas.tools.backup.Plan.Finding.NOT_REPEATED;
 import static io.barnabas.tools.backup.Plan.Finding.REPLACED_TOPIC;
+import static io.barnabas.tools.backup.Plan.Finding.TIERED;
 import static io.barnabas.tools.backup.Plan.Finding.WAITING;
 import static io.barnabas.tools.backup.Plan.Finding.WARNING;
 
@@ -28,6 +29,7 @@ import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.LogEnd;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.ReplicaAssignment;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.metadata.TopicAssignment;
 import io.barnabas.metadata.TopicHold;
 import io.barnabas.storage.log.LogConfigKeys;
@@ -58,6 +60,7 @@ final class TopicReconciliation {
     private final SortedMap<Integer, List<Replica>> byPartition = new TreeMap<>();
     private final Optional<Uuid> idOnDisk;
     private final boolean isEncrypted;
+    private final boolean isTiered;
 
     /** The topic in the backup. It is null if that has none with this name and id. */
     private final TopicAssignment saved;
@@ -81,8 +84,11 @@ final class TopicReconciliation {
      */
     private record Placement(List<Integer> replicas, List<Integer> candidates, List<Integer> isr) {}
 
-    /** @throws TerseException if the logs belong to different topics */
-    TopicReconciliation(Evidence evidence, Plan plan, String topic, List<Replica> replicas) {
+    /**
+     * @param tieredIds the topics that the metadata of tiered storage names
+     * @throws TerseException if the logs belong to different topics
+     */
+    TopicReconciliation(Evidence evidence, Plan plan, String topic, List<Replica> replicas, Set<String> tieredIds) {
         this.evidence = evidence;
         this.plan = plan;
         this.topic = topic;
@@ -98,6 +104,10 @@ final class TopicReconciliation {
                 && idOnDisk.isPresent()
                 && !named.topicId().equals(idOnDisk);
         this.saved = isOther ? null : named;
+        this.isTiered = id().filter(id -> tieredIds.contains(id.toString())).isPresent()
+                || replicas.stream()
+                        .map(replica -> replica.log().tier())
+                        .anyMatch(tier -> tier != null && tier.startsInTier());
         this.internal = evidence.brokers().get(0).settings().internalTopics().get(topic);
     }
 
@@ -146,7 +156,7 @@ final class TopicReconciliation {
             assignments.put(index, ReplicaAssignment.of(placement.replicas()));
             putState(partition, placement, leaderEpoch, controllerEpoch);
         }
-        Optional<Uuid> id = idOnDisk.or(() -> Optional.ofNullable(saved).flatMap(TopicAssignment::topicId));
+        Optional<Uuid> id = id();
         if (isEncrypted) {
             // The setting is stored with a topic id. Logs without one accept any.
             id = id.or(() -> Optional.of(new Uuid(evidence.nowMs(), topic.hashCode())));
@@ -154,6 +164,10 @@ final class TopicReconciliation {
         }
         plan.put(TopicZNode.path(topic), TopicZNode.encode(new TopicAssignment(topic, id, assignments)));
         hold(count);
+    }
+
+    private Optional<Uuid> id() {
+        return idOnDisk.or(() -> Optional.ofNullable(saved).flatMap(TopicAssignment::topicId));
     }
 
     /** Whether no disk has the topic, although a broker with an inventory had a replica of it. */
@@ -276,15 +290,40 @@ final class TopicReconciliation {
 
     /** Turns encryption on unless it is. Brokers would decrypt the logs otherwise. */
     private void keepEncrypted(Uuid id) {
+        if (setEncryption(id, true)) {
+            plan.note(ENCRYPTED, topic);
+        }
+    }
+
+    /** Overrides the topic's encryption unless the backup has that value for it. Returns whether it did. */
+    private boolean setEncryption(Uuid id, boolean on) {
         Map<String, String> extras = new TreeMap<>(savedExtras(topic, id));
         String byDefault =
                 savedExtras(ConfigEntity.DEFAULT, Uuid.ZERO_UUID).getOrDefault(EncryptionRules.SETTING, "false");
-        if (!Boolean.parseBoolean(
-                extras.getOrDefault(EncryptionRules.SETTING, byDefault).strip())) {
-            extras.put(EncryptionRules.SETTING, "true");
-            plan.put(ExtraTopicConfigZNode.path(topic), ExtraTopicConfigZNode.encode(id, extras));
-            plan.note(ENCRYPTED, topic);
+        if (Boolean.parseBoolean(
+                        extras.getOrDefault(EncryptionRules.SETTING, byDefault).strip())
+                == on) {
+            return false;
         }
+        extras.put(EncryptionRules.SETTING, Boolean.toString(on));
+        plan.put(ExtraTopicConfigZNode.path(topic), ExtraTopicConfigZNode.encode(id, extras));
+        return true;
+    }
+
+    /**
+     * Turns tiered storage on, and what excludes it off. Apache's brokers would take the first local segment for the start of the log, and
+     * delete the remote ones below it as soon as the setting returns.
+     */
+    private void keepTiered(Map<String, String> overrides) {
+        overrides.put(Tiering.TOPIC_SETTING, "true");
+        overrides.put(LogConfigKeys.CLEANUP_POLICY, "delete");
+        boolean wasEncrypted = !isEncrypted && id().isPresent() && setEncryption(id().orElseThrow(), false);
+        plan.note(
+                TIERED,
+                topic
+                        + (wasEncrypted
+                                ? ", and " + EncryptionRules.SETTING + "=false, because its logs are not encrypted"
+                                : ""));
     }
 
     private Map<String, String> savedExtras(String name, Uuid id) {
@@ -307,8 +346,8 @@ final class TopicReconciliation {
                 .or(() -> Optional.ofNullable(internal).map(Inventory.InternalTopic::configs));
         Map<String, String> overrides = new TreeMap<>(known.orElse(Map.of()));
         if (known.isEmpty()) {
-            boolean compacted =
-                    replicas.stream().anyMatch(replica -> replica.log().compacted());
+            boolean compacted = !isTiered
+                    && replicas.stream().anyMatch(replica -> replica.log().compacted());
             if (compacted) {
                 overrides.put(LogConfigKeys.CLEANUP_POLICY, "compact");
             }
@@ -316,6 +355,10 @@ final class TopicReconciliation {
                     saved == null && evidence.savedTopics().containsKey(topic) ? REPLACED_TOPIC : NEW_TOPIC,
                     topic + ": " + Quantities.count(partitions, "partition")
                             + (compacted ? ", was compacted, and gets cleanup.policy=compact" : ""));
+        }
+        if (isTiered && !Tiering.isOn(overrides)) {
+            keepTiered(overrides);
+            known = known.map(older -> overrides);
         }
         if (TopicHold.isIn(overrides)) {
             // The backup was taken during an earlier hold, so it has the replaced settings aside already.
@@ -326,7 +369,7 @@ final class TopicReconciliation {
         }
         plan.remove(UnconfirmedZNode.path(topic));
         known.ifPresent(own -> plan.put(UnconfirmedZNode.path(topic), UnconfirmedZNode.encode(own)));
-        overrides.putAll(TopicHold.SETTINGS);
+        overrides.putAll(TopicHold.settingsOf(overrides));
         plan.put(configPath(), ConfigZNode.encode(overrides));
     }
 }

@@ -1,14 +1,20 @@
 package io.barnabas.tools.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
 import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.tier.MetadataRecord;
+import io.barnabas.storage.tier.MetadataRecords;
+import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -52,6 +58,45 @@ class DiskScanTest {
         assertEquals(1, inventory.logs().size());
         assertEquals(Fixtures.ID.toString(), inventory.logs().get(0).topicId());
         assertEquals(new Inventory.End(2, 3, 8, 41), inventory.logs().get(0).end());
+    }
+
+    @Test
+    void shouldSeeThatALogStartsInTheTierOnlyIfItsCheckpointAndItsEpochsAgree() throws IOException {
+        write(2, LogFileNames.LOG, batch(2, 8));
+        assertNull(scan().logs().get(0).tier());
+
+        Files.writeString(dir.resolve("log-start-offset-checkpoint"), "0\n1\nt 0 0\n");
+        assertTrue(scan().logs().get(0).tier().startsInTier());
+
+        Files.writeString(folder.resolve("leader-epoch-checkpoint"), "0\n1\n8 2\n");
+        assertNull(scan().logs().get(0).tier());
+    }
+
+    @Test
+    void shouldListTheTopicsThatTheMetadataOfTheTierNames() throws IOException {
+        // Given
+        folder = Files.move(folder, dir.resolve("__remote_log_metadata-0"));
+        Uuid id = new Uuid(5, 5);
+        byte[] value = MetadataRecords.encode(new MetadataRecord.Update(
+                id, new TopicPartition("u", 0), new Uuid(6, 6), 1, 0, null, RemoteSegment.State.COPY_FINISHED));
+        ByteBuffer batch = new RecordBatchBuilder(Compression.NONE)
+                .baseOffset(1)
+                .append(1, null, value)
+                .build()
+                .buffer();
+        byte[] bytes = new byte[batch.remaining()];
+        batch.get(bytes);
+        write(0, LogFileNames.LOG, batch(0, 3));
+        write(1, LogFileNames.LOG, bytes);
+
+        // When
+        Inventory inventory = scan();
+
+        // Then
+        assertEquals(List.of(id.toString()), inventory.logs().get(0).tier().topicIds());
+        Inventory.InternalTopic topic =
+                inventory.broker().settings().internalTopics().get("__remote_log_metadata");
+        assertEquals("-1", topic.configs().get("retention.ms"));
     }
 
     @Test

@@ -29,7 +29,7 @@ final class Fixtures {
     }
 
     static Inventory.Log log(String topic, int partition, Uuid id, Inventory.End end) {
-        return new Inventory.Log(topic, partition, id.toString(), end, false, false, 0);
+        return new Inventory.Log(topic, partition, id.toString(), end, false, false, 0, null);
     }
 
     /** Returns the inventory of a Barnabas broker. */

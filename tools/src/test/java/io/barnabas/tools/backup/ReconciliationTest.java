@@ -38,6 +38,8 @@ import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.metadata.RestoredEpochs;
 import io.barnabas.metadata.TopicAssignment;
 import io.barnabas.metadata.TopicHold;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.TopicConfigs;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.backup.Plan.Finding;
 import java.util.ArrayList;
@@ -209,11 +211,84 @@ class ReconciliationTest {
     }
 
     @Test
+    void shouldKeepATopicTieredWhoseSettingsAreLost() {
+        disk(
+                1,
+                withTier("t", ID, new Inventory.Tier(true, List.of())),
+                log("u", 0, OTHER_ID, new Inventory.End(1, 0, 0, -1)));
+
+        plan();
+
+        assertEquals(
+                Map.of("remote.storage.enable", "true", "cleanup.policy", "delete"),
+                TopicHold.release(configs("t"), Map.of()));
+        assertEquals(TopicHold.SETTINGS, configs("u"));
+        assertEquals(List.of("t"), plan.findings(Finding.TIERED));
+        assertTrue(plan.findings(Finding.WARNING).toString().contains("No disk holds __remote_log_metadata"));
+    }
+
+    @Test
+    void shouldKeepATopicTieredWhoseSettingsAreOlderThanItsTiering() {
+        saveTopic(Map.of("cleanup.policy", "compact", "retention.ms", "5"), on(1));
+        save(ExtraTopicConfigZNode.path("t"), ExtraTopicConfigZNode.encode(ID, Map.of("barnabas.encryption", "true")));
+        disk(
+                1,
+                log("t", 0, 0, 1),
+                withTier("__remote_log_metadata", OTHER_ID, new Inventory.Tier(false, List.of(ID.toString()))));
+
+        plan();
+
+        assertEquals(
+                Map.of("remote.storage.enable", "true", "cleanup.policy", "delete", "retention.ms", "5"),
+                released(configs("t")));
+        assertEquals(
+                Map.of("barnabas.encryption", "false"),
+                ExtraTopicConfigZNode.decode("t", ID, data(ExtraTopicConfigZNode.path("t"))));
+        assertEquals(Optional.of(OTHER_ID), topic("__remote_log_metadata").topicId());
+    }
+
+    @Test
+    void shouldKeepTheSettingsOfATieredTopicValidDuringAndAfterTheHold() {
+        // Given
+        Map<String, String> own = Map.of(
+                "remote.storage.enable",
+                "true",
+                "retention.bytes",
+                "-1",
+                "local.retention.bytes",
+                "-1",
+                "local.retention.ms",
+                "9000");
+        KafkaConfig broker =
+                KafkaConfig.of(Map.of("zookeeper.connect", "zk:1", "remote.log.storage.system.enable", "true"));
+        saveTopic(own, on(1));
+        disk(1, log("t", 0, 0, 1));
+
+        // When
+        plan();
+
+        // Then
+        Map<String, String> corrected = new TreeMap<>(configs("t"));
+        corrected.put("retention.ms", "1000");
+        assertEquals(own, released(configs("t")));
+        List.of(configs("t"), corrected, released(corrected))
+                .forEach(configs -> TopicConfigs.validate(broker, configs));
+    }
+
+    private Map<String, String> released(Map<String, String> configs) {
+        return TopicHold.release(configs, UnconfirmedZNode.decode("t", data(UnconfirmedZNode.path("t"))));
+    }
+
+    private static Inventory.Log withTier(String topic, Uuid id, Inventory.Tier tier) {
+        return new Inventory.Log(topic, 0, id.toString(), new Inventory.End(1, 0, 0, -1), false, false, 0, tier);
+    }
+
+    @Test
     void shouldRebuildWhatTheDisksShowOfTheSettings() {
         Inventory.End end = new Inventory.End(1, 0, 0, -1);
         disk(
                 1,
-                new Inventory.Log("t", 0, ID.toString(), end, true, true, 0),
+                new Inventory.Log("t", 0, ID.toString(), end, true, true, 0, null),
                 log("__consumer_offsets", 0, 0, 1),
                 log("__consumer_offsets", 2, 0, 1));
         lost.add(2);

@@ -9,6 +9,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.feature.FeatureContext;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.PartitionImage;
+import io.barnabas.metadata.TopicHold;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.config.RemoteLogMetadataConfig;
 import io.barnabas.server.handler.ApiServices;
@@ -116,7 +117,7 @@ final class MetadataTopic {
         if (log.compact()) {
             found.add(TOPIC + " is compacted, so it refuses its records. Set its cleanup.policy=delete.");
         }
-        if (log.retentionMs() >= 0 || log.retentionBytes() >= 0) {
+        if (isFinite(log.retentionMs()) || isFinite(log.retentionBytes())) {
             found.add(TOPIC + " has a finite retention, and a remote segment cannot be found without its record."
                     + " Set its retention.ms=-1 and retention.bytes=-1.");
         }
@@ -134,6 +135,10 @@ final class MetadataTopic {
         }
         found.stream().filter(text -> !warnings.contains(text)).forEach(LOG::warn);
         warnings = List.copyOf(found);
+    }
+
+    private static boolean isFinite(long retention) {
+        return retention >= 0 && retention < TopicHold.NO_LIMIT;
     }
 
     /** Returns why the topic is not {@link #usable}; null if it is. Any thread may call it. */
