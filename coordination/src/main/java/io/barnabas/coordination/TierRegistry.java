@@ -1,6 +1,7 @@
 package io.barnabas.coordination;
 
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.Tiering;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,16 +22,10 @@ public interface TierRegistry {
      */
     record Entry(String marker, List<String> locations, List<Integer> brokers) {}
 
-    /** Whether these overrides of a topic turn tiering on. */
-    static boolean isTiered(Map<String, String> overrides) {
-        return Boolean.parseBoolean(
-                String.valueOf(overrides.get("remote.storage.enable")).trim());
-    }
-
     /** Returns the name of any tiered topic among these entities. */
     static Optional<String> tieredTopic(Map<ConfigEntity, Map<String, String>> overrides) {
         return overrides.entrySet().stream()
-                .filter(entity -> entity.getKey().type().equals(ConfigEntity.TOPICS) && isTiered(entity.getValue()))
+                .filter(entity -> entity.getKey().type().equals(ConfigEntity.TOPICS) && Tiering.isOn(entity.getValue()))
                 .map(entity -> entity.getKey().name())
                 .min(String::compareTo);
     }

@@ -9,7 +9,6 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.ReplicaPlacer;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.EncryptionRules.Limits;
-import io.barnabas.coordination.TierRegistry;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.store.ClusterView;
@@ -83,7 +82,7 @@ final class StoreTopicAdmin implements TopicAdmin {
                 .thenApply(nothing -> new Facts(view.join(), limits.join(), obstacles.join(), byDefault.join()));
         Map<String, CompletableFuture<CreatedTopic>> outcomes = new LinkedHashMap<>();
         Set<String> taken = new HashSet<>();
-        CompletableFuture<Void> tierCheck = topics.stream().anyMatch(topic -> TierRegistry.isTiered(topic.configs()))
+        CompletableFuture<Void> tierCheck = topics.stream().anyMatch(topic -> Tiering.isOn(topic.configs()))
                 ? new StoreTierRegistry(store).checkBrokers()
                 : CompletableFuture.completedFuture(null);
         CompletableFuture<Facts> known = Futures.allSettled(List.of(tierCheck)).thenCompose(nothing -> facts);
@@ -116,7 +115,7 @@ final class StoreTopicAdmin implements TopicAdmin {
     private CompletableFuture<CreatedTopic> createTopic(
             NewTopic topic, Facts facts, CompletableFuture<Void> tierCheck, Set<String> taken, boolean validateOnly) {
         Map<Integer, List<Integer>> assignments = plan(topic, facts, taken);
-        if (TierRegistry.isTiered(topic.configs())) {
+        if (Tiering.isOn(topic.configs())) {
             tierCheck.join();
         }
         Optional<Uuid> topicId = config.topicIds() && !validateOnly

@@ -3,6 +3,7 @@ package io.barnabas.feature.tier;
 import io.barnabas.coordination.TierRegistry;
 import io.barnabas.feature.Feature;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.ConfigCheck;
@@ -37,7 +38,7 @@ public record BuiltInStoreFeature(TierRegistry registry) implements Feature, Con
 
     @Override
     public CompletableFuture<Void> check(ConfigEntity entity, Map<String, String> before, Map<String, String> after) {
-        return TierRegistry.isTiered(after) && !TierRegistry.isTiered(before)
+        return Tiering.isOn(after) && !Tiering.isOn(before)
                 ? registry.checkBrokers()
                 : CompletableFuture.completedFuture(null);
     }

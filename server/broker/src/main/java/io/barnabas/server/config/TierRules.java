@@ -11,8 +11,8 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.Tiering;
 import io.barnabas.server.config.keys.LogRetentionConfigs;
-import io.barnabas.storage.tier.StoreSettings;
 import io.barnabas.server.config.keys.MasterKeyConfigs;
+import io.barnabas.storage.tier.StoreSettings;
 import java.util.List;
 import java.util.Map;
 

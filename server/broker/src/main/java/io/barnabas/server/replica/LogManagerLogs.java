@@ -4,6 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.server.replica.PartitionLogs.LastBatch;
 import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.LogDir;
@@ -71,7 +72,7 @@ public class LogManagerLogs implements PartitionLogs {
             throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "The settings of its topic could not be read yet");
         }
         // A log that was open before its topic became tiered knows its true start.
-        if (TieredTopics.isTiered(overrides.apply(topicPartition.topic()))
+        if (Tiering.isOn(overrides.apply(topicPartition.topic()))
                 && logManager.getLog(topicPartition).isEmpty()
                 && logManager.logDirs().stream().allMatch(dir -> dir.tier() == null)) {
             // This error makes the controller treat the replica as offline.

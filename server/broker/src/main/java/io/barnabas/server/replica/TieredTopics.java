@@ -1,7 +1,7 @@
 package io.barnabas.server.replica;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.storage.log.LogConfigKeys;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,16 +16,6 @@ import java.util.function.Function;
  */
 public final class TieredTopics {
     private TieredTopics() {}
-
-    /**
-     * Whether a topic has remote.storage.enable=true.
-     *
-     * @param overrides the settings of one topic
-     */
-    static boolean isTiered(Map<String, String> overrides) {
-        String value = overrides.get(LogConfigKeys.REMOTE_STORAGE_ENABLE);
-        return value != null && Boolean.parseBoolean(value.trim());
-    }
 
     static String refusal(String topic) {
         return "The topic " + topic
@@ -48,7 +38,7 @@ public final class TieredTopics {
                 Optional<TopicPartition> partition = LogFileNames.partition(name)
                         .filter(each -> LogFileNames.directoryName(each).equals(name));
                 if (partition.isPresent()
-                        && isTiered(overrides.apply(partition.get().topic()))) {
+                        && Tiering.isOn(overrides.apply(partition.get().topic()))) {
                     throw new IOException("Cannot load " + dir.resolve(name) + ". "
                             + refusal(partition.get().topic()));
                 }
