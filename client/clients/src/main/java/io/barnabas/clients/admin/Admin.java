@@ -330,6 +330,11 @@ public final class Admin implements AutoCloseable {
         return partitions.listOffsets(specs, options.readCommitted(), timeoutMs(options.timeoutMs()));
     }
 
+    /** Finds the newest leader epoch up to this one in the leader's log, and the offset after its last record. Both may be -1. */
+    public CompletableFuture<OffsetInfo> endOfEpoch(TopicPartition partition, int leaderEpoch) {
+        return partitions.endOfEpoch(partition, leaderEpoch, apiTimeoutMs);
+    }
+
     /** Returns the producer states at the partitions' leaders, a future per partition. Brokers before 2.8 do not support this. */
     public Map<TopicPartition, CompletableFuture<List<ProducerState>>> describeProducers(
             Collection<TopicPartition> asked, CallOptions options) {

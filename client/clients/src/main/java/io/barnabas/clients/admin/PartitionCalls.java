@@ -16,6 +16,10 @@ import io.barnabas.common.message.ListOffsetsResponseData;
 import io.barnabas.common.message.MetadataRequestData;
 import io.barnabas.common.message.MetadataRequestData.MetadataRequestTopic;
 import io.barnabas.common.message.MetadataResponseData;
+import io.barnabas.common.message.OffsetForLeaderEpochRequestData;
+import io.barnabas.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
+import io.barnabas.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
+import io.barnabas.common.message.OffsetForLeaderEpochResponseData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
@@ -122,6 +126,31 @@ final class PartitionCalls {
             }
         }
         return results;
+    }
+
+    CompletableFuture<OffsetInfo> endOfEpoch(TopicPartition partition, int leaderEpoch, long timeoutMs) {
+        ApiMessage request = new OffsetForLeaderEpochRequestData()
+                .setReplicaId(-1)
+                .setTopics(List.of(new OffsetForLeaderTopic()
+                        .setTopic(partition.topic())
+                        .setPartitions(List.of(new OffsetForLeaderPartition()
+                                .setPartition(partition.partition())
+                                .setLeaderEpoch(leaderEpoch)))));
+        Inquiry<OffsetInfo> inquiry = new Inquiry<>(
+                "endOfEpoch",
+                ApiKeys.OFFSET_FOR_LEADER_EPOCH,
+                partitions -> request,
+                VersionRange.of(ApiKeys.OFFSET_FOR_LEADER_EPOCH),
+                OffsetForLeaderEpochResponseData::new,
+                response -> ((OffsetForLeaderEpochResponseData) response)
+                        .topics().stream()
+                                .flatMap(topic -> topic.partitions().stream())
+                                .map(end -> new Result<>(
+                                        partition,
+                                        Errors.forCode(end.errorCode()),
+                                        new OffsetInfo(end.endOffset(), -1, end.leaderEpoch())))
+                                .toList());
+        return send(List.of(partition), inquiry, timeoutMs).get(partition);
     }
 
     Map<TopicPartition, CompletableFuture<Long>> deleteRecords(Map<TopicPartition, Long> before, long timeoutMs) {
