@@ -37,6 +37,7 @@ class OptionNamesIT {
             "kafka-groups.sh",
             "kafka-rolling-restart.sh",
             "kafka-share-groups.sh",
+            "kafka-tier.sh",
             "zookeeper-backup.sh",
             Help.SQL);
 

@@ -188,6 +188,9 @@ class HelpExamplesIT {
                 "sasl.mechanism=PLAIN",
                 "sasl.jaas.config=" + TestSecurity.jaas("PLAIN", "alice"));
         write(folder.resolve("broker.jaas"), "Client { " + DIGEST + "username=\"kafka\" password=\"secret\"; };");
+        if (script.equals("kafka-tier.sh")) {
+            createEmptyStore(folder);
+        }
         ExampleShell shell = new ExampleShell(folder, REPLACEMENTS);
         for (Help help : Help.of(folder, script)) {
             Refusal refusal = REFUSED.get(help.command());
@@ -203,6 +206,19 @@ class HelpExamplesIT {
             }
         }
         return null;
+    }
+
+    private static void createEmptyStore(Path folder) throws IOException {
+        write(
+                folder.resolve("server.properties"),
+                "zookeeper.connect=" + cluster.zooKeeperAddress(),
+                "barnabas.tier.url=" + folder.toUri());
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+            Path markers = folder.resolve(
+                            ClusterAdmin.get(admin.describeCluster().clusterId()))
+                    .resolve("markers");
+            Files.createFile(Files.createDirectories(markers).resolve("marker"));
+        }
     }
 
     @TestFactory

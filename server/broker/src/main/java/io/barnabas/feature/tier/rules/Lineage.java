@@ -65,7 +65,7 @@ public record Lineage(List<EpochEntry> epochs, long logStartOffset, long logEndO
                 && epochAt(epochs, offset) == epoch;
     }
 
-    static int lastEpochOf(RemoteSegment segment) {
+    public static int lastEpochOf(RemoteSegment segment) {
         return epochAt(segment.epochs(), segment.endOffset());
     }
 

@@ -1,0 +1,158 @@
+package io.barnabas.tools.tier;
+
+import static io.barnabas.common.Quantities.bytes;
+import static io.barnabas.common.Quantities.count;
+
+import io.barnabas.storage.tier.MetadataRecord;
+import io.barnabas.storage.tier.ObjectKey;
+import io.barnabas.storage.tier.RemoteSegment;
+import io.barnabas.storage.tier.RemoteSegment.State;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * {@code --orphans}: finds the objects that no topic uses. With lost metadata all of them look so, so a deletion needs a record or a named
+ * topic id. The age of a day is only a further margin: with a wrong clock, too, no deletion takes a record that a consumer could read.
+ */
+final class Orphans implements Survey.Action {
+    private static final long MIN_AGE_MS = TimeUnit.DAYS.toMillis(1);
+
+    private enum Kind {
+        DELETION_RECORDED(true, "its deletion is recorded"),
+        FAILED_COPY(true, "a failed copy"),
+        NAMED_TOPIC(true, "the topic does not exist"),
+        BELOW_LOG_START(true, "unrecorded, and below the log start"),
+        UNFINISHED_COPY(false, "an unfinished copy that no other has replaced"),
+        UNKNOWN_TOPIC(false, "the topic does not exist. To delete them, add --topic-id"),
+        UNRECORDED(false, "unrecorded, but the topic exists. See --rebuild");
+
+        final boolean isGarbage;
+        final String text;
+
+        Kind(boolean isGarbage, String text) {
+            this.isGarbage = isGarbage;
+            this.text = text;
+        }
+    }
+
+    private final StoreWorkers store;
+    private final TierReport report;
+    private final boolean isNamed;
+    private final boolean executes;
+    private final long nowMs;
+    private long garbage;
+    private long garbageBytes;
+    private long kept;
+
+    /** @param isNamed whether the operator has named the one topic id that is surveyed */
+    Orphans(StoreWorkers store, TierReport report, boolean isNamed, boolean executes, long nowMs) {
+        this.store = store;
+        this.report = report;
+        this.isNamed = isNamed;
+        this.executes = executes;
+        this.nowMs = nowMs;
+    }
+
+    @Override
+    public void apply(SurveyedPartition partition) throws IOException, InterruptedException {
+        Map<ObjectKey, RemoteSegment> recorded = new HashMap<>();
+        partition.segments().all().forEach(segment -> recorded.put(store.keyOf(segment), segment));
+        Map<ObjectKey, Kind> orphans =
+                partition.log() == null ? ofMissingTopic(partition, recorded) : ofExistingTopic(partition, recorded);
+        List<ObjectKey> doomed = orphans.keySet().stream()
+                .filter(key -> orphans.get(key).isGarbage && isOld(partition.objectsOf(key)))
+                .toList();
+        if (executes) {
+            List<RemoteSegment> known = doomed.stream()
+                    .filter(recorded::containsKey)
+                    .map(recorded::get)
+                    .toList();
+            // First, so that a copy which still runs can no longer finish.
+            partition.recorded().append(updates(known, State.DELETE_STARTED));
+            store.delete(doomed);
+            partition.recorded().append(updates(known, State.DELETE_FINISHED));
+        }
+        orphans.forEach((key, kind) -> add(partition, key, kind));
+    }
+
+    private Map<ObjectKey, Kind> ofMissingTopic(SurveyedPartition partition, Map<ObjectKey, RemoteSegment> recorded) {
+        Map<ObjectKey, Kind> orphans = new LinkedHashMap<>();
+        // The topic may be missing only because ZooKeeper was restored from an old backup.
+        Kind unproven = isNamed ? Kind.NAMED_TOPIC : Kind.UNKNOWN_TOPIC;
+        for (ObjectKey key : partition.stored().keySet()) {
+            orphans.put(
+                    key,
+                    partition.segments().isDeleted() || isDeleted(partition, key) ? Kind.DELETION_RECORDED : unproven);
+        }
+        if (isNamed) {
+            // Brokers report the topic until it has no recorded segment.
+            recorded.keySet().forEach(key -> orphans.putIfAbsent(key, unproven));
+        }
+        return orphans;
+    }
+
+    private Map<ObjectKey, Kind> ofExistingTopic(SurveyedPartition partition, Map<ObjectKey, RemoteSegment> recorded)
+            throws IOException, InterruptedException {
+        Map<ObjectKey, Kind> orphans = new LinkedHashMap<>();
+        long logStart = partition.log().start();
+        Coverage replacements = new Coverage(partition.finished().filter(each -> store.isStored(partition, each)));
+        for (ObjectKey key : partition.stored().keySet()) {
+            RemoteSegment segment = recorded.get(key);
+            if (isDeleted(partition, key)) {
+                orphans.put(key, Kind.DELETION_RECORDED);
+            } else if (segment == null) {
+                orphans.put(key, Kind.UNRECORDED);
+            } else if (segment.state() == State.COPY_STARTED) {
+                // Without a replacement it may still run, or the record of its end may be lost.
+                orphans.put(key, replacements.includes(segment, logStart) ? Kind.FAILED_COPY : Kind.UNFINISHED_COPY);
+            }
+        }
+        List<ObjectKey> early = orphans.keySet().stream()
+                .filter(key -> isNamed && orphans.get(key) == Kind.UNRECORDED && key.startOffset() < logStart)
+                .toList();
+        store.describe(early, false).stream()
+                .filter(each -> each.segment() != null && each.segment().endOffset() < logStart)
+                .forEach(each -> orphans.put(each.key(), Kind.BELOW_LOG_START));
+        return orphans;
+    }
+
+    private static boolean isDeleted(SurveyedPartition partition, ObjectKey key) {
+        State state = partition.recorded().stateOf(key.segmentId());
+        return state == State.DELETE_STARTED || state == State.DELETE_FINISHED;
+    }
+
+    private boolean isOld(StoredSegment objects) {
+        return nowMs - objects.modifiedMs() > MIN_AGE_MS;
+    }
+
+    private List<MetadataRecord> updates(List<RemoteSegment> segments, State state) {
+        return segments.stream()
+                .map(each -> MetadataRecord.of(each.with(state, each.customMetadata(), each.brokerId(), nowMs)))
+                .toList();
+    }
+
+    private void add(SurveyedPartition partition, ObjectKey key, Kind kind) {
+        StoredSegment objects = partition.objectsOf(key);
+        if (kind.isGarbage && isOld(objects)) {
+            garbage++;
+            garbageBytes += objects.bytes();
+            report.add(partition, key, objects.bytes(), (executes ? "deleted: " : "to delete: ") + kind.text);
+        } else {
+            kept++;
+            report.add(partition, key, objects.bytes(), (kind.isGarbage ? "kept for a day: " : "kept: ") + kind.text);
+        }
+    }
+
+    @Override
+    public String summary() {
+        if (garbage == 0) {
+            return kept == 0 ? "There are no orphans." : "None of them can be deleted.";
+        }
+        String amount = count(garbage, "segment") + " with " + bytes(garbageBytes);
+        return executes ? "Deleted " + amount + "." : "Nothing has changed. --execute deletes " + amount + ".";
+    }
+}

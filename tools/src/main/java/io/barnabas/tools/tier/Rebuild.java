@@ -1,0 +1,173 @@
+package io.barnabas.tools.tier;
+
+import static io.barnabas.common.Quantities.count;
+
+import io.barnabas.storage.tier.MetadataRecord;
+import io.barnabas.storage.tier.ObjectKey;
+import io.barnabas.storage.tier.RemoteSegment;
+import io.barnabas.storage.tier.RemoteSegment.State;
+import io.barnabas.tools.Report;
+import io.barnabas.tools.tier.StoreWorkers.Inspection;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * {@code --rebuild}: records the segments that the store has, and the metadata has lost. It only adds finished segments, so it can run
+ * beside brokers that copy, and again after a crash. Brokers would delete some of the others once they are recorded, so those are left out.
+ *
+ * <p>The store does not show whether a copy has ever finished. That does not matter: only a truncation changes the files of a rolled
+ * segment during its copy, and then the leader's log no longer has the segment's last offset in its epoch.
+ */
+final class Rebuild implements Survey.Action {
+    private static final String INCOMPLETE = "left out: half written or half deleted";
+    private static final String DUPLICATE = "left out: other segments have its records";
+
+    /** Of segments with the same offsets, the last attempt is the one that has most likely finished. */
+    private static final Comparator<RemoteSegment> WIDEST_FIRST = Comparator.comparingLong(RemoteSegment::startOffset)
+            .thenComparing(RemoteSegment::endOffset, Comparator.reverseOrder())
+            .thenComparing(RemoteSegment::eventTimestampMs, Comparator.reverseOrder());
+
+    private final StoreWorkers store;
+    private final TierReport report;
+    private final boolean checksums;
+    private final boolean executes;
+    private final long nowMs;
+    private long restoredSegments;
+
+    Rebuild(StoreWorkers store, TierReport report, boolean checksums, boolean executes, long nowMs) {
+        this.store = store;
+        this.report = report;
+        this.checksums = checksums;
+        this.executes = executes;
+        this.nowMs = nowMs;
+    }
+
+    @Override
+    public void apply(SurveyedPartition partition) throws IOException, InterruptedException {
+        List<ObjectKey> lost = lost(partition);
+        if (partition.log() == null) {
+            lost.forEach(key -> add(partition, key, "left out: the topic does not exist"));
+            return;
+        }
+        List<RemoteSegment> finished = partition
+                .finished()
+                .filter(each -> store.isStored(partition, each))
+                .toList();
+        List<RemoteSegment> restored = withoutDuplicates(partition, usable(partition, lost), finished);
+        if (executes) {
+            partition.recorded().append(records(partition, restored, finished));
+        }
+        restored.forEach(segment -> add(partition, store.keyOf(segment), executes ? "restored" : "to restore"));
+        restoredSegments += restored.size();
+        List<String> gaps = partition.gaps(Stream.concat(partition.finished(), restored.stream()));
+        if (!gaps.isEmpty()) {
+            report.problem(partition.log().partition() + " has no segment for the offsets " + Report.some(gaps)
+                    + ". Restore its objects, or give the records up with kafka-delete-records.sh.");
+        }
+    }
+
+    /** An unfinished copy is lost too if the leader no longer has its records: then it cannot be running, and nothing can replace it. */
+    private static List<ObjectKey> lost(SurveyedPartition partition) {
+        long localStart = partition.log() == null ? 0 : partition.log().localStart();
+        return partition.stored().keySet().stream()
+                .filter(key -> {
+                    State state = partition.recorded().stateOf(key.segmentId());
+                    return state == null || (state == State.COPY_STARTED && key.startOffset() < localStart);
+                })
+                .toList();
+    }
+
+    private List<RemoteSegment> usable(SurveyedPartition partition, List<ObjectKey> lost)
+            throws IOException, InterruptedException {
+        List<ObjectKey> complete = new ArrayList<>();
+        for (ObjectKey key : lost) {
+            if (partition.objectsOf(key).isComplete()) {
+                complete.add(key);
+            } else {
+                add(partition, key, INCOMPLETE);
+            }
+        }
+        List<RemoteSegment> usable = new ArrayList<>();
+        for (Inspection found : store.describe(complete, checksums)) {
+            RemoteSegment segment = found.segment();
+            if (segment == null && !found.isDamaged()) {
+                add(partition, found.key(), INCOMPLETE);
+            } else if (segment == null || !store.isStored(partition, segment)) {
+                add(partition, found.key(), "left out: damaged");
+            } else if (segment.endOffset() < partition.log().start()) {
+                add(partition, found.key(), "left out: below the log start");
+            } else if (!partition.log().contains(segment)) {
+                add(partition, found.key(), "left out: the leader's log has other records");
+            } else {
+                usable.add(segment);
+            }
+        }
+        return usable;
+    }
+
+    /** Apache's brokers would not look beyond a segment that lies within another, and would count its size twice. */
+    private List<RemoteSegment> withoutDuplicates(
+            SurveyedPartition partition, List<RemoteSegment> usable, List<RemoteSegment> finished) {
+        Coverage recorded = new Coverage(finished.stream());
+        List<RemoteSegment> needed = new ArrayList<>();
+        long end = -1;
+        for (RemoteSegment segment : usable.stream().sorted(WIDEST_FIRST).toList()) {
+            if (segment.endOffset() <= end
+                    || recorded.includes(segment, partition.log().start())) {
+                add(partition, store.keyOf(segment), DUPLICATE);
+            } else {
+                needed.add(segment);
+                end = segment.endOffset();
+            }
+        }
+        return needed;
+    }
+
+    /**
+     * Orders the records as a leader would have written them. Apache's brokers keep one segment for each start within a leader epoch: the
+     * last that has finished. So a finished segment is finished again if a restored one could have displaced it.
+     */
+    private List<MetadataRecord> records(
+            SurveyedPartition partition, List<RemoteSegment> restored, List<RemoteSegment> finished) {
+        List<RemoteSegment> byEnd = Stream.concat(restored.stream(), finished.stream())
+                .sorted(Comparator.comparingLong(RemoteSegment::endOffset))
+                .toList();
+        List<MetadataRecord> records = new ArrayList<>();
+        long writtenEnd = -1;
+        for (RemoteSegment segment : byEnd) {
+            if (segment.state() == State.COPY_FINISHED && segment.startOffset() > writtenEnd) {
+                continue;
+            }
+            if (partition.recorded().stateOf(segment.id()) == null) {
+                records.add(step(segment, State.COPY_STARTED));
+            }
+            records.add(step(segment, State.COPY_FINISHED));
+            writtenEnd = segment.endOffset();
+        }
+        return records;
+    }
+
+    /** It has the present time, because brokers take an old unfinished copy for a failed one. */
+    private MetadataRecord step(RemoteSegment segment, State state) {
+        return MetadataRecord.of(segment.with(state, segment.customMetadata(), segment.brokerId(), nowMs));
+    }
+
+    private void add(SurveyedPartition partition, ObjectKey key, String state) {
+        report.add(partition, key, partition.objectsOf(key).bytes(), state);
+    }
+
+    @Override
+    public String summary() {
+        if (restoredSegments == 0) {
+            return "There is nothing to restore.";
+        }
+        String amount = count(restoredSegments, "segment");
+        return executes
+                ? "Restored " + amount
+                        + ". If the topic was deleted while brokers of Apache Kafka ran, restart them now."
+                : "Nothing has changed. --execute restores " + amount + ".";
+    }
+}

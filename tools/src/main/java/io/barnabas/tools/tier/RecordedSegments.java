@@ -1,0 +1,50 @@
+package io.barnabas.tools.tier;
+
+import io.barnabas.common.Uuid;
+import io.barnabas.feature.tier.rules.MetadataReplay;
+import io.barnabas.storage.tier.MetadataRecord;
+import io.barnabas.storage.tier.RemoteSegment.State;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** One partition of {@code __remote_log_metadata}: what the brokers make of it, and the deletions that they forget. */
+final class RecordedSegments {
+    final MetadataReplay replay = new MetadataReplay();
+
+    private final TierCluster cluster;
+    private final int index;
+    private final Set<Uuid> storedIds;
+    private final Set<Uuid> deletedIds = new HashSet<>();
+    private long position;
+
+    /** @param storedIds the segments whose deletion is remembered. The topic has records about all that have ever existed */
+    RecordedSegments(TierCluster cluster, int index, Set<Uuid> storedIds) {
+        this.cluster = cluster;
+        this.index = index;
+        this.storedIds = storedIds;
+        catchUp();
+    }
+
+    void catchUp() {
+        position = cluster.readMetadata(index, position, record -> {
+            replay.apply(record);
+            // It counts even if retention has removed the segment's first record.
+            if (record instanceof MetadataRecord.Update update
+                    && update.state() != State.COPY_FINISHED
+                    && storedIds.contains(update.id())) {
+                deletedIds.add(update.id());
+            }
+        });
+    }
+
+    /** Returns the state of a segment; null if it is unknown. */
+    State stateOf(Uuid id) {
+        State state = replay.stateOf(id);
+        return state == null && deletedIds.contains(id) ? State.DELETE_FINISHED : state;
+    }
+
+    void append(List<MetadataRecord> records) {
+        cluster.appendMetadata(index, records);
+    }
+}

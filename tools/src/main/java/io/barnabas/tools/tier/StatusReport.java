@@ -1,0 +1,230 @@
+package io.barnabas.tools.tier;
+
+import static io.barnabas.common.Quantities.count;
+import static io.barnabas.common.Quantities.duration;
+import static io.barnabas.tools.tier.ClientCluster.await;
+
+import io.barnabas.clients.admin.Admin;
+import io.barnabas.clients.admin.CallOptions;
+import io.barnabas.clients.admin.ListOffsetsOptions;
+import io.barnabas.clients.admin.OffsetSpec;
+import io.barnabas.clients.admin.TopicDescription;
+import io.barnabas.common.Quantities;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.message.DescribeTierResponseData;
+import io.barnabas.common.message.DescribeTierResponseData.TieredReplica;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.BrokerResponses;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.tier.MetadataRecords;
+import io.barnabas.storage.tier.RemoteSegment;
+import io.barnabas.storage.tier.RemoteSegment.State;
+import io.barnabas.tools.Hints;
+import io.barnabas.tools.Report;
+import io.barnabas.tools.TerseException;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/** {@code --status}: the sizes of tiered topics. Our brokers describe them. For Apache's leaders they come from standard requests. */
+final class StatusReport extends Report {
+    private static final CallOptions PER_BROKER = new CallOptions(10_000);
+    private static final long UNKNOWN = -1;
+
+    /** A partition. Each number may be {@link #UNKNOWN}. */
+    private static final class Row {
+        final TopicPartition partition;
+        final Uuid topicId;
+        final int leader;
+        long localBytes = UNKNOWN;
+        long remoteBytes = UNKNOWN;
+        long remoteSegments = UNKNOWN;
+        long lagBytes = UNKNOWN;
+
+        Row(TopicPartition partition, Uuid topicId, int leader) {
+            this.partition = partition;
+            this.topicId = topicId;
+            this.leader = leader;
+        }
+    }
+
+    private final Admin admin;
+    private final Map<String, String> settings;
+    private final Map<TopicPartition, Row> rows = new TreeMap<>();
+    private final Set<String> problems = new LinkedHashSet<>();
+
+    StatusReport(PrintStream out, Admin admin, Map<String, String> settings) {
+        super(out);
+        this.admin = admin;
+        this.settings = settings;
+    }
+
+    /** @param areNamed whether the operator has named these topics, and gets a line for each partition */
+    void print(List<TopicDescription> topics, boolean areNamed) {
+        for (TopicDescription topic : topics) {
+            topic.partitions().forEach(each -> {
+                TopicPartition partition = new TopicPartition(topic.name(), each.partition());
+                rows.put(
+                        partition,
+                        new Row(
+                                partition,
+                                topic.topicId(),
+                                each.leader() == null ? -1 : each.leader().id()));
+            });
+        }
+        BrokerResponses<DescribeTierResponseData> responses = await(admin.privateCalls()
+                .describeTier(
+                        areNamed ? topics.stream().map(TopicDescription::name).toList() : null, PER_BROKER));
+        responses.failed().forEach(this::addFailure);
+        responses.received().forEach(this::add);
+        addOfOtherLeaders(rows.values().stream()
+                .filter(row -> responses.unsupported().contains(row.leader))
+                .toList());
+        List<TopicPartition> leaderless =
+                rows.keySet().stream().filter(each -> rows.get(each).leader < 0).toList();
+        if (!leaderless.isEmpty()) {
+            problems.add("Without a leader: " + some(leaderless) + ".");
+        }
+        if (rows.isEmpty()) {
+            out.println("No topic has remote.storage.enable=true.");
+        } else if (areNamed) {
+            printPartitions();
+        } else {
+            printTopics();
+        }
+        sentences("Problems", List.copyOf(problems));
+    }
+
+    private void addFailure(int broker, Throwable failure) {
+        if (failure instanceof ApiException api && api.error() == Errors.CLUSTER_AUTHORIZATION_FAILED) {
+            throw new TerseException("--status needs Describe on the cluster.", Hints.of(api.error()));
+        }
+        problems.add("Broker " + broker + " has not responded.");
+    }
+
+    private void add(int broker, DescribeTierResponseData response) {
+        response.problems().forEach(problem -> problems.add("Broker " + broker + ": " + problem));
+        response.unknownTopics()
+                .forEach(topic -> problems.add("The topic " + topic.topic() + " with the id " + topic.topicId()
+                        + " does not exist, but has remote segments. See --orphans."));
+        if (response.isTruncated()) {
+            problems.add("Broker " + broker + " has too many partitions for one response. Name topics with --topic.");
+        }
+        for (TieredReplica replica : response.replicas()) {
+            TopicPartition partition = new TopicPartition(replica.topic(), replica.partition());
+            if (replica.problem() != null) {
+                problems.add(partition + " on broker " + broker
+                        + (replica.stalledMs() > 0 ? ", stalled for " + duration(replica.stalledMs()) : "") + ": "
+                        + replica.problem());
+            }
+            Row row = rows.get(partition);
+            if (row != null && replica.isLeader() && row.leader == broker) {
+                row.localBytes = replica.localBytes();
+                row.remoteBytes = replica.remoteBytes();
+                row.remoteSegments = replica.remoteSegments();
+                row.lagBytes = replica.lagBytes();
+            }
+        }
+    }
+
+    private void addOfOtherLeaders(List<Row> others) {
+        if (others.isEmpty()) {
+            return;
+        }
+        admin.describeLogDirs(others.stream().map(row -> row.leader).collect(Collectors.toSet()), PER_BROKER)
+                .forEach((broker, dirs) -> await(dirs).values().forEach(dir -> dir.replicaInfos()
+                        .forEach((partition, log) -> {
+                            if (rows.containsKey(partition)
+                                    && rows.get(partition).leader == broker
+                                    && !log.isFuture()) {
+                                rows.get(partition).localBytes = log.size();
+                            }
+                        })));
+        try (ClientCluster cluster = new ClientCluster(admin, settings, null)) {
+            Map<Integer, List<Row>> byIndex = cluster.metadataPartitions() == 0
+                    ? Map.of()
+                    : others.stream()
+                            .collect(Collectors.groupingBy(row -> MetadataRecords.partitionFor(
+                                    row.topicId, row.partition.partition(), cluster.metadataPartitions())));
+            byIndex.forEach((index, own) -> {
+                RecordedSegments recorded = new RecordedSegments(cluster, index, Set.of());
+                own.forEach(row -> addRemote(row, recorded));
+            });
+        } catch (ApiException | TerseException e) {
+            problems.add("The remote sizes of Apache's leaders are unknown. " + e.getMessage());
+        }
+    }
+
+    private static void addRemote(Row row, RecordedSegments recorded) {
+        List<RemoteSegment> finished = recorded.replay.segments(row.topicId, row.partition.partition()).all().stream()
+                .filter(each -> each.state() == State.COPY_FINISHED)
+                .toList();
+        row.remoteBytes = finished.stream().mapToLong(RemoteSegment::sizeBytes).sum();
+        row.remoteSegments = finished.size();
+    }
+
+    private void printTopics() {
+        Map<String, List<Row>> byTopic = rows.values().stream()
+                .collect(Collectors.groupingBy(row -> row.partition.topic(), TreeMap::new, Collectors.toList()));
+        print(
+                List.copyOf(byTopic.values()),
+                List.of(
+                        new Column<>("TOPIC", group -> group.get(0).partition.topic()),
+                        new Column<>("PARTITIONS", group -> count(group.size()))));
+    }
+
+    private void printPartitions() {
+        print(
+                rows.values().stream().map(List::of).toList(),
+                List.of(
+                        new Column<>(
+                                "PARTITION", group -> group.get(0).partition.toString()),
+                        sum("LEADER", row -> row.leader, Long::toString),
+                        offsets("LOG-START", OffsetSpec.EARLIEST),
+                        offsets("LOCAL-START", OffsetSpec.EARLIEST_LOCAL),
+                        offsets("LAST-COPIED", OffsetSpec.LATEST_TIERED),
+                        offsets("LOG-END", OffsetSpec.LATEST)));
+    }
+
+    private Column<List<Row>> offsets(String title, OffsetSpec spec) {
+        Map<TopicPartition, OffsetSpec> specs = new HashMap<>();
+        rows.values().stream().filter(row -> row.leader >= 0).forEach(row -> specs.put(row.partition, spec));
+        var found = admin.listOffsets(specs, new ListOffsetsOptions().timeoutMs(PER_BROKER.timeoutMs()));
+        // Apache Kafka 3.8 lacks the last copied offset, and a broker may be loading its metadata.
+        return sum(
+                title,
+                row -> row.leader < 0
+                        ? UNKNOWN
+                        : found.get(row.partition)
+                                .handle((info, failure) -> info == null ? UNKNOWN : info.offset())
+                                .join(),
+                Long::toString);
+    }
+
+    private void print(List<List<Row>> groups, List<Column<List<Row>>> first) {
+        List<Column<List<Row>>> columns = new ArrayList<>(first);
+        columns.add(sum("LOCAL", row -> row.localBytes, Quantities::bytes));
+        columns.add(sum("REMOTE", row -> row.remoteBytes, Quantities::bytes));
+        columns.add(sum("REMOTE-SEGMENTS", row -> row.remoteSegments, Quantities::count));
+        columns.add(sum("COPY-LAG", row -> row.lagBytes, Quantities::bytes));
+        table(groups, columns);
+    }
+
+    /** A sum with an unknown part is shown as a dash. */
+    private static Column<List<Row>> sum(String title, ToLongFunction<Row> value, LongFunction<String> format) {
+        return new Column<>(
+                title,
+                group -> group.stream().anyMatch(row -> value.applyAsLong(row) < 0)
+                        ? "-"
+                        : format.apply(group.stream().mapToLong(value).sum()));
+    }
+}

@@ -1,0 +1,147 @@
+package io.barnabas.tools.tier;
+
+import io.barnabas.clients.admin.OffsetSpec;
+import io.barnabas.clients.admin.TopicDescription;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.storage.tier.BuiltInStore;
+import io.barnabas.storage.tier.MetadataRecords;
+import io.barnabas.storage.tier.ObjectKey;
+import io.barnabas.storage.tier.ObjectStore;
+import io.barnabas.tools.tier.SurveyedPartition.Log;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Joins the listing of a store with the metadata and the leaders' logs. It lists first: a copy is recorded before it writes, so an object
+ * that the metadata lacks afterwards is not new. The heap holds the listing, and one partition of the metadata at a time.
+ */
+final class Survey {
+    /** The work of the command for one partition. */
+    interface Action {
+        void apply(SurveyedPartition partition) throws IOException, InterruptedException;
+
+        /** Returns the last line of the output. */
+        String summary();
+    }
+
+    private record Key(Uuid topicId, int partition) {}
+
+    private static final Comparator<Key> ORDER =
+            Comparator.comparing(Key::topicId).thenComparingInt(Key::partition);
+    private static final Comparator<ObjectKey> BY_OFFSET =
+            Comparator.comparingLong(ObjectKey::startOffset).thenComparing(ObjectKey::segmentId);
+
+    private final TierCluster cluster;
+    private final TierReport report;
+    private final Predicate<Uuid> selected;
+    private final Map<Key, TreeMap<ObjectKey, StoredSegment>> listing = new HashMap<>();
+
+    Survey(TierCluster cluster, TierReport report, Predicate<Uuid> selected) {
+        this.cluster = cluster;
+        this.report = report;
+        this.selected = selected;
+    }
+
+    /** @param topics visited even if neither the store nor the metadata has anything of them */
+    void run(BuiltInStore store, Collection<TopicDescription> topics, Action action)
+            throws IOException, InterruptedException {
+        store.list(this::add);
+        Set<Key> known = new HashSet<>(listing.keySet());
+        topics.forEach(
+                topic -> topic.partitions().forEach(each -> known.add(new Key(topic.topicId(), each.partition()))));
+        int count = cluster.metadataPartitions();
+        Map<Integer, Set<Key>> byIndex = new HashMap<>();
+        known.forEach(key -> byIndex.computeIfAbsent(
+                        MetadataRecords.partitionFor(key.topicId(), key.partition(), count), index -> new HashSet<>())
+                .add(key));
+        for (int index = 0; index < count; index++) {
+            report.progress(index, count);
+            visit(index, byIndex.getOrDefault(index, Set.of()), action);
+        }
+    }
+
+    private void add(ObjectStore.Entry object) {
+        ObjectKey key = ObjectKey.parse(object.key()).orElse(null);
+        if (key == null) {
+            report.stray(object.key());
+        } else if (selected.test(key.topicId())) {
+            var stored =
+                    listing.computeIfAbsent(new Key(key.topicId(), key.partition()), first -> new TreeMap<>(BY_OFFSET));
+            // The keys of a partition share their ids, which saves a third of the heap.
+            ObjectKey first = stored.isEmpty() ? key : stored.firstKey();
+            stored.merge(
+                    new ObjectKey(
+                            first.clusterId(), first.topicId(), key.partition(), key.startOffset(), key.segmentId()),
+                    StoredSegment.of(key, object),
+                    StoredSegment::plus);
+        }
+    }
+
+    private void visit(int index, Set<Key> known, Action action) throws IOException, InterruptedException {
+        Set<Uuid> storedIds = new HashSet<>();
+        known.forEach(key -> stored(key).keySet().forEach(object -> storedIds.add(object.segmentId())));
+        RecordedSegments recorded = new RecordedSegments(cluster, index, storedIds);
+        Set<Key> keys = new TreeSet<>(ORDER);
+        keys.addAll(known);
+        recorded.replay.all().stream()
+                .filter(segments -> !segments.all().isEmpty())
+                .forEach(segments -> keys.add(
+                        new Key(segments.topicId(), segments.partition().partition())));
+        keys.removeIf(key -> !selected.test(key.topicId()) || lacksLeader(key));
+
+        Map<Key, TopicPartition> existing = new HashMap<>();
+        keys.forEach(key -> cluster.topic(key.topicId())
+                .ifPresent(topic -> existing.put(key, new TopicPartition(topic.name(), key.partition()))));
+        Map<TopicPartition, Long> localStarts = cluster.offsets(existing.values(), OffsetSpec.EARLIEST_LOCAL);
+        recorded.catchUp();
+        Map<TopicPartition, Long> starts = cluster.offsets(existing.values(), OffsetSpec.EARLIEST);
+
+        // An action may read on, so all snapshots are taken first.
+        List<SurveyedPartition> partitions = keys.stream()
+                .map(key -> new SurveyedPartition(
+                        key.topicId(),
+                        stored(key),
+                        recorded,
+                        recorded.replay.segments(key.topicId(), key.partition()),
+                        existing.containsKey(key) ? log(existing.get(key), starts, localStarts) : null))
+                .toList();
+        for (SurveyedPartition partition : partitions) {
+            action.apply(partition);
+        }
+        known.forEach(listing::remove);
+    }
+
+    private Map<ObjectKey, StoredSegment> stored(Key key) {
+        return listing.containsKey(key) ? listing.get(key) : Map.of();
+    }
+
+    private boolean lacksLeader(Key key) {
+        TopicDescription topic = cluster.topic(key.topicId()).orElse(null);
+        if (topic == null
+                || (key.partition() < topic.partitions().size()
+                        && topic.partitions().get(key.partition()).leader() != null)) {
+            return false;
+        }
+        report.problem(topic.name() + "-" + key.partition() + " has no leader, and is left out.");
+        return true;
+    }
+
+    private Log log(TopicPartition partition, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> localStarts) {
+        Map<Integer, Long> ends = new HashMap<>();
+        return new Log(
+                partition,
+                starts.get(partition),
+                localStarts.get(partition),
+                epoch -> ends.computeIfAbsent(epoch, asked -> cluster.endOfEpoch(partition, asked)));
+    }
+}

@@ -1,0 +1,70 @@
+package io.barnabas.tools.tier;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.feature.tier.rules.Lineage;
+import io.barnabas.feature.tier.rules.PartitionSegments;
+import io.barnabas.storage.tier.ObjectKey;
+import io.barnabas.storage.tier.RemoteSegment;
+import io.barnabas.storage.tier.RemoteSegment.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntToLongFunction;
+import java.util.stream.Stream;
+
+/**
+ * A partition as the store, the metadata and its leader have it.
+ *
+ * @param stored the listing, which is older than the metadata
+ * @param segments a snapshot of {@code recorded}
+ * @param log null if the topic no longer exists
+ */
+record SurveyedPartition(
+        Uuid topicId,
+        Map<ObjectKey, StoredSegment> stored,
+        RecordedSegments recorded,
+        PartitionSegments segments,
+        Log log) {
+
+    /**
+     * The leader's log.
+     *
+     * @param start read after the metadata, so no expired segment looks lost
+     * @param localStart read before the metadata, so no new segment does
+     * @param endOfEpoch as {@link TierCluster#endOfEpoch}
+     */
+    record Log(TopicPartition partition, long start, long localStart, IntToLongFunction endOfEpoch) {
+        /** Whether the segment has this log's records. Logs that have the same epoch at an offset are equal up to it. */
+        boolean contains(RemoteSegment segment) {
+            return segment.endOffset() >= start
+                    && endOfEpoch.applyAsLong(Lineage.lastEpochOf(segment)) > segment.endOffset();
+        }
+    }
+
+    /** The name of the topic; empty if it no longer exists, and no record has it. */
+    String topic() {
+        return (log == null ? segments.partition() : log.partition()).topic();
+    }
+
+    StoredSegment objectsOf(ObjectKey key) {
+        return stored.getOrDefault(key, StoredSegment.NOTHING);
+    }
+
+    /** The finished segments of the log, by start offset. */
+    Stream<RemoteSegment> finished() {
+        return segments.all().stream().filter(each -> each.state() == State.COPY_FINISHED && log.contains(each));
+    }
+
+    /** Describes the offsets that neither the leader's disk nor these segments have. */
+    List<String> gaps(Stream<RemoteSegment> readable) {
+        Coverage coverage = new Coverage(readable);
+        List<String> gaps = new ArrayList<>();
+        for (long from = coverage.nextMissing(log.start()); from < log.localStart(); ) {
+            long to = Math.min(coverage.nextPresent(from), log.localStart());
+            gaps.add(from + " to " + (to - 1));
+            from = coverage.nextMissing(to);
+        }
+        return gaps;
+    }
+}

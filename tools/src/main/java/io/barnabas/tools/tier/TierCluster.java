@@ -1,0 +1,36 @@
+package io.barnabas.tools.tier;
+
+import io.barnabas.clients.admin.OffsetSpec;
+import io.barnabas.clients.admin.TopicDescription;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.storage.tier.MetadataRecord;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The requests with which the command compares a store with its cluster. All of them block, and throw if they have no certain result. */
+interface TierCluster {
+    /** The number of partitions of {@code __remote_log_metadata}. */
+    int metadataPartitions();
+
+    /**
+     * Reads a partition of the metadata topic to its present end. A topic that does not exist is empty.
+     *
+     * @param from 0, or the result of the last call
+     */
+    long readMetadata(int index, long from, Consumer<MetadataRecord> each);
+
+    /** Commits records in their order. A failure does not separate an update from the record before it. */
+    void appendMetadata(int index, List<MetadataRecord> records);
+
+    /** Returns a topic; empty only if the cluster says that it does not exist. */
+    Optional<TopicDescription> topic(Uuid topicId);
+
+    Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec spec);
+
+    /** Returns the offset after an epoch's last record in the leader's log; -1 if the log lacks the epoch. */
+    long endOfEpoch(TopicPartition partition, int epoch);
+}

@@ -1,0 +1,196 @@
+package io.barnabas.tools.tier;
+
+import static io.barnabas.tools.tier.ClientCluster.await;
+import static io.barnabas.tools.tier.ClientCluster.unless;
+
+import io.barnabas.cli.Syntax;
+import io.barnabas.clients.admin.Admin;
+import io.barnabas.clients.admin.ClusterDescription;
+import io.barnabas.clients.admin.Config;
+import io.barnabas.clients.admin.ConfigResource;
+import io.barnabas.clients.admin.NewTopic;
+import io.barnabas.clients.admin.TopicDescription;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.PropertiesFile;
+import io.barnabas.server.handler.NewTopics;
+import io.barnabas.storage.tier.BuiltInStore;
+import io.barnabas.storage.tier.MetadataRecords;
+import io.barnabas.storage.tier.StoreSettings;
+import io.barnabas.tools.TerseException;
+import io.barnabas.tools.admin.AdminTool;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code kafka-tier.sh}: shows tiered topics, and compares the built-in store with {@code __remote_log_metadata}. */
+@Command(
+        name = "kafka-tier.sh",
+        description =
+                "Shows what tiered topics have locally and remotely. For the built-in store it also verifies the objects,"
+                        + " deletes orphans, and rebuilds lost metadata.",
+        footer = {
+            "# Show the sizes of the tiered topics, and their problems",
+            "kafka-tier.sh --bootstrap-server localhost:9092 --status",
+            "# Check that the store has every segment",
+            "kafka-tier.sh --bootstrap-server localhost:9092 --broker-config server.properties --verify",
+            "# Record the segments again after the loss of __remote_log_metadata",
+            "kafka-tier.sh --bootstrap-server localhost:9092 --broker-config server.properties --rebuild --execute"
+        })
+public final class TierCommand extends AdminTool {
+    /** The exit code if the command has done its work, and has found problems. */
+    private static final int PROBLEMS = 2;
+
+    @Mixin
+    final TierOptions options = new TierOptions();
+
+    TierCommand(PrintStream out, PrintStream err) {
+        super(Syntax.STANDARD, out, err);
+    }
+
+    public static void main(String[] args) {
+        exit(new TierCommand(System.out, System.err), args);
+    }
+
+    @Override
+    public Integer call() throws IOException, ExecutionException, InterruptedException {
+        options.check(given());
+        Uuid namedId = options.namedId();
+        KafkaConfig broker = options.status ? null : brokerConfig();
+        Map<String, String> settings = clientSettings(options.bootstrapServer, options.commandConfig, "kafka-tier");
+        try (Admin admin = Admin.create(settings)) {
+            boolean areNamed = !options.topics.isEmpty();
+            List<TopicDescription> topics = areNamed ? describeTopics(admin, options.topics) : tieredTopics(admin);
+            if (options.status) {
+                new StatusReport(out, admin, settings).print(topics, areNamed);
+                return SUCCESS;
+            }
+            Set<Uuid> ids = namedId != null
+                    ? Set.of(namedId)
+                    : areNamed ? topics.stream().map(TopicDescription::topicId).collect(Collectors.toSet()) : null;
+            return survey(admin, settings, broker, topics, ids);
+        }
+    }
+
+    private KafkaConfig brokerConfig() {
+        KafkaConfig config = KafkaConfig.of(PropertiesFile.read(options.brokerConfig));
+        if (config.builtInStore().isEmpty()) {
+            throw new TerseException(
+                    options.brokerConfig + " has no barnabas.tier.url.",
+                    "only --status works with the store of a plugin.");
+        }
+        return config;
+    }
+
+    /** @param ids null for all */
+    private int survey(
+            Admin admin, Map<String, String> settings, KafkaConfig broker, List<TopicDescription> topics, Set<Uuid> ids)
+            throws IOException, InterruptedException {
+        StoreSettings location = broker.builtInStore().orElseThrow();
+        ClusterDescription described = await(admin.describeCluster());
+        if (options.execute) {
+            requireStoreOfBrokers(admin, described, location);
+        }
+        var metadata = NewTopics.creation(MetadataRecords.TOPIC, broker);
+        NewTopic expected = new NewTopic(metadata.name(), metadata.numPartitions(), metadata.replicationFactor())
+                .configs(metadata.configs());
+        TierReport report = new TierReport(out, options.verbose, System.console() != null);
+        // The cluster's own id selects the objects, so those of another cluster are never seen.
+        try (BuiltInStore store = BuiltInStore.open(location, described.clusterId());
+                StoreWorkers workers = new StoreWorkers(store);
+                ClientCluster cluster = new ClientCluster(admin, settings, expected)) {
+            out.println("Cluster " + described.clusterId() + " in " + location.location());
+            checkRetention(admin, expected, report);
+            Survey.Action action = action(workers, report);
+            try {
+                new Survey(cluster, report, id -> ids == null || ids.contains(id)).run(store, topics, action);
+            } finally {
+                report.print();
+            }
+            out.println();
+            out.println(action.summary());
+        }
+        return report.hasProblems() ? PROBLEMS : SUCCESS;
+    }
+
+    private Survey.Action action(StoreWorkers store, TierReport report) {
+        long nowMs = System.currentTimeMillis();
+        if (options.verify) {
+            return new Verification(store, report, options.checksums);
+        }
+        return options.orphans
+                ? new Orphans(store, report, options.topicId != null, options.execute, nowMs)
+                : new Rebuild(store, report, options.checksums, options.execute, nowMs);
+    }
+
+    /** Apache's brokers create the topic with their defaults if a client names it. */
+    private static void checkRetention(Admin admin, NewTopic expected, TierReport report) {
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, expected.name());
+        unless(
+                        Errors.UNKNOWN_TOPIC_OR_PARTITION,
+                        admin.describeConfigs(List.of(topic)).get(topic))
+                .ifPresent(config -> {
+                    for (String name : List.of("retention.ms", "retention.bytes")) {
+                        String value = config.get(name).value();
+                        if (!value.equals("-1")
+                                && !value.equals(expected.configs().get(name))) {
+                            report.problem(expected.name() + " has " + name + "=" + value
+                                    + ", so it loses records. Set it to -1.");
+                        }
+                    }
+                });
+    }
+
+    /** A backup of the store has the cluster's marker too. Apache's brokers do not show the settings of their store. */
+    private void requireStoreOfBrokers(Admin admin, ClusterDescription cluster, StoreSettings location) {
+        List<ConfigResource> brokers = cluster.nodes().stream()
+                .map(node -> new ConfigResource(ConfigResource.Type.BROKER, node.idString()))
+                .toList();
+        List<String> used = admin.describeConfigs(brokers).values().stream()
+                .flatMap(config -> StoreSettings.ofBroker(storeSettings(await(config))).stream())
+                .map(StoreSettings::location)
+                .toList();
+        if (!used.isEmpty() && !used.contains(location.location())) {
+            throw new TerseException(options.brokerConfig + " names " + location.location() + ", but the brokers use "
+                    + used.get(0) + ". Nothing has changed.");
+        }
+    }
+
+    private static Map<String, String> storeSettings(Config config) {
+        Map<String, String> settings = new HashMap<>();
+        config.entries().stream()
+                .filter(entry -> entry.name().startsWith("barnabas.tier."))
+                .forEach(entry -> settings.put(entry.name(), entry.value()));
+        return settings;
+    }
+
+    /** Leaves out the topics that are deleted meanwhile. */
+    private static List<TopicDescription> tieredTopics(Admin admin) {
+        List<ConfigResource> all = await(admin.listTopics(false)).keySet().stream()
+                .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
+                .toList();
+        List<String> tiered = admin.describeConfigs(all).entrySet().stream()
+                .filter(topic -> unless(Errors.UNKNOWN_TOPIC_OR_PARTITION, topic.getValue())
+                        .map(config -> config.get("remote.storage.enable"))
+                        .filter(entry -> Boolean.parseBoolean(entry.value()))
+                        .isPresent())
+                .map(topic -> topic.getKey().name())
+                .toList();
+        return admin.describeTopics(tiered).values().stream()
+                .flatMap(topic -> unless(Errors.UNKNOWN_TOPIC_OR_PARTITION, topic).stream())
+                .toList();
+    }
+
+    @Override
+    protected int failed(Exception failure) {
+        return failedPlainly("The cluster", failure);
+    }
+}

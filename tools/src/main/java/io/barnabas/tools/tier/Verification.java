@@ -1,0 +1,96 @@
+package io.barnabas.tools.tier;
+
+import static io.barnabas.common.Quantities.count;
+
+import io.barnabas.storage.tier.ObjectKey;
+import io.barnabas.storage.tier.RemoteSegment;
+import io.barnabas.storage.tier.RemoteSegment.State;
+import io.barnabas.tools.Report;
+import io.barnabas.tools.tier.StoreWorkers.Inspection;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** {@code --verify}: checks that the store has every finished segment, and that the segments have every offset. */
+final class Verification implements Survey.Action {
+    private final StoreWorkers store;
+    private final TierReport report;
+    private final boolean checksums;
+    private long intact;
+    private long faulty;
+
+    Verification(StoreWorkers store, TierReport report, boolean checksums) {
+        this.store = store;
+        this.report = report;
+        this.checksums = checksums;
+    }
+
+    @Override
+    public void apply(SurveyedPartition partition) throws IOException, InterruptedException {
+        if (partition.log() == null) {
+            return;
+        }
+        List<RemoteSegment> finished = partition.segments().all().stream()
+                .filter(each -> each.state() == State.COPY_FINISHED)
+                .toList();
+        // A segment may be newer than the listing.
+        List<ObjectKey> unproven = finished.stream()
+                .filter(each -> checksums || !store.isStored(partition, each))
+                .map(store::keyOf)
+                .toList();
+        Map<ObjectKey, Inspection> inspections = new HashMap<>();
+        (checksums ? store.describe(unproven, true) : store.probe(unproven))
+                .forEach(each -> inspections.put(each.key(), each));
+        if (!unproven.isEmpty()) {
+            // It may also have expired meanwhile.
+            partition.recorded().catchUp();
+        }
+        for (RemoteSegment segment : finished) {
+            if (partition.recorded().stateOf(segment.id()) == State.COPY_FINISHED) {
+                check(partition, segment, inspections.get(store.keyOf(segment)));
+            }
+        }
+        List<String> gaps = partition.gaps(partition.finished());
+        if (!gaps.isEmpty()) {
+            report.problem(partition.log().partition() + " has no recorded segment for the offsets " + Report.some(gaps)
+                    + ". Run --rebuild.");
+        }
+    }
+
+    /** @param inspection null if the listing is proof enough */
+    private void check(SurveyedPartition partition, RemoteSegment segment, Inspection inspection) {
+        ObjectKey key = store.keyOf(segment);
+        long listedBytes = partition.objectsOf(key).logBytes();
+        String state = "intact";
+        if (inspection != null && inspection.segment() == null) {
+            state = inspection.isDamaged() ? "damaged" : "missing";
+        } else if ((listedBytes >= 0 && listedBytes != segment.sizeBytes())
+                || (inspection != null && !agree(segment, inspection.segment()))) {
+            state = "damaged";
+        }
+        report.add(partition, key, segment.sizeBytes(), state);
+        if (state.equals("intact")) {
+            intact++;
+        } else {
+            faulty++;
+            report.problem("Offsets " + segment.startOffset() + " to " + segment.endOffset() + " of "
+                    + segment.partition() + " are " + state + ": " + key + ".*");
+        }
+    }
+
+    private static boolean agree(RemoteSegment recorded, RemoteSegment stored) {
+        return recorded.endOffset() == stored.endOffset()
+                && recorded.sizeBytes() == stored.sizeBytes()
+                && recorded.epochs().equals(stored.epochs());
+    }
+
+    @Override
+    public String summary() {
+        return (faulty == 0
+                        ? ""
+                        : "Missing or damaged: " + count(faulty, "segment")
+                                + ". Restore them from a backup or an earlier version. ")
+                + "Intact by " + (checksums ? "checksums: " : "size: ") + count(intact, "segment") + ".";
+    }
+}

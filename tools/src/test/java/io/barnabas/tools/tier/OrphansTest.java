@@ -1,0 +1,159 @@
+package io.barnabas.tools.tier;
+
+import static io.barnabas.storage.tier.RemoteSegment.State.COPY_STARTED;
+import static io.barnabas.storage.tier.RemoteSegment.State.DELETE_FINISHED;
+import static io.barnabas.storage.tier.RemoteSegment.State.DELETE_STARTED;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.storage.log.epoch.EpochEntry;
+import io.barnabas.storage.tier.MetadataRecord;
+import io.barnabas.storage.tier.RemoteSegment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class OrphansTest extends TierFixture {
+    private long nowMs = System.currentTimeMillis() + TimeUnit.HOURS.toMillis(25);
+
+    private List<String> delete(boolean isNamed) throws Exception {
+        return run((workers, report) -> new Orphans(workers, report, isNamed, true, nowMs));
+    }
+
+    private void assertKept(RemoteSegment... segments) {
+        for (RemoteSegment segment : segments) {
+            assertTrue(Files.exists(logOf(segment)) && Files.exists(indexesOf(segment)), segment + output);
+        }
+    }
+
+    private void assertGone(RemoteSegment... segments) {
+        for (RemoteSegment segment : segments) {
+            assertFalse(Files.exists(logOf(segment)) || Files.exists(indexesOf(segment)), segment + output);
+        }
+    }
+
+    @Test
+    void shouldDeleteWhatTheMetadataRecordsAsDeleted() throws Exception {
+        RemoteSegment late = record(finish(copy(0, 9)), DELETE_STARTED, DELETE_FINISHED);
+        RemoteSegment begun = record(finish(copy(10, 19)), DELETE_STARTED);
+        RemoteSegment used = finish(copy(20, 29));
+
+        assertEquals(List.of("10-19 DELETE_STARTED", "10-19 DELETE_FINISHED"), delete(false));
+        assertGone(late, begun);
+        assertKept(used);
+    }
+
+    @Test
+    void shouldDeleteNothingWithoutExecuteOrWithinADay() throws Exception {
+        RemoteSegment orphan = record(finish(copy(0, 9)), DELETE_STARTED);
+
+        assertEquals(List.of(), run((workers, report) -> new Orphans(workers, report, false, false, nowMs)));
+        assertSaid("Nothing has changed. --execute deletes 1 segment");
+        nowMs -= TimeUnit.HOURS.toMillis(2);
+        assertEquals(List.of(), delete(false));
+        assertSaid("kept for a day");
+        assertKept(orphan);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepTheObjectsOfATopicWhoseMetadataIsLost(boolean isNamed) throws Exception {
+        cluster.logStart = 9;
+        RemoteSegment first = copy(0, 9);
+        RemoteSegment second = copy(10, 19);
+
+        assertEquals(List.of(), delete(isNamed));
+        assertKept(first, second);
+        assertSaid("kept: unrecorded, but the topic exists. See --rebuild");
+    }
+
+    @Test
+    void shouldDeleteUnrecordedObjectsBelowTheLogStartOnlyForANamedId() throws Exception {
+        cluster.logStart = 10;
+        RemoteSegment expired = copy(0, 9);
+
+        delete(false);
+        assertKept(expired);
+        delete(true);
+        assertGone(expired);
+    }
+
+    /** The clock is a day ahead, so all of these look old. */
+    @Test
+    void shouldTakeACopyForFailedOnlyIfAStoredSegmentHasItsRecords() throws Exception {
+        cluster.epochs = List.of(new EpochEntry(0, 0), new EpochEntry(2, 25));
+        RemoteSegment failed = record(copy(0, 9), COPY_STARTED);
+        RemoteSegment replacement = finish(copy(0, 9));
+        RemoteSegment lastCopy = record(copy(10, 19), COPY_STARTED);
+        Files.delete(logOf(finish(copy(10, 19))));
+        RemoteSegment running = record(copy(20, 29), COPY_STARTED);
+        finish(copy(20, 29, new EpochEntry(0, 20)));
+
+        assertEquals(List.of("0-9 DELETE_STARTED", "0-9 DELETE_FINISHED"), delete(false));
+        assertGone(failed);
+        assertKept(replacement, lastCopy, running);
+    }
+
+    @Test
+    void shouldKeepAFailedCopyIfItsDeletionCannotBeRecorded() {
+        RemoteSegment failed = record(copy(0, 9), COPY_STARTED);
+        finish(copy(0, 9));
+        cluster.appendsLeft = 0;
+
+        assertThrows(IllegalStateException.class, () -> delete(false));
+        assertKept(failed);
+    }
+
+    @Test
+    void shouldDeleteTheObjectsOfAMissingTopicOnlyForItsId() throws Exception {
+        cluster.hasTopic = false;
+        RemoteSegment recorded = finish(copy(0, 9));
+        RemoteSegment unrecorded = copy(10, 19);
+        store.delete(finish(copy(20, 29)));
+
+        assertEquals(List.of(), delete(false));
+        assertKept(recorded, unrecorded);
+        assertEquals(
+                List.of("0-9 DELETE_STARTED", "20-29 DELETE_STARTED", "0-9 DELETE_FINISHED", "20-29 DELETE_FINISHED"),
+                delete(true));
+        assertGone(recorded, unrecorded);
+    }
+
+    @Test
+    void shouldFollowTheRecordedDeletionOfATopicOnlyIfTheTopicIsGone() throws Exception {
+        RemoteSegment segment = finish(copy(0, 9));
+        cluster.records.add(new MetadataRecord.PartitionDeletion(FakeCluster.TOPIC_ID, FakeCluster.ORDERS, 1, 0));
+
+        delete(false);
+        assertKept(segment);
+        cluster.hasTopic = false;
+        delete(false);
+        assertGone(segment);
+    }
+
+    @Test
+    void shouldLeaveOtherClustersAndOtherFilesAlone() throws Exception {
+        cluster.hasTopic = false;
+        RemoteSegment segment = copy(0, 9);
+        var notes = Files.writeString(logOf(segment).resolveSibling("notes.txt"), "keep");
+        var ours = store;
+
+        store = open("another");
+        assertThrows(IOException.class, () -> delete(true));
+        store.putMarker("marker");
+        delete(true);
+        store = ours;
+        assertKept(segment);
+
+        delete(true);
+        assertGone(segment);
+        assertTrue(Files.exists(notes));
+        assertSaid("no parts of segments: 1 object");
+    }
+}

@@ -1,0 +1,89 @@
+package io.barnabas.tools.tier;
+
+import static io.barnabas.storage.tier.RemoteSegment.State.DELETE_STARTED;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.storage.tier.RemoteSegment;
+import java.io.IOException;
+import java.nio.file.Files;
+import org.junit.jupiter.api.Test;
+
+class VerificationTest extends TierFixture {
+    private void verify(boolean checksums) throws Exception {
+        run((workers, report) -> new Verification(workers, report, checksums));
+    }
+
+    @Test
+    void shouldFindMissingObjectsAndWrongSizes() throws Exception {
+        Files.delete(logOf(finish(copy(0, 9))));
+        Files.delete(indexesOf(finish(copy(10, 19))));
+        Files.write(logOf(finish(copy(20, 29))), new byte[SEGMENT_BYTES - 1]);
+        Files.write(logOf(finish(copy(30, 39))), new byte[SEGMENT_BYTES + 1]);
+        finish(copy(40, 49));
+
+        verify(false);
+
+        assertSaid("Offsets 0 to 9 of orders-0 are missing");
+        assertSaid("Offsets 10 to 19 of orders-0 are missing");
+        assertSaid("Offsets 20 to 29 of orders-0 are damaged");
+        assertSaid("Offsets 30 to 39 of orders-0 are damaged");
+        assertSaid("Intact by size: 1 segment.");
+        assertTrue(hasProblems);
+    }
+
+    @Test
+    void shouldFindChangedBytesWithChecksums() throws Exception {
+        flipLastByte(logOf(finish(copy(0, 9))));
+        flipLastByte(indexesOf(finish(copy(10, 19))));
+
+        verify(false);
+        assertFalse(hasProblems, output);
+        verify(true);
+        assertSaid("Missing or damaged: 2 segments.");
+    }
+
+    @Test
+    void shouldNoticeThatStoreAndMetadataHaveBothLostAPartition() throws Exception {
+        cluster.logStart = 5;
+        cluster.localStart = 30;
+
+        verify(false);
+
+        assertSaid("orders-0 has no recorded segment for the offsets 5 to 29. Run --rebuild.");
+        assertTrue(hasProblems);
+    }
+
+    @Test
+    void shouldAcceptASegmentThatIsNewerThanTheListing() throws Exception {
+        cluster.localStart = 10;
+        cluster.beforeOffsets = () -> finish(copy(0, 9));
+
+        verify(false);
+
+        assertFalse(hasProblems, output);
+        assertSaid("Intact by size: 1 segment.");
+    }
+
+    @Test
+    void shouldAcceptASegmentThatExpiresDuringTheCheck() throws Exception {
+        RemoteSegment segment = finish(copy(0, 9));
+
+        run((workers, report) -> new Survey.Action() {
+            private final Verification verification = new Verification(workers, report, true);
+
+            @Override
+            public void apply(SurveyedPartition partition) throws IOException, InterruptedException {
+                store.delete(record(segment, DELETE_STARTED));
+                verification.apply(partition);
+            }
+
+            @Override
+            public String summary() {
+                return verification.summary();
+            }
+        });
+
+        assertFalse(hasProblems, output);
+    }
+}
