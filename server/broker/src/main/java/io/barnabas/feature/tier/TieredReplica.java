@@ -222,14 +222,15 @@ final class TieredReplica {
         survey = next;
     }
 
-    private static @Nullable String problem(TierView view) {
+    private @Nullable String problem(TierView view) {
         if (!view.hasRemoteRecords()
                 || view.lacksEpochs()
                 || StartRepair.of(view).isPresent()) {
             return null;
         }
         long missing = view.lineage().copiedEnd(view.segments(), view.logStartOffset());
-        if (missing < view.localStartOffset()) {
+        // A follower cannot tell: its log may end inside a remote segment, or be about to start from the tier.
+        if (leads() && missing < view.localStartOffset()) {
             return "No remote segment is known for offsets " + missing + " to " + (view.nextReadable(missing) - 1)
                     + ", so they cannot be read, and retention stops there. Rebuild __remote_log_metadata with"
                     + " kafka-tier.sh, or give them up with kafka-delete-records.sh.";

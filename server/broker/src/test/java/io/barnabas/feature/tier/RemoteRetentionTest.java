@@ -166,6 +166,16 @@ class RemoteRetentionTest {
     }
 
     @Test
+    void shouldLeaveTheAdviceToGiveUpRecordsToTheLeader() {
+        broker.elect(2, 0);
+        broker.cluster.create(1);
+
+        broker.rounds(3);
+
+        assertNull(broker.status().problem());
+    }
+
+    @Test
     void shouldKeepAndReportTheTierOfATopicWhoseSettingIsOff() {
         // When
         broker.setTopic("remote.storage.enable", "false");
