@@ -120,6 +120,8 @@ final class LogDirLoader {
                     dir.strays().add(child);
                 } else if (LogFileNames.isMarked(name, LogFileNames.FUTURE_DIR)) {
                     LOG.info("Ignoring {} because it is not a replica in use", child);
+                } else if (name.equals("remote-log-index-cache")) {
+                    LOG.info("Ignoring {}, a cache of Apache Kafka. It may be deleted", child);
                 } else if (!name.startsWith(".") && Files.isDirectory(child)) {
                     Optional<TopicPartition> tp = LogFileNames.partition(name);
                     if (tp.isPresent()) {
