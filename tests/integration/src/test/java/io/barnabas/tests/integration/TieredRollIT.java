@@ -1,6 +1,7 @@
 package io.barnabas.tests.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -63,6 +64,12 @@ class TieredRollIT {
             }
             assertEquals(Set.of(Product.APACHE, Product.BARNABAS), controllersOfBothKinds);
             brokers.assertNoErrorsOfOurs();
+            for (String falseAlarm : List.of("No remote segment is known", "Skipping directory")) {
+                assertFalse(
+                        brokers.brokers().stream()
+                                .anyMatch(each -> each.transcript().contains(falseAlarm)),
+                        brokers::state);
+            }
             brokers.brokers().forEach(ClusterBroker::kill);
             assertBothToolsDecodeTheMetadata(brokers.broker(1));
         }
