@@ -181,8 +181,15 @@ final class TierCast {
         if (!isDoomed) {
             isDoomed = true;
             cluster.histories().onDeleting(DOOMED.partitions().get(0));
-            admin.deleteForGood(DOOMED.name());
+            deleteUntilGone();
             queue.afterMs(1_000, "the end of a producer", doomedProducer::kill);
+        }
+    }
+
+    private void deleteUntilGone() {
+        if (cluster.histories().topics().containsKey(DOOMED.name())) {
+            admin.delete(DOOMED.name());
+            queue.afterMs(2_000, "deletion of a tiered topic", this::deleteUntilGone);
         }
     }
 

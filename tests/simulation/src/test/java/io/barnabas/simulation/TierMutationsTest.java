@@ -189,13 +189,19 @@ class TierMutationsTest {
     @Test
     @Tag("thorough")
     void shouldNoticeAnObjectThatOutlivesItsTopic() {
-        expect("NoGarbageStays", "outlives its topic", keeping(segment -> isOf(TierCast.DOOMED, segment)));
+        expect(
+                "NoGarbageStays",
+                "in the store, but its topic is deleted",
+                keeping(segment -> isOf(TierCast.DOOMED, segment)));
     }
 
     @Test
     @Tag("thorough")
     void shouldNoticeAFailedCopyThatStays() {
-        expect("NoGarbageStays", "stays in the store", keeping(segment -> segment.customMetadata() == null));
+        expect(
+                "NoGarbageStays",
+                "in the store, but its deletion has begun",
+                keeping(segment -> segment.customMetadata() == null));
     }
 
     @Test

@@ -117,25 +117,11 @@ public final class SimAdmin extends SimClient {
                 () -> later(BACKOFF_MS, () -> create(topic)));
     }
 
-    /** Deletes a topic, and asks again until it is gone. */
-    public void deleteForGood(String topic) {
+    public void delete(String topic) {
         queue.note("the administrator deletes topic " + topic);
-        delete(topic, () -> later(BACKOFF_MS, () -> deleteForGood(topic)));
-    }
-
-    private void delete(String topic, Runnable failed) {
         DeleteTopicsRequestData request = new DeleteTopicsRequestData().setTimeoutMs(TIMEOUT_MS / 2);
         request.topics().add(new DeleteTopicState().setName(topic));
-        this.<DeleteTopicsResponseData>toController(
-                request,
-                VERSION_DELETE,
-                response -> {
-                    Errors error = Errors.forCode(response.responses().get(0).errorCode());
-                    if (error != Errors.NONE && error != Errors.UNKNOWN_TOPIC_OR_PARTITION) {
-                        failed.run();
-                    }
-                },
-                failed);
+        this.<DeleteTopicsResponseData>toController(request, VERSION_DELETE, response -> {}, () -> {});
     }
 
     private <T extends io.barnabas.common.protocol.ApiMessage> void toController(
@@ -178,8 +164,7 @@ public final class SimAdmin extends SimClient {
                         1 + queue.random().nextInt(2),
                         1 + queue.random().nextInt(3));
             } else {
-                queue.note("the administrator deletes topic " + topic);
-                delete(topic, () -> {});
+                delete(topic);
             }
             busy();
         });

@@ -199,6 +199,12 @@ public final class SimProducer extends SimClient {
             // A batch before it has failed.
             return;
         }
+        if (error == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER
+                && witness.isOnlyRemote(stream.partition, producerId, batch.sequence)) {
+            // As in Apache Kafka. Only the simulation's local retention is shorter than the retries of a producer.
+            stream.unacknowledged.remove(batch);
+            return;
+        }
         switch (error) {
             case NONE -> {
                 if (!acksOne) {

@@ -20,6 +20,9 @@ public interface Witness {
      */
     boolean onLostSequence(TopicPartition partition, int brokerId, String what);
 
+    /** Whether the batch was written, but is no longer on the disks. A broker that has restarted cannot recognize its repetition then. */
+    boolean isOnlyRemote(TopicPartition partition, long producerId, int baseSequence);
+
     /** A consumer got records and a high watermark from the leader. */
     void onFetched(TopicPartition partition, long fetchOffset, long highWatermark, MemoryRecords records);
 

@@ -95,6 +95,16 @@ public final class ClientWitness implements Witness {
     }
 
     @Override
+    public boolean isOnlyRemote(TopicPartition partition, long producerId, int baseSequence) {
+        PartitionHistory history = histories.of(partition);
+        return history != null
+                && history.committed.stream()
+                        .takeWhile(batch -> batch.lastOffset() < history.highestLocalStart)
+                        .map(StoredBatch::view)
+                        .anyMatch(batch -> batch.producerId() == producerId && batch.baseSequence() == baseSequence);
+    }
+
+    @Override
     public void onFetched(TopicPartition partition, long fetchOffset, long highWatermark, MemoryRecords records) {
         PartitionHistory history = histories.of(partition);
         if (history == null) {

@@ -13,8 +13,13 @@ import java.util.TreeMap;
 final class RebuiltState {
     private RebuiltState() {}
 
-    /** Describes what is wrong, or returns null. */
-    static String whatIsWrong(PartitionHistory history, WatchedLog log) {
+    /**
+     * Describes what is wrong, or returns null.
+     *
+     * @param mayLackEpochs whether those before the first known one may be missing. A power failure can lose their file, and the broker
+     *     restores them from the tier
+     */
+    static String whatIsWrong(PartitionHistory history, WatchedLog log, boolean mayLackEpochs) {
         long start = Math.max(history.highestStart, log.logStartOffset());
         List<StoredBatch> batches = new ArrayList<>();
         for (StoredBatch batch : history.committed) {
@@ -24,7 +29,9 @@ final class RebuiltState {
         }
         batches.addAll(log.files().batches());
         for (StoredBatch batch : batches) {
-            if (batch.baseOffset() >= start && log.epochForOffset(batch.baseOffset()) != batch.leaderEpoch()) {
+            int epoch = log.epochForOffset(batch.baseOffset());
+            boolean isLost = mayLackEpochs && epoch < 0 && batch.baseOffset() < log.localStartOffset();
+            if (batch.baseOffset() >= start && epoch != batch.leaderEpoch() && !isLost) {
                 return "has the epochs " + log.real().leaderEpochCache().epochEntries() + " for " + batch;
             }
         }

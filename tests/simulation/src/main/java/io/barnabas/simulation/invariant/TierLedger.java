@@ -9,6 +9,7 @@ import io.barnabas.simulation.tier.SimBucket;
 import io.barnabas.simulation.tier.StoredSegment;
 import io.barnabas.storage.tier.MetadataRecord;
 import io.barnabas.storage.tier.MetadataRecords;
+import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,6 +23,9 @@ final class TierLedger {
 
     /** By segment id. */
     final Map<Uuid, State> states = new LinkedHashMap<>();
+
+    /** By id, as their first record describes them. */
+    final Map<Uuid, RemoteSegment> segments = new LinkedHashMap<>();
 
     private final Histories histories;
     private final Map<String, Integer> counts = new TreeMap<>();
@@ -46,6 +50,7 @@ final class TierLedger {
         MetadataRecord decoded = MetadataRecords.decode(record.value());
         if (decoded instanceof MetadataRecord.Segment started) {
             Uuid id = started.segment().id();
+            segments.putIfAbsent(id, started.segment());
             return states.putIfAbsent(id, State.COPY_STARTED) == null ? id : null;
         }
         if (decoded instanceof MetadataRecord.Update update && mayFollow(states.get(update.id()), update.state())) {

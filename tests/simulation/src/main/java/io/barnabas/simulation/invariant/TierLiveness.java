@@ -55,6 +55,14 @@ public final class TierLiveness {
             for (int id : histories.replicas(history)) {
                 SimBroker broker = histories.brokers().get(id);
                 WatchedLog log = broker.isServing() ? broker.logs().log(history.partition) : null;
+                // An empty follower that has lost all epochs restores them after its next record.
+                String wrong = log == null || history.forgiven
+                        ? null
+                        : RebuiltState.whatIsWrong(
+                                history, log, log.latestEpoch().isEmpty());
+                if (wrong != null) {
+                    missing.add("the replica of " + history + " on broker " + id + " " + wrong);
+                }
                 if (log != null && keepsTooMuch(topic, log, copiedEnd)) {
                     missing.add("broker " + id + " keeps " + log.size() + " local bytes of " + history + " from offset "
                             + log.localStartOffset() + " on, which is copied to " + copiedEnd);
@@ -114,26 +122,36 @@ public final class TierLiveness {
     /** Describes the objects and metadata that must go: those of deleted topics, of failed copies, and below the log start. */
     public List<String> garbage() {
         List<String> garbage = new ArrayList<>();
-        for (StoredSegment stored : ledger.bucket.all()) {
-            RemoteSegment segment = stored.segment();
-            PartitionHistory history = histories.of(segment.topicId(), segment.partition());
-            State state = ledger.states.get(segment.id());
-            if (histories.of(segment.partition()) != history) {
-                garbage.add(segment + " in state " + state + " outlives its topic");
-            } else if (state != State.COPY_FINISHED) {
-                garbage.add(segment + " stays in the store in state " + state);
-            } else {
-                WatchedLog leader = leaderLog(histories, history);
-                if (leader != null && !history.forgiven && segment.endOffset() < leader.logStartOffset()) {
-                    garbage.add(segment + " stays below the log start " + leader.logStartOffset());
-                }
-            }
-        }
-        ledger.states.forEach((id, state) -> {
-            if (state != State.DELETE_FINISHED && ledger.bucket.get(id) == null) {
-                garbage.add("remote segment " + id + " has no objects, and stays in state " + state);
+        ledger.segments.forEach((id, segment) -> {
+            State state = ledger.states.get(id);
+            boolean isStored = ledger.bucket.get(id) != null;
+            String reason = isStored || state != State.DELETE_FINISHED ? whyGarbage(segment, state) : null;
+            if (reason != null) {
+                garbage.add(segment + " in state " + state + " stays in the " + (isStored ? "store" : "metadata")
+                        + ", but " + reason);
             }
         });
         return garbage;
+    }
+
+    private String whyGarbage(RemoteSegment segment, State state) {
+        PartitionHistory history = histories.of(segment.topicId(), segment.partition());
+        if (histories.of(segment.partition()) != history) {
+            return "its topic is deleted";
+        }
+        WatchedLog leader = leaderLog(histories, history);
+        if (leader == null) {
+            return "it has no leader";
+        }
+        return switch (state) {
+            // Its broker may still finish it. So it stays until the leader has rolled and copied these offsets.
+            case COPY_STARTED ->
+                segment.endOffset() < ledger.copiedEnd(history, leader, leader.logStartOffset())
+                        ? "its copy has failed"
+                        : null;
+            case COPY_FINISHED ->
+                !history.forgiven && segment.endOffset() < leader.logStartOffset() ? "the log starts later" : null;
+            default -> "its deletion has begun";
+        };
     }
 }

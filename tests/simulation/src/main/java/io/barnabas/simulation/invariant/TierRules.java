@@ -76,7 +76,7 @@ public final class TierRules extends Invariant {
     }
 
     private void onStateCommitted(Uuid id, State state) {
-        queue.note("remote segment " + id + " is in state " + state);
+        queue.note(ledger.segments.get(id) + " is in state " + state);
         ledger.count(state.name());
         StoredSegment stored = ledger.bucket.get(id);
         if (state == State.COPY_FINISHED && (stored == null || !stored.isComplete())) {
@@ -168,19 +168,19 @@ public final class TierRules extends Invariant {
         history.highestLocalStart = Math.max(history.highestLocalStart, now.localStart);
         checkCopied("the " + replica, history, replica.log(), history.highestStart, now.localStart);
         if (isRebuilt) {
-            checkState(replica);
+            checkState(replica, before == null || now.localStart <= before.localStart);
         }
     }
 
     @Override
     void onState(int brokerId, PartitionHistory history, WatchedLog log, PartitionState before, PartitionState now) {
         if (log.files().isTiered() && beginsToLead(history, before, now)) {
-            checkState(new Replica(brokerId, history, log, now));
+            checkState(new Replica(brokerId, history, log, now), true);
         }
     }
 
-    private void checkState(Replica replica) {
-        String wrong = RebuiltState.whatIsWrong(replica.history(), replica.log());
+    private void checkState(Replica replica, boolean mayLackEpochs) {
+        String wrong = RebuiltState.whatIsWrong(replica.history(), replica.log(), mayLackEpochs);
         if (wrong != null) {
             fail("ReplicasKnowTheTieredPast", "the " + replica + " " + wrong);
         }
