@@ -30,7 +30,7 @@ import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
- * Keeps objects in a bucket of S3 or of a compatible store. The SDK retries a failed request three times.
+ * Keeps objects in a bucket of S3 or of a compatible store. The SDK retries failed requests.
  *
  * <p>An object is written with one request. That is enough for 5 GB, and a crash leaves no parts that cost money.
  */

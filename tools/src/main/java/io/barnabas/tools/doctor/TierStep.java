@@ -48,7 +48,9 @@ final class TierStep implements Step {
     @Override
     public Finding examine(Examination examination) {
         var responses = examination.sendToAll(
-                ApiKeys.DESCRIBE_TIER, new DescribeTierRequestData(), DescribeTierResponseData::new);
+                ApiKeys.DESCRIBE_TIER,
+                new DescribeTierRequestData().setTestTimeoutMs(examination.timeoutMs() * 3 / 4),
+                DescribeTierResponseData::new);
         if (responses.received().isEmpty()) {
             return Finding.skipped("no broker reports tiered storage");
         }

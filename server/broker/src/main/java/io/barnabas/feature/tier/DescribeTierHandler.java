@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,8 @@ final class DescribeTierHandler {
     /** The most characters of a problem. A store's message can have any length. */
     static final int MAX_TEXT_CHARS = 400;
 
+    private static final int MAX_TEST_MS = 30_000;
+
     private static final Comparator<TierStatus.Partition> MOST_WANTED_FIRST = Comparator.comparing(
                     (TierStatus.Partition replica) -> !hasProblem(replica))
             .thenComparing(replica -> !replica.leads())
@@ -34,7 +37,9 @@ final class DescribeTierHandler {
 
     private DescribeTierHandler() {}
 
-    static RequestHandler<DescribeTierRequestData> of(Supplier<TierStatus> status) {
+    /** @param test tests the store within a time in ms, and returns the broker's problems afterwards */
+    static RequestHandler<DescribeTierRequestData> of(
+            Supplier<TierStatus> status, IntFunction<CompletableFuture<List<String>>> test) {
         return new PrivateHandler<>(
                 ApiKeys.DESCRIBE_TIER,
                 (context, request) -> {
@@ -45,7 +50,11 @@ final class DescribeTierHandler {
                             && allowed.computeIfAbsent(
                                     topic,
                                     first -> context.isAllowed(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
-                    return CompletableFuture.completedFuture(describe(status.get(), isShown, request.onlyProblems()));
+                    DescribeTierResponseData response = describe(status.get(), isShown, request.onlyProblems());
+                    return request.testTimeoutMs() > 0
+                            ? test.apply(Math.min(request.testTimeoutMs(), MAX_TEST_MS))
+                                    .thenApply(problems -> response.setProblems(cutAll(problems)))
+                            : CompletableFuture.completedFuture(response);
                 },
                 (error, message) -> new DescribeTierResponseData().setErrorCode(error.code()));
     }
@@ -61,10 +70,7 @@ final class DescribeTierHandler {
                 .filter(topic -> isShown.test(topic.name()))
                 .toList();
         return new DescribeTierResponseData()
-                .setProblems(status.problems().stream()
-                        .limit(MAX_ENTRIES)
-                        .map(DescribeTierHandler::cut)
-                        .toList())
+                .setProblems(cutAll(status.problems()))
                 .setReplicas(replicas.stream()
                         .limit(MAX_ENTRIES)
                         .map(DescribeTierHandler::describe)
@@ -100,6 +106,10 @@ final class DescribeTierHandler {
                 .setStalledMs(replica.stalledMs())
                 .setForeignSegments(replica.foreignSegments())
                 .setProblem(cut(replica.problem()));
+    }
+
+    private static List<String> cutAll(List<String> texts) {
+        return texts.stream().limit(MAX_ENTRIES).map(DescribeTierHandler::cut).toList();
     }
 
     private static @Nullable String cut(@Nullable String text) {

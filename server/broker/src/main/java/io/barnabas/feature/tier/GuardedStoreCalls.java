@@ -7,6 +7,7 @@ import io.barnabas.common.config.ConfigException;
 import io.barnabas.storage.tier.BuiltInStore;
 import io.barnabas.storage.tier.StoreSettings;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +32,9 @@ public final class GuardedStoreCalls implements StoreCalls {
 
     /** Completes after the first attempt, with its failure or null. */
     private final CompletableFuture<@Nullable Throwable> firstAttempt = new CompletableFuture<>();
+
+    /** Guarded by this. */
+    private CompletableFuture<?> lastAttempt = firstAttempt;
 
     private volatile @Nullable String marker;
     private volatile @Nullable String problem;
@@ -64,21 +68,35 @@ public final class GuardedStoreCalls implements StoreCalls {
         }
     }
 
-    private void attempt(int number) {
-        calls.submit(Kind.COPY, 0, unused -> test()).whenComplete((found, thrown) -> {
-            Throwable failure = thrown == null ? found.orElse(null) : Futures.cause(thrown);
-            String before = problem;
-            problem = failure == null ? null : "Copying to the remote store is suspended. " + textOf(failure);
-            if (failure == null) {
-                LOG.info("The remote store {} has passed its test", settings.location());
-            } else {
-                if (!problem().equals(Optional.ofNullable(before))) {
-                    LOG.error("{} The broker tries again in the background.", problem);
-                }
-                loop.schedule(() -> attempt(number + 1), BACKOFF.afterFailures(number));
-            }
-            firstAttempt.complete(failure);
-        });
+    /** While there is a problem, the attempts go on by themselves. */
+    @Override
+    public synchronized CompletableFuture<?> test() {
+        if (lastAttempt.isDone() && problem == null) {
+            attempt(1);
+        }
+        return lastAttempt.copy();
+    }
+
+    private synchronized void attempt(int number) {
+        // The threads for copies may all be busy for minutes.
+        lastAttempt = calls.submit(Kind.DELETE, 0, unused -> claimAndProbe())
+                .whenComplete((found, thrown) ->
+                        onAttempt(number, thrown == null ? found.orElse(null) : Futures.cause(thrown)));
+    }
+
+    private void onAttempt(int number, @Nullable Throwable failure) {
+        String now = failure == null ? null : "Copying to the remote store is suspended. " + textOf(failure);
+        boolean isNews = !firstAttempt.isDone() || !Objects.equals(now, problem);
+        problem = now;
+        if (isNews && failure == null) {
+            LOG.info("The remote store {} has passed its test", settings.location());
+        } else if (isNews) {
+            LOG.error("{} The broker tries again in the background.", now);
+        }
+        if (failure != null) {
+            loop.schedule(() -> attempt(number + 1), BACKOFF.afterFailures(number));
+        }
+        firstAttempt.complete(failure);
     }
 
     /** The message of a file system's exception is often only a path. */
@@ -89,7 +107,7 @@ public final class GuardedStoreCalls implements StoreCalls {
     }
 
     /** Returns the failure, because the pool would log a thrown one with its stack. */
-    private Optional<Throwable> test() throws IOException {
+    private Optional<Throwable> claimAndProbe() throws IOException {
         try {
             if (marker == null) {
                 marker = claim.claim(store, settings);

@@ -32,6 +32,11 @@ public interface StoreCalls {
      */
     <T> CompletableFuture<T> submit(Kind kind, long bytes, Call<T> call);
 
+    /** Writes, reads and deletes a test object, if the store is the built-in one. {@link #problem} then has the result. Never blocks. */
+    default CompletableFuture<?> test() {
+        return CompletableFuture.completedFuture(null);
+    }
+
     /** Says in whole sentences why copies fail without reaching the store, if they do. */
     default Optional<String> problem() {
         return Optional.empty();

@@ -17,8 +17,10 @@ import io.barnabas.storage.log.TierStart;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.manager.LogManager;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /** Tiered storage (KIP-405). A broker has this feature only if it has a remote store. */
@@ -63,7 +65,18 @@ public final class TierFeature implements Feature, RemoteTier {
 
     @Override
     public List<RequestHandler<?>> handlers(ApiServices services) {
-        return List.of(DescribeTierHandler.of(this::status));
+        return List.of(DescribeTierHandler.of(this::status, this::testStore));
+    }
+
+    private CompletableFuture<List<String>> testStore(int timeoutMs) {
+        return loop.adopt(store.test(), timeoutMs, "The remote store").handle((done, thrown) -> {
+            List<String> problems = new ArrayList<>(status().problems());
+            if (thrown instanceof TimeoutException) {
+                problems.add(
+                        "The remote store has not finished a test within " + timeoutMs + " ms. It is slow or away.");
+            }
+            return problems;
+        });
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.handler.FakeContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,11 @@ class DescribeTierHandlerTest {
     private FakeContext send(DescribeTierRequestData request, String forbidden) {
         return new FakeContext(ApiKeys.DESCRIBE_TIER, 0)
                 .deniedOn(forbidden)
-                .handledBy(DescribeTierHandler.of(() -> new TierStatus(replicas, List.of(), unknown)), request);
+                .handledBy(
+                        DescribeTierHandler.of(
+                                () -> new TierStatus(replicas, List.of(), unknown),
+                                ms -> CompletableFuture.completedFuture(List.of("Tested for " + ms))),
+                        request);
     }
 
     private static List<String> topics(DescribeTierResponseData response) {
@@ -41,6 +46,16 @@ class DescribeTierHandlerTest {
         assertEquals(
                 Errors.CLUSTER_AUTHORIZATION_FAILED,
                 send(new DescribeTierRequestData(), ResourceType.CLUSTER_NAME).failure());
+    }
+
+    @Test
+    void shouldTestTheStoreOnlyOnRequestAndForALimitedTime() {
+        DescribeTierResponseData plain = send(new DescribeTierRequestData(), "").response();
+        DescribeTierResponseData tested = send(new DescribeTierRequestData().setTestTimeoutMs(Integer.MAX_VALUE), "")
+                .response();
+
+        assertEquals(List.of(), plain.problems());
+        assertEquals(List.of("Tested for 30000"), tested.problems());
     }
 
     @Test

@@ -74,6 +74,23 @@ class GuardedStoreCallsTest {
     }
 
     @Test
+    void shouldTestTheStoreOnRequestAndKeepDeleting() throws IOException {
+        StoreCalls calls = start(1, mount);
+        Path away = Files.move(mount, temp.resolve("away"));
+
+        calls.test().join();
+        calls.test().join();
+
+        assertFalse(reachesStore(calls, Kind.COPY));
+        assertTrue(reachesStore(calls, Kind.DELETE));
+        assertEquals(List.of(), entry().brokers());
+        assertEquals(1, timer.armed());
+        Files.move(away, mount);
+        timer.advance(1_000);
+        assertWorks(calls);
+    }
+
+    @Test
     void shouldWaitForAFolderThatDoesNotExist() throws IOException {
         StoreCalls calls = start(1, temp.resolve("later"));
         assertSuspended(calls, "does not exist");

@@ -240,8 +240,11 @@ public final class BuiltInStore implements RemoteStore, Closeable {
         }
     }
 
-    /** Writes, reads and deletes a small object. It needs no marker, so the caller must know that no mount is missing. */
+    /** Writes, reads and deletes a small object. Before a marker is known, the caller must know that no mount is missing. */
     public void probe() throws IOException {
+        if (marker != null) {
+            requireMarker();
+        }
         String key = clusterId + "/probe-" + Uuid.randomUuid();
         byte[] bytes = key.getBytes(UTF_8);
         objects.put(key, bytes.length, () -> new ByteArrayInputStream(bytes));

@@ -208,6 +208,7 @@ class BuiltInStoreTest {
             assertNotMounted(assertThrows(IOException.class, () -> each.readLog(segment, 0, 1)));
             assertNotMounted(assertThrows(IOException.class, () -> each.list(entry -> {})));
         }
+        assertNotMounted(assertThrows(IOException.class, store::probe));
         assertEquals(List.of(""), namesBelow(root));
 
         Files.delete(root);
@@ -222,6 +223,15 @@ class BuiltInStoreTest {
         store.deleteMarker("one");
 
         assertNotMounted(assertThrows(IOException.class, () -> store.delete(segment)));
+    }
+
+    @Test
+    void shouldSayHowToGetTheComponentForS3() {
+        StoreSettings settings = new StoreSettings("s3://bucket", "", "", false);
+
+        IOException failure = assertThrows(IOException.class, () -> BuiltInStore.open(settings, "cluster"));
+
+        assertTrue(failure.getMessage().endsWith("bin/install-component.sh s3"), failure.getMessage());
     }
 
     private static void assertNotMounted(IOException failure) {
