@@ -32,6 +32,7 @@ public final class ClusterBroker {
     private final List<RunningProcess> ours = new ArrayList<>();
 
     private Product product;
+    private Map<String, String> environment = Map.of();
     private String apacheRelease = ApacheKafka.RELEASE;
 
     ClusterBroker(Path work, int id, Place place, ZooKeeperEnsemble zooKeeper, List<String> settings) {
@@ -71,6 +72,17 @@ public final class ClusterBroker {
         apacheRelease = release;
     }
 
+    /** Sets further variables for later starts. */
+    void setEnvironment(Map<String, String> variables) {
+        environment = variables;
+    }
+
+    private List<String> prefix() {
+        List<String> words = new ArrayList<>(place.prefix());
+        environment.forEach((name, value) -> words.addAll(List.of("env", name + "=" + value)));
+        return words;
+    }
+
     public Path properties() {
         return properties;
     }
@@ -107,7 +119,7 @@ public final class ClusterBroker {
 
     private RunningProcess apache(List<String> arguments) {
         return ApacheKafka.java(
-                "broker-" + id, work, place.prefix(), apacheRelease, "kafka.Kafka", arguments.toArray(String[]::new));
+                "broker-" + id, work, prefix(), apacheRelease, "kafka.Kafka", arguments.toArray(String[]::new));
     }
 
     private RunningProcess barnabas(List<String> arguments) {
@@ -115,7 +127,7 @@ public final class ClusterBroker {
         Path log4j = ApacheKafka.log4j(work, "broker-" + id);
         return Installation.start(
                 work,
-                place.prefix(),
+                prefix(),
                 Map.of(
                         "LOG_DIR",
                         work.resolve("logs-" + id).toString(),

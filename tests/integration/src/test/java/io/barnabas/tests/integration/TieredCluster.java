@@ -26,17 +26,31 @@ final class TieredCluster implements AutoCloseable {
     private final Path store;
 
     TieredCluster(Path work, int size, String... further) throws IOException {
+        this(work, size, pluginSettings(work, size), further);
+    }
+
+    /** A cluster with the built-in store instead. */
+    static TieredCluster withStore(Path work, int size, String... settings) throws IOException {
+        return new TieredCluster(work, size, List.of(), settings);
+    }
+
+    private static List<String> pluginSettings(Path work, int size) throws IOException {
         PluginJars.examples(work);
-        store = Files.createDirectory(work.resolve("store"));
-        List<String> settings = new ArrayList<>(List.of(
+        return List.of(
                 "remote.log.storage.system.enable=true",
                 "remote.log.storage.manager.class.name=com.example.plugins.FolderStorageManager",
                 "remote.log.storage.manager.class.path=" + PluginJars.EXAMPLES,
-                "rsm.config.dir=" + store,
+                "rsm.config.dir=" + Files.createDirectory(work.resolve("store")),
                 "rsm.config.password=" + PASSWORD,
                 "remote.log.metadata.manager.listener.name=PLAINTEXT",
+                "rlmm.config.remote.log.metadata.topic.replication.factor=" + size);
+    }
+
+    private TieredCluster(Path work, int size, List<String> ofStore, String[] further) throws IOException {
+        store = work.resolve("store");
+        List<String> settings = new ArrayList<>(ofStore);
+        settings.addAll(List.of(
                 "rlmm.config.remote.log.metadata.topic.num.partitions=2",
-                "rlmm.config.remote.log.metadata.topic.replication.factor=" + size,
                 "remote.log.manager.task.interval.ms=300",
                 "remote.log.manager.task.retry.backoff.max.ms=1000",
                 "log.initial.task.delay.ms=500",
