@@ -11,12 +11,15 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -25,6 +28,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  *
  * <ul>
  *   <li>{@code fill TOPIC PARTITIONS MB SEGMENT_MB}: the ms until all records were only in the tier.
+ *   <li>{@code write TOPIC PARTITIONS MB SEGMENT_MB} fills a topic without tiering. {@code upload TOPIC PARTITIONS} turns it on, and gives
+ *       the ms until all was copied.
  *   <li>{@code produce TOPIC} starts a producer, and {@code stop TOPIC} gives the 99th percentile of its latency in microseconds.
  *   <li>{@code read TOPIC PARTITIONS}: the bytes and the ms of a default consumer, and the ms until each partition had given a record.
  *   <li>{@code first-committed TOPIC}: the ms until the first record with {@code read_committed}.
@@ -56,7 +61,15 @@ public final class TierLoad {
     private static Object run(String bootstrap, String command, String topic, String[] words) throws Exception {
         switch (command) {
             case "fill":
-                return fill(bootstrap, partitions(topic, words[3]), Long.parseLong(words[4]), Long.parseLong(words[5]));
+            case "write":
+                return fill(
+                        bootstrap,
+                        partitions(topic, words[3]),
+                        Long.parseLong(words[4]),
+                        Long.parseLong(words[5]),
+                        command.equals("fill"));
+            case "upload":
+                return upload(bootstrap, partitions(topic, words[3]));
             case "produce":
                 var producer = connect(bootstrap, topic);
                 isProducing = true;
@@ -86,11 +99,12 @@ public final class TierLoad {
                 .toList();
     }
 
-    private static long fill(String bootstrap, List<TopicPartition> partitions, long megabytes, long segmentMb)
+    private static long fill(
+            String bootstrap, List<TopicPartition> partitions, long megabytes, long segmentMb, boolean isTiered)
             throws Exception {
         String topic = partitions.get(0).topic();
         Map<String, String> settings = Map.of(
-                "remote.storage.enable", "true",
+                "remote.storage.enable", Boolean.toString(isTiered),
                 "retention.ms", "-1",
                 "local.retention.ms", "2000",
                 "segment.bytes", Long.toString(segmentMb << 20),
@@ -114,15 +128,44 @@ public final class TierLoad {
                     producer.send(new ProducerRecord<>(topic, (int) (i % partitions.size()), null, value));
                 }
             }
-            for (TopicPartition partition : partitions) {
-                Map<TopicPartition, OffsetSpec> query = Map.of(partition, OffsetSpec.earliestLocal());
-                while (admin.listOffsets(query).partitionResult(partition).get().offset() < records) {
-                    throwIfLate(startMs, partition + " is not in the tier");
-                    Thread.sleep(100);
-                }
+            if (isTiered) {
+                awaitOffset(admin, partitions, OffsetSpec.earliestLocal(), records);
             }
             return nowMs() - startMs;
         }
+    }
+
+    private static long upload(String bootstrap, List<TopicPartition> partitions) throws Exception {
+        TopicPartition first = partitions.get(0);
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, first.topic());
+        var change = new AlterConfigOp(new ConfigEntry("remote.storage.enable", "true"), AlterConfigOp.OpType.SET);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+            long end = offset(admin, first, OffsetSpec.latest());
+            admin.incrementalAlterConfigs(Map.of(topic, List.of(change))).all().get();
+            long startMs = nowMs();
+            awaitOffset(admin, partitions, OffsetSpec.latestTiered(), end - 1);
+            long ms = nowMs() - startMs;
+            awaitOffset(admin, partitions, OffsetSpec.earliestLocal(), end);
+            return ms;
+        }
+    }
+
+    private static void awaitOffset(Admin admin, List<TopicPartition> partitions, OffsetSpec spec, long least)
+            throws Exception {
+        long startMs = nowMs();
+        for (TopicPartition partition : partitions) {
+            while (offset(admin, partition, spec) < least) {
+                throwIfLate(startMs, partition + " is not in the tier");
+                Thread.sleep(100);
+            }
+        }
+    }
+
+    private static long offset(Admin admin, TopicPartition partition, OffsetSpec spec) throws Exception {
+        return admin.listOffsets(Map.of(partition, spec))
+                .partitionResult(partition)
+                .get()
+                .offset();
     }
 
     private static KafkaProducer<byte[], byte[]> connect(String bootstrap, String topic) throws Exception {
