@@ -81,7 +81,7 @@ final class DeletedTopics {
                 if (purge.problem != null) {
                     failures.put(segments.topicId(), purge.problem);
                 }
-            } else if (!recorder.isOpen(segments.topicId())) {
+            } else if (!recorder.resume(segments.topicId())) {
                 unknown.compute(segments.topicId(), (id, sum) -> add(sum, segments));
             }
         }

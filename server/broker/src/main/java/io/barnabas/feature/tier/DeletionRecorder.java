@@ -35,6 +35,8 @@ final class DeletionRecorder {
     private static final String SUFFIX = ".tier-deletion";
     private static final Pattern MARKER = Pattern.compile("([\\w-]{22})-(\\d{1,7})" + Pattern.quote(SUFFIX));
 
+    private static final int MAX_REMEMBERED = 1_000;
+
     private record Deletion(Uuid topicId, int partitionCount) {
         Path markerIn(LogDir dir) {
             return dir.path().resolve(topicId + "-" + partitionCount + SUFFIX);
@@ -52,6 +54,9 @@ final class DeletionRecorder {
 
     /** The deletions that are not recorded, and whether an attempt is running. */
     private final Map<Deletion, Boolean> open = new LinkedHashMap<>();
+
+    /** The last deletions that are done. A partition without segments gets no record, but its first copy may have been on its way. */
+    private final Map<Uuid, Deletion> done = new LinkedHashMap<>();
 
     DeletionRecorder(TierContext context, RemoteDeleter deleter) {
         this.context = context;
@@ -91,11 +96,13 @@ final class DeletionRecorder {
 
     /** Tries to record the open deletions. The rounds of the brokers differ, so most find that another one has done it. */
     void round() {
+        done.keySet().removeIf(this::isBack);
         for (Deletion deletion : List.copyOf(open.keySet())) {
             if (open.replace(deletion, false, true)) {
                 context.finish(record(deletion), (isDone, failure) -> {
                     if (failure == null && isDone) {
                         open.remove(deletion);
+                        remember(deletion);
                         inEachDir("delete", dir -> Files.deleteIfExists(deletion.markerIn(dir)));
                     } else {
                         open.put(deletion, false);
@@ -105,8 +112,23 @@ final class DeletionRecorder {
         }
     }
 
-    /** Whether a topic is deleted, and this broker has yet to record it. */
-    boolean isOpen(Uuid topicId) {
+    private void remember(Deletion deletion) {
+        done.put(deletion.topicId(), deletion);
+        if (done.size() > MAX_REMEMBERED) {
+            done.remove(done.keySet().iterator().next());
+        }
+    }
+
+    private boolean isBack(Uuid topicId) {
+        return context.broker().metadataCache().image().topicName(topicId) != null;
+    }
+
+    /** Takes up a missing topic whose segments have no record of a deletion. Returns whether it was deleted, so that they will get one. */
+    boolean resume(Uuid topicId) {
+        Deletion recent = done.remove(topicId);
+        if (recent != null) {
+            open.putIfAbsent(recent, false);
+        }
         return open.keySet().stream().anyMatch(deletion -> deletion.topicId().equals(topicId));
     }
 
@@ -119,8 +141,7 @@ final class DeletionRecorder {
                     List<PartitionSegments> unmarked = all.stream()
                             .filter(each -> !each.isDeleted() && !each.all().isEmpty())
                             .toList();
-                    boolean isBack = context.broker().metadataCache().image().topicName(deletion.topicId()) != null;
-                    return unmarked.isEmpty() || isBack ? completedFuture(true) : mark(deletion.topicId(), unmarked);
+                    return unmarked.isEmpty() || isBack(deletion.topicId()) ? completedFuture(true) : mark(deletion.topicId(), unmarked);
                 });
     }
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.barnabas.common.record.MemoryRecords;
+import java.nio.ByteBuffer;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
@@ -108,6 +110,38 @@ class DeletedTopicsTest {
 
         // Then
         assertEquals(List.of(), store.offsets());
+    }
+
+    @Test
+    void shouldDeleteAFirstCopyThatIsRecordedAfterTheDeletionOfItsTopic() {
+        // Given
+        List<MemoryRecords> late = replayWithoutSegments();
+        broker.deleteTopic();
+        broker.rounds(3);
+
+        // When
+        late.forEach(this::append);
+        broker.rounds(6);
+
+        // Then
+        assertEquals(List.of(), store.offsets());
+        assertEquals(List.of(), broker.feature().status().unknownTopics());
+    }
+
+    /** Takes all records out of the metadata, and returns them. */
+    private List<MemoryRecords> replayWithoutSegments() {
+        List<MemoryRecords> records = List.copyOf(broker.cluster.log);
+        broker.elect(2, 0);
+        broker.cluster.create(1);
+        broker.rounds(1);
+        return records;
+    }
+
+    private void append(MemoryRecords records) {
+        ByteBuffer value = records.firstBatch().iterator().next().value();
+        byte[] bytes = new byte[value.remaining()];
+        value.get(bytes);
+        broker.cluster.append(bytes);
     }
 
     @Test
