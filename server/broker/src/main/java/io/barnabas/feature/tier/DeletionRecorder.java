@@ -141,7 +141,9 @@ final class DeletionRecorder {
                     List<PartitionSegments> unmarked = all.stream()
                             .filter(each -> !each.isDeleted() && !each.all().isEmpty())
                             .toList();
-                    return unmarked.isEmpty() || isBack(deletion.topicId()) ? completedFuture(true) : mark(deletion.topicId(), unmarked);
+                    return unmarked.isEmpty() || isBack(deletion.topicId())
+                            ? completedFuture(true)
+                            : mark(deletion.topicId(), unmarked);
                 });
     }
 

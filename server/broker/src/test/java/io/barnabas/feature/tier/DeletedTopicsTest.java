@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.barnabas.common.record.MemoryRecords;
-import java.nio.ByteBuffer;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
+import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.storage.tier.RemoteSegment;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

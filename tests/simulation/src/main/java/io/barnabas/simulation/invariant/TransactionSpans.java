@@ -60,12 +60,17 @@ final class TransactionSpans {
         return known != null ? known : loadedOutcome(batch.producerId());
     }
 
-    /** Returns the last stable offset of a log that is committed up to {@code committedEnd}. */
-    long lastStableOffset(long committedEnd) {
+    /**
+     * Returns the last stable offset of a log that is committed up to {@code committedEnd}. A replica need not know the batches below
+     * {@code logStart}.
+     */
+    long lastStableOffset(long logStart, long committedEnd) {
         long stable = committedEnd;
         for (Map.Entry<Long, TransactionSpan> span : open.entrySet()) {
             if (loadedOutcome(span.getKey()) == null) {
-                stable = Math.min(stable, span.getValue().firstOffset);
+                for (long offset : span.getValue().batches) {
+                    stable = offset < logStart ? stable : Math.min(stable, offset);
+                }
             }
         }
         return stable;

@@ -81,7 +81,7 @@ public final class TransactionalWitness implements TransactionWitness {
         if (history == null || history.forgiven) {
             return;
         }
-        long stable = history.transactions.lastStableOffset(history.committedEnd());
+        long stable = history.transactions.lastStableOffset(history.highestStart, history.committedEnd());
         if (data.lastStableOffset() > stable) {
             fail(
                     "StableMeansDecided",
