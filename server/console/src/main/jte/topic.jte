@@ -1,3 +1,4 @@
+@import io.barnabas.console.cluster.TopicEncryption.State
 @import io.barnabas.console.page.Format
 @import io.barnabas.console.page.Frame
 @import io.barnabas.console.topics.TopicPage.Topic
@@ -31,7 +32,9 @@
       @if(page.retention() != null)
         <div><dt>Retention</dt><dd>${page.retention().words()}<small>${page.retention().isDefault() ? "default of the brokers" : "set for this topic"}</small></dd></div>
       @endif
-      <div><dt>Encrypted</dt><dd>${page.encryption().state().name().toLowerCase(java.util.Locale.ROOT)}<small>on the brokers' disks</small></dd></div>
+      @if(page.tier() == null || page.encryption().state() != State.NO)
+        <div><dt>Encrypted</dt><dd>${page.encryption().state().name().toLowerCase(java.util.Locale.ROOT)}<small>on the brokers' disks</small></dd></div>
+      @endif
     </dl>
     @if(page.tolerance().problem() != null)
       <article class="${page.tolerance().problem().isSevere() ? "problem bad" : "problem"}">
