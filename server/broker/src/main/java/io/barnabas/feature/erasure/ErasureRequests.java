@@ -64,7 +64,7 @@ public final class ErasureRequests {
     /**
      * Counts the records that an erasure would remove from a part of a log. It may wait for the disk.
      *
-     * @throws ApiException INVALID_TOPIC_EXCEPTION for an internal or tiered topic, INVALID_REQUEST for invalid hashes, NOT_LEADER_OR_FOLLOWER if
+     * @throws ApiException INVALID_TOPIC_EXCEPTION for an internal topic, INVALID_REQUEST for invalid hashes or a tiered topic, NOT_LEADER_OR_FOLLOWER if
      *     this broker has no such log, KAFKA_STORAGE_ERROR if the log cannot be read
      */
     public PreviewErasureResponseData preview(PreviewErasureRequestData request) {
@@ -95,7 +95,7 @@ public final class ErasureRequests {
 
     /**
      * Opens an erasure. The future completes when the request is stored, and fails with INVALID_REQUEST if the topics have too many
-     * partitions, or with INVALID_TOPIC_EXCEPTION if one is tiered.
+     * partitions, or if one is tiered.
      *
      * @throws ApiException INVALID_REQUEST for an invalid id, reference, hashes or number of topics; INVALID_TOPIC_EXCEPTION for an
      *     internal topic

@@ -22,7 +22,7 @@ record TieringCheck(ErasureStore erasures, ConfigStore configs) implements Confi
     /** The error for an erasure, or its preview, of a tiered topic. */
     static ApiException refusal(String topic) {
         return new ApiException(
-                Errors.INVALID_TOPIC_EXCEPTION,
+                Errors.INVALID_REQUEST,
                 "Records of the tiered topic " + topic + " cannot be erased, because the remote store would keep them."
                         + " kafka-delete-records.sh deletes all records below an offset, also there.");
     }

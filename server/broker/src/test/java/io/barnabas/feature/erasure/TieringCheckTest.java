@@ -50,7 +50,7 @@ class TieringCheckTest {
         configs.alter(ConfigEntity.topic("tiered"), present -> TIERED).join();
 
         assertEquals(Errors.NONE, errorOf(check.checkErasure(List.of("local"))));
-        assertEquals(Errors.INVALID_TOPIC_EXCEPTION, errorOf(check.checkErasure(List.of("local", "tiered"))));
+        assertEquals(Errors.INVALID_REQUEST, errorOf(check.checkErasure(List.of("local", "tiered"))));
     }
 
     @Test
