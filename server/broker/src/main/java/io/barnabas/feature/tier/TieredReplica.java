@@ -164,6 +164,7 @@ final class TieredReplica {
                 new Lineage(epochs, start, end),
                 Math.max(start, localStart),
                 log.tier().isEnabled(),
+                log.tier().wasTiered(),
                 truncations,
                 segments);
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.storage.log.epoch.EpochEntry;
+import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -134,6 +135,7 @@ class RemoteRetentionTest {
         Path epochs = broker.log().directory().resolve("leader-epoch-checkpoint");
         broker.close();
         Files.delete(epochs);
+        Files.delete(epochs.resolveSibling("tier-epoch-checkpoint"));
         broker.start();
         assertEquals(-1, broker.log().epochForOffset(0));
 
@@ -147,6 +149,51 @@ class RemoteRetentionTest {
                 broker.log().tier().epochs());
         assertEquals(0, broker.log().logStartOffset());
         assertEquals(4, store.objects.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void shouldKeepTheTierIfAPowerCutTakesTheEpochsAndTheNewestMetadata(int survivors) throws IOException {
+        // Given
+        Path epochs = broker.log().directory().resolve("leader-epoch-checkpoint");
+        broker.close();
+        Files.writeString(epochs, "");
+        broker.cluster.create(1);
+        store.attempts.subList(0, survivors).forEach(this::rebuild);
+
+        // When
+        broker.start();
+        broker.elect(1, 0);
+        broker.rounds(3);
+
+        // Then
+        assertEquals(0, broker.log().logStartOffset());
+        assertEquals(List.of(0L, 1L, 2L, 3L), store.offsets());
+        store.attempts.subList(survivors, 4).forEach(this::rebuild);
+        broker.rounds(3);
+        assertEquals(4, broker.status().remoteSegments());
+        assertNull(broker.status().problem());
+    }
+
+    @Test
+    void shouldKeepTheStartIfARestoredZooKeeperHasNeitherTheSettingNorTheMetadata() throws IOException {
+        // Given
+        broker.setTopic("remote.storage.enable", "false");
+        broker.close();
+        broker.cluster.create(1);
+
+        // When
+        broker.start();
+        broker.elect(1, 0);
+        broker.rounds(3);
+
+        // Then
+        assertEquals(0, broker.log().logStartOffset());
+        assertTrue(broker.status().problem().startsWith("No remote segment is known for offsets 0 to 3,"));
+    }
+
+    private void rebuild(RemoteSegment segment) {
+        broker.write(segment, State.COPY_STARTED, State.COPY_FINISHED);
     }
 
     @Test

@@ -196,6 +196,7 @@ public final class LogLoader {
             recovery.rebuildIndexes(segment);
         }
         long logEndOffset = recovery.recover(progress);
+        boolean wasTiered = config.brokerHasTier() && restoreTierEpochs(logEndOffset);
         long logStartOffset = logStartOffset(segments.first().baseOffset());
         if (logEndOffset < logStartOffset) {
             LOG.warn(
@@ -212,7 +213,21 @@ public final class LogLoader {
                 .snapshots()
                 .removeStray(segments.all().stream().map(LogSegment::baseOffset).toList());
         producers.rebuild(segments, logEndOffset);
-        return assemble(logEndOffset);
+        UnifiedLog log = assemble(logEndOffset);
+        log.state.wasTiered = wasTiered;
+        return log;
+    }
+
+    /** Takes back lost epochs of the records that are only in tiered storage. Returns whether the log has left any there. */
+    private boolean restoreTierEpochs(long logEndOffset) throws IOException {
+        List<EpochEntry> kept = TierEpochs.read(directory, segments.first().baseOffset());
+        List<EpochEntry> known = epochs.epochEntries();
+        long first = known.isEmpty() ? logEndOffset : known.get(0).startOffset();
+        if (!kept.isEmpty() && Math.max(kept.get(0).startOffset(), checkpoint.logStartOffset()) < first) {
+            epochs.restore(TierEpochs.join(kept, known, checkpoint.logStartOffset(), logEndOffset));
+            LOG.warn("{} Restored the leader epochs below offset {}, which are in tiered storage", ident, first);
+        }
+        return !kept.isEmpty();
     }
 
     /**

@@ -72,6 +72,10 @@ final class LogRetention {
             Deletion locally = (goes, reason) -> deleteCopied(goes, "local " + reason);
             deleted += deleteByTime(config.localRetentionMs(), locally);
             deleted += deleteBySize(config.localRetentionBytes(), locally);
+            if (log.hasRemoteRecords()) {
+                // The log may come from Apache Kafka, or the disk was full.
+                tier.keepEpochsBelow(log.localStartOffset());
+            }
         }
         long start = log.logStartOffset();
         deleted += delete(segment -> local.endOf(segment) <= start, "log start offset " + start + " breach");
@@ -140,7 +144,9 @@ final class LogRetention {
         LogSegment active = local.segments().last();
         List<LogSegment> copied = due.stream().takeWhile(this::isCopied).toList();
         if (!copied.isEmpty()) {
-            tier.keepProducersAt(local.endOf(copied.get(copied.size() - 1)));
+            long end = local.endOf(copied.get(copied.size() - 1));
+            tier.keepProducersAt(end);
+            tier.keepEpochsBelow(end);
         }
         log.lock.lock();
         try {

@@ -30,6 +30,9 @@ final class LogState {
     final ProducerState producers;
     final LogReader reader;
     final LogOffsets offsets;
+    /** See {@link LogTier#wasTiered}. */
+    volatile boolean wasTiered;
+
     private volatile boolean closed;
     private volatile Runnable missingFileListener = () -> {};
     /** The version of the segments' layout, which is odd while a segment is replaced. */

@@ -103,6 +103,11 @@ public final class LogTier {
                         .isPresent();
     }
 
+    /** Whether the log itself knows that it has left records to the tier, whatever the settings and the metadata say. */
+    public boolean wasTiered() {
+        return log.wasTiered;
+    }
+
     public long localStartOffset() {
         return log.localStartOffset();
     }
@@ -148,14 +153,7 @@ public final class LogTier {
             if (truncations != truncation.truncations() || log.isClosed()) {
                 return;
             }
-            List<EpochEntry> known = epochs();
-            EpochEntry first = known.isEmpty() ? new EpochEntry(Integer.MAX_VALUE, log.logEndOffset()) : known.get(0);
-            List<EpochEntry> all = new ArrayList<>(older);
-            all.removeIf(entry -> entry.epoch() > first.epoch() || entry.startOffset() >= first.startOffset());
-            int last = all.isEmpty() ? -1 : all.get(all.size() - 1).epoch();
-            known.stream().filter(entry -> entry.epoch() > last).forEach(all::add);
-            LeaderEpochFileCache.raiseStart(all, log.logStartOffset());
-            log.epochs.restore(all);
+            log.epochs.restore(TierEpochs.join(older, epochs(), log.logStartOffset(), log.logEndOffset()));
             log.epochs.flush();
         } catch (IOException e) {
             throw log.failed("Error while writing leader epochs of " + log.topicPartition(), e);
@@ -250,6 +248,20 @@ public final class LogTier {
                     local.logIdent(),
                     baseOffset,
                     e.toString());
+        }
+    }
+
+    /** Keeps the leader epochs below an offset in {@link TierEpochs}. It waits for the disk, so the caller should not hold the lock. */
+    void keepEpochsBelow(long offset) throws IOException {
+        int truncations = truncation.truncations();
+        TierEpochs.keep(log, offset);
+        log.lock.lock();
+        try {
+            if (truncations != truncation.truncations() && !log.isClosed()) {
+                TierEpochs.delete(log);
+            }
+        } finally {
+            log.lock.unlock();
         }
     }
 

@@ -178,6 +178,7 @@ final class LogTruncation {
             log.producers.snapshots().put(start.offset(), producers);
             log.epochs.restore(epochs);
             log.epochs.flush();
+            TierEpochs.keep(log, start.offset());
             PlatformFiles.flushDirectory(local.directory());
             List<LogSegment> gone = local.truncateFullyAndStartAt(start.offset());
             log.offsets.moveLocalStartOffset(start.offset());
@@ -273,6 +274,7 @@ final class LogTruncation {
     }
 
     private void restartAt(long newOffset) throws IOException {
+        TierEpochs.delete(log);
         List<LogSegment> gone = local.truncateFullyAndStartAt(newOffset);
         deleter.delete(gone);
         local.gaps().removeFrom(local.directory(), 0);

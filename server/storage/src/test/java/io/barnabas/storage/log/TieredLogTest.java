@@ -197,12 +197,76 @@ class TieredLogTest {
         assertTrue(log.tier().isTiered());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "false"})
+    void shouldKeepTheEpochsOfTheTierThroughAPowerCut(String enabled) throws IOException {
+        // Given
+        deleteLocallyBelow(3);
+        List<EpochEntry> all = log.tier().epochs();
+        set("remote.storage.enable", enabled);
+
+        // When
+        Files.writeString(fixture.directory().resolve("leader-epoch-checkpoint"), "");
+        restart(1);
+
+        // Then
+        assertEquals(1, log.logStartOffset());
+        assertEquals(all.subList(1, 5), log.tier().epochs());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldKeepEpochsThatItHasNotDeletedLocallyItself(boolean isFromApache) throws IOException {
+        // Given
+        List<EpochEntry> older = log.tier().epochs().subList(0, 3);
+        log.startFromTier(0, new TierStart(3, older, ByteBuffer.allocate(0)));
+        if (isFromApache) {
+            Files.delete(fixture.directory().resolve("tier-epoch-checkpoint"));
+            log.deleteOldSegments();
+        }
+
+        // When
+        Files.writeString(fixture.directory().resolve("leader-epoch-checkpoint"), "");
+        restart(0);
+
+        // Then
+        assertEquals(older, log.tier().epochs());
+    }
+
+    @Test
+    void shouldNotTakeBackTheEpochsOfATierThatItsStartHasLeftBehind() throws IOException {
+        // Given
+        deleteLocallyBelow(2);
+        log.maybeIncrementLogStartOffset(3);
+        log.deleteOldSegments();
+
+        // When
+        restart(0);
+
+        // Then
+        assertEquals(new EpochEntry(3, 3), log.tier().epochs().get(0));
+    }
+
+    @Test
+    void shouldNotTakeBackTheEpochsOfAHistoryThatItHasDropped() throws IOException {
+        // Given
+        deleteLocallyBelow(3);
+        log.truncateFullyAndStartAt(2);
+
+        // When
+        restart(0);
+
+        // Then
+        assertEquals(List.of(), log.tier().epochs());
+    }
+
     @Test
     void shouldKeepItsStartAndTakeBackItsEpochsIfTheirFileIsLost() throws IOException {
         // Given
         deleteLocallyBelow(3);
         List<EpochEntry> all = log.tier().epochs();
         Files.writeString(fixture.directory().resolve("leader-epoch-checkpoint"), "");
+        Files.delete(fixture.directory().resolve("tier-epoch-checkpoint"));
         restart(0);
         assertEquals(0, log.logStartOffset());
         assertEquals(all.subList(3, 5), log.tier().epochs());

@@ -25,7 +25,8 @@ public record StartRepair(List<EpochEntry> epochs, long logStartOffset) {
         if (view.lacksEpochs()) {
             return Optional.of(restoreEpochs(view));
         }
-        boolean wasNeverTiered = !view.isEnabled() && view.segments().all().isEmpty();
+        boolean wasNeverTiered =
+                !view.isEnabled() && !view.wasTiered() && view.segments().all().isEmpty();
         long passed = wasNeverTiered ? view.localStartOffset() : view.lineage().expiredEnd(view.segments());
         long start = Math.min(passed, view.nextReadable(view.logStartOffset()));
         return start > view.logStartOffset() ? Optional.of(new StartRepair(List.of(), start)) : Optional.empty();

@@ -7,10 +7,16 @@ import io.barnabas.storage.tier.RemoteSegment.State;
  * A log and the remote segments of its partition at one moment.
  *
  * @param isEnabled whether the topic's settings ask for tiered storage
+ * @param wasTiered whether the log itself knows that it has left records to the tier
  * @param truncations how often the log had been truncated before its epochs were read
  */
 public record TierView(
-        Lineage lineage, long localStartOffset, boolean isEnabled, int truncations, PartitionSegments segments) {
+        Lineage lineage,
+        long localStartOffset,
+        boolean isEnabled,
+        boolean wasTiered,
+        int truncations,
+        PartitionSegments segments) {
     public long logStartOffset() {
         return lineage.logStartOffset();
     }

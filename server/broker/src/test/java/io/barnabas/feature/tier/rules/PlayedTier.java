@@ -39,7 +39,7 @@ final class PlayedTier {
             }
         }
         return new TierView(
-                new Lineage(epochs(epochs), start, 100), localStart, isEnabled, 0, replay.segments(TOPIC_ID, 0));
+                new Lineage(epochs(epochs), start, 100), localStart, isEnabled, false, 0, replay.segments(TOPIC_ID, 0));
     }
 
     private static RemoteSegment segment(int id, String text) {

@@ -32,7 +32,12 @@ public final class LeaderEpochCheckpointFile implements LeaderEpochCheckpoint {
         }
     }
 
-    private static List<Line> parse(Path path, String content) throws IOException {
+    /**
+     * The entries in the text of a file. Null has none.
+     *
+     * @throws IOException if it is malformed
+     */
+    public static List<Line> parse(Path path, String content) throws IOException {
         List<Line> entries = new ArrayList<>();
         for (String line : CheckpointLines.parse(path, content)) {
             String[] parts = line.split("\\s+");
