@@ -186,10 +186,11 @@ public final class LogTier {
         }
         local.gaps().throwIfAnyBetween(fromOffset, next.baseOffset());
         try {
-            new SegmentScan(segment).throwIfDamaged();
+            // The tier's retention trusts this time, and the time index has no checksum.
+            long newestMs = new SegmentScan(segment).throwIfDamaged();
             segment.trimIndexes();
             segment.flush();
-            return describe(segment, next.baseOffset(), snapshotAt(next, truncations), truncations);
+            return describe(segment, next.baseOffset(), newestMs, snapshotAt(next, truncations), truncations);
         } catch (IOException | CorruptRecordException e) {
             // Without the lock, a deletion or a move looks like a failure of the disk. A real one is found by the next
             // append or read.
@@ -203,7 +204,8 @@ public final class LogTier {
         }
     }
 
-    private SegmentCopy describe(LogSegment segment, long end, Path snapshot, int truncations) throws IOException {
+    private SegmentCopy describe(LogSegment segment, long end, long newestMs, Path snapshot, int truncations)
+            throws IOException {
         List<EpochEntry> epochs = new ArrayList<>(epochs());
         epochs.removeIf(entry -> entry.startOffset() >= end);
         if (epochs.isEmpty()) {
@@ -224,7 +226,7 @@ public final class LogTier {
         return new SegmentCopy(
                 segment.baseOffset(),
                 end - 1,
-                segment.largestTimestamp(),
+                newestMs >= 0 ? newestMs : segment.lastModified(),
                 segment.size(),
                 List.copyOf(epochs),
                 files,

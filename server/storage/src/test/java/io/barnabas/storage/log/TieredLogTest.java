@@ -314,6 +314,20 @@ class TieredLogTest {
     }
 
     @Test
+    void shouldTakeTheTimeOfACopyFromItsBatchesAndNotFromTheIndex() throws IOException {
+        // Given
+        log.close();
+        Files.write(
+                file(0, LogFileNames.TIME_INDEX),
+                ByteBuffer.allocate(12).putLong(firstMs + 1_000_000).array());
+        log = new LogLoader(fixture.context(), fixture.directory(), config(), new LogLoader.Checkpoint(5, 0, 5, true))
+                .load();
+
+        // When / Then
+        assertEquals(firstMs, log.tier().prepareCopy(0).maxTimestampMs());
+    }
+
+    @Test
     void shouldNotHandOutASegmentWithAnOpenTransaction() {
         // Given
         MemoryRecords open = LogFixture.producer(9, 0, true, 1, fixture.now);

@@ -87,25 +87,28 @@ public final class SegmentScan {
     /**
      * Checks every batch, and changes nothing.
      *
+     * @return the largest time stamp; negative if no record has one
      * @throws io.barnabas.common.record.CorruptRecordException if {@link #recover} would cut the segment
      */
-    public void throwIfDamaged() throws IOException {
-        throwIfDamaged(false);
+    public long throwIfDamaged() throws IOException {
+        return throwIfDamaged(false);
     }
 
     /**
      * Checks every batch, and changes nothing.
      *
      * @param mayBePreallocated whether zeros instead of a batch are the end of the segment
+     * @return the largest time stamp; negative if no record has one
      * @throws CorruptRecordException if a batch is damaged or out of order
      */
-    public void throwIfDamaged(boolean mayBePreallocated) throws IOException {
+    public long throwIfDamaged(boolean mayBePreallocated) throws IOException {
+        long largestTimestamp = RecordBatch.NO_TIMESTAMP;
         BatchReader reader = new BatchReader(segment.log());
         long nextOffset = segment.baseOffset();
         for (int position = 0; position < segment.size(); ) {
             RecordBatch batch = reader.readValid(position);
             if (batch == null && mayBePreallocated && hasZerosAt(position)) {
-                return;
+                break;
             }
             if (batch == null || !segment.search().follows(batch, nextOffset)) {
                 segment.log().throwIfEncryptedWithoutKey();
@@ -113,7 +116,9 @@ public final class SegmentScan {
             }
             position += batch.sizeInBytes();
             nextOffset = batch.nextOffset();
+            largestTimestamp = Math.max(largestTimestamp, LogSegment.timestampOf(batch));
         }
+        return largestTimestamp;
     }
 
     private boolean hasZerosAt(int position) throws IOException {
