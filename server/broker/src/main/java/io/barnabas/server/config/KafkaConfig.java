@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
  * A broker's settings. They are read, validated individually and together, and immutable. Each of Kafka's keys and of
  * our own can be read. Parts of the broker use records with just the settings they need.
  */
-public final class KafkaConfig {
+public final class KafkaConfig implements ConfigValues {
     private final Map<String, String> originals;
     private final Map<String, Object> values;
     private final ListenerConfig listeners;
@@ -97,6 +97,7 @@ public final class KafkaConfig {
     // Any key.
 
     /** The settings as they were given, unparsed, including unknown keys. May hold secrets: do not print. */
+    @Override
     public Map<String, String> originals() {
         return originals;
     }
@@ -107,6 +108,7 @@ public final class KafkaConfig {
     }
 
     /** The value of a key; null only if it has no default and is not set. */
+    @Override
     public <T> T get(ConfigKey<T> key) {
         return key.cast(value(key.name()));
     }
@@ -145,10 +147,12 @@ public final class KafkaConfig {
     }
 
     /** The settings of the built-in store, if tiered storage uses it. They imply remote.log.storage.system.enable. */
+    @Override
     public Optional<StoreSettings> builtInStore() {
         return builtInStore;
     }
 
+    @Override
     public MetadataVersion interBrokerProtocolVersion() {
         return MetadataVersion.parse(get(ReplicationConfigs.INTER_BROKER_PROTOCOL_VERSION))
                 .orElseThrow();
@@ -177,6 +181,7 @@ public final class KafkaConfig {
     }
 
     /** log.dirs, or log.dir where that is absent. */
+    @Override
     public List<Path> logDirs() {
         return BrokerRules.logDirs(this);
     }
@@ -230,6 +235,7 @@ public final class KafkaConfig {
     // Durations that several keys can give; the finest given one counts.
 
     /** Retention time, milliseconds; -1 for no limit. */
+    @Override
     public long logRetentionTimeMs() {
         Long ms = get(LogRetentionConfigs.LOG_RETENTION_MS);
         Integer minutes = get(LogRetentionConfigs.LOG_RETENTION_MINUTES);

@@ -24,7 +24,7 @@ public record RemoteLogMetadataConfig(String prefix, int partitions, short repli
      *
      * @throws ConfigException if one is no number, or out of range
      */
-    public static RemoteLogMetadataConfig of(KafkaConfig config) {
+    public static RemoteLogMetadataConfig of(ConfigValues config) {
         String prefix =
                 config.get(RemoteLogConfigs.REMOTE_LOG_METADATA_MANAGER_IMPL_PREFIX) + "remote.log.metadata.topic.";
         return new RemoteLogMetadataConfig(
@@ -34,13 +34,13 @@ public record RemoteLogMetadataConfig(String prefix, int partitions, short repli
                 number(config, prefix + RETENTION_MS, -1, -1, Long.MAX_VALUE));
     }
 
-    private static short defaultReplicas(KafkaConfig config) {
+    private static short defaultReplicas(ConfigValues config) {
         return config.builtInStore().isPresent()
                 ? config.get(OffsetsConfigs.OFFSETS_TOPIC_REPLICATION_FACTOR)
                 : DEFAULT_REPLICAS;
     }
 
-    private static long number(KafkaConfig config, String name, long fallback, long min, long max) {
+    private static long number(ConfigValues config, String name, long fallback, long min, long max) {
         String text = config.originals().get(name);
         try {
             long value = text == null ? fallback : Long.parseLong(text.trim());

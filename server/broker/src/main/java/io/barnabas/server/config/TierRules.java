@@ -24,7 +24,7 @@ final class TierRules {
     private TierRules() {}
 
     /** Adds the reasons why a broker cannot start with tiered storage. */
-    static void addRefusals(KafkaConfig config, List<String> refusals) {
+    static void addRefusals(ConfigValues config, List<String> refusals) {
         config.builtInStore().ifPresent(store -> addRefusals(config, store, refusals));
         if (!config.get(REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
             return;
@@ -59,7 +59,7 @@ final class TierRules {
         }
     }
 
-    private static void addRefusals(KafkaConfig config, StoreSettings store, List<String> refusals) {
+    private static void addRefusals(ConfigValues config, StoreSettings store, List<String> refusals) {
         if (!config.get(REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
             refusals.add("barnabas.tier.url asks for tiered storage, but " + REMOTE_LOG_STORAGE_SYSTEM_ENABLE.name()
                     + " is false. Remove one of these settings.");
@@ -83,7 +83,7 @@ final class TierRules {
      * @throws ApiException INVALID_CONFIG for a setting that needs KRaft
      * @throws ConfigException for values that do not fit each other or the broker
      */
-    static void throwIfInvalid(KafkaConfig config, Map<String, Object> values) {
+    static void throwIfInvalid(ConfigValues config, Map<String, Object> values) {
         if ((Boolean) values.get("remote.log.delete.on.disable") || (Boolean) values.get("remote.log.copy.disable")) {
             throw new ApiException(
                     Errors.INVALID_CONFIG,
@@ -128,7 +128,7 @@ final class TierRules {
      *
      * @throws ConfigException if one exceeds the total retention
      */
-    static void throwIfLocalExceedsTotal(KafkaConfig config) {
+    static void throwIfLocalExceedsTotal(ConfigValues config) {
         throwIfExceeds(
                 LogRetentionConfigs.LOG_LOCAL_RETENTION_MS.name(),
                 config.get(LogRetentionConfigs.LOG_LOCAL_RETENTION_MS),
