@@ -302,14 +302,7 @@ public final class KafkaServer {
                 new SocketServer(Listeners.socketServerConfig(brokerId, config, security), broker.handlers(), time);
         socketServer.bind();
         replaceBlockedLoops();
-        broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.logs(logManager));
-        broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.producers(logManager));
-        ifMade(cleaner, made -> broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.cleaner(made)));
-        ifMade(store, made -> broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.tier()));
-        broker.dynamicConfig().addListener(configs -> rewrites.rewriter()
-                .updateRate(LogSettings.cleaner(configs.effective()).maxIoBytesPerSecond()));
-        broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.connections(socketServer));
-        broker.dynamicConfig().addListener(configs -> plugins.reconfigure(configs.effective()));
+        followDynamicSettings();
         listeners.follow(broker.dynamicConfig(), socketServer);
         BrokerCoordination.await(
                 "the client quotas",
@@ -326,6 +319,17 @@ public final class KafkaServer {
         socketServer.enableRequestProcessing(ready);
         ready.values().forEach(plugins::awaitStart);
         monitoring.start(view(brokerId, clusterId, security, overrides), clusterId, socketServer, threads.scheduler());
+    }
+
+    private void followDynamicSettings() {
+        broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.logs(logManager));
+        broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.producers(logManager));
+        ifMade(cleaner, made -> broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.cleaner(made)));
+        ifMade(store, made -> broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.tier()));
+        broker.dynamicConfig().addListener(configs -> rewrites.rewriter()
+                .updateRate(LogSettings.cleaner(configs.effective()).maxIoBytesPerSecond()));
+        broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.connections(socketServer));
+        broker.dynamicConfig().addListener(configs -> plugins.reconfigure(configs.effective()));
     }
 
     private void replaceBlockedLoops() {
