@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.server.log.remote.storage.LogSegmentData;
 import org.apache.kafka.server.log.remote.storage.RemoteLogSegmentMetadata;
@@ -33,6 +35,7 @@ import org.apache.kafka.server.log.remote.storage.RemoteStorageManager;
 public final class FolderStorageManager implements RemoteStorageManager {
     private static final String RECORDS = "RECORDS";
 
+    private final CountDownLatch closed = new CountDownLatch(1);
     private Path root;
     private long delayMs;
     private int brokerId;
@@ -122,6 +125,7 @@ public final class FolderStorageManager implements RemoteStorageManager {
     @Override
     public void close() throws IOException {
         obey("close");
+        closed.countDown();
     }
 
     private InputStream open(RemoteLogSegmentMetadata segment, String file, int start) throws RemoteStorageException {
@@ -143,21 +147,21 @@ public final class FolderStorageManager implements RemoteStorageManager {
 
     private void obey(String step) throws IOException {
         throwIfForeignLoader();
-        sleep(delayMs + (Files.exists(root.resolve("slow-" + step)) ? 1_000 : 0));
-        while (Files.exists(root.resolve("hang-" + step))) {
+        awaitClosed(delayMs + (Files.exists(root.resolve("slow-" + step)) ? 1_000 : 0));
+        while (Files.exists(root.resolve("hang-" + step)) && !awaitClosed(50)) {
             Files.writeString(root.resolve("hanging-" + brokerId), step);
-            sleep(50);
         }
         if (Files.exists(root.resolve("fail-" + step))) {
             throw new IOException("The store refuses the password " + password);
         }
     }
 
-    private static void sleep(long ms) {
+    private boolean awaitClosed(long ms) {
         try {
-            Thread.sleep(ms);
+            return closed.await(ms, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             // A read from a socket does not react to it either.
+            return false;
         }
     }
 
