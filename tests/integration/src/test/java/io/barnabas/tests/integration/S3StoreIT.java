@@ -68,6 +68,16 @@ class S3StoreIT {
             s3.start();
             read.get();
             assertFalse(broker.transcript().contains(S3Server.SECRET), broker::transcript);
+
+            String[] verify = {
+                "--bootstrap-server",
+                broker.address(),
+                "--broker-config",
+                broker.properties().toString(),
+                "--verify",
+                "--checksums"
+            };
+            KeyedCluster.expect(0, Installation.start(work, S3Server.CREDENTIALS, "kafka-tier.sh", verify), "intact");
         }
     }
 
