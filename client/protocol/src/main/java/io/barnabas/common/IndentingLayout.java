@@ -6,13 +6,25 @@ import java.util.function.UnaryOperator;
 import org.apache.log4j.Appender;
 import org.apache.log4j.DefaultThrowableRenderer;
 import org.apache.log4j.Layout;
+import org.apache.log4j.Level;
 import org.apache.log4j.LogManager;
 import org.apache.log4j.spi.AppenderAttachable;
+import org.apache.log4j.spi.Filter;
 import org.apache.log4j.spi.LoggingEvent;
 import org.apache.log4j.spi.ThrowableRendererSupport;
 
 /** Passes each message through a function that indents its lines, before the operator's layout formats it. */
 final class IndentingLayout extends Layout {
+    /** Drops the debug output of the client of S3, which has session tokens and records. An admin request can change any level. */
+    private static final class SecretsFilter extends Filter {
+        @Override
+        public int decide(LoggingEvent event) {
+            String name = event.getLoggerName();
+            boolean isOfS3 = name.startsWith("org.apache.hc.") || name.startsWith("software.amazon.awssdk.");
+            return isOfS3 && !event.getLevel().isGreaterOrEqual(Level.INFO) ? DENY : NEUTRAL;
+        }
+    }
+
     private final Layout layout;
     private final UnaryOperator<String> indent;
 
@@ -49,6 +61,7 @@ final class IndentingLayout extends Layout {
                 wrap(nested, indent);
             }
             if (appender.getLayout() != null && !(appender.getLayout() instanceof IndentingLayout)) {
+                appender.addFilter(new SecretsFilter());
                 appender.setLayout(new IndentingLayout(appender.getLayout(), indent));
             }
         }

@@ -14,7 +14,8 @@ public final class LogText {
 
     /**
      * Makes sure that no text of a client looks like a new entry in this process's log, whichever class logs it. Later lines of a message or of
-     * an exception's message are indented. A server calls it at its start. It works with every {@code log4j.properties}.
+     * an exception's message are indented. It also drops debug output that has secrets. A server calls it at its start. It works with every
+     * {@code log4j.properties}.
      */
     public static void protectLog() {
         try {
