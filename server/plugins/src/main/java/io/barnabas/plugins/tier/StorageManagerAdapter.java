@@ -1,5 +1,6 @@
 package io.barnabas.plugins.tier;
 
+import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.plugins.PluginLoader;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteStore;
@@ -33,8 +34,9 @@ import org.apache.kafka.server.log.remote.storage.RemoteStorageManager.IndexType
  * class loader, also that of its streams. Its exceptions become {@link IOException}s without the values of its secret settings.
  */
 final class StorageManagerAdapter implements RemoteStore, Closeable {
-    private static final Pattern SECRET_NAME = Pattern.compile(
-            "(?i)secret|passw|token|credential|signature|connection.string|jaas|(access|account|api|private).?key|key$");
+    private static final Pattern SECRET_NAME =
+            Pattern.compile("(?i)secret|pass|pwd|token|credential|signature|authorization|connection.string|jaas"
+                    + "|(access|account|api|private).?key|(key|sas|auth)$");
     private static final int MAX_CAUSES = 8;
 
     private final ClassLoader loader;
@@ -143,7 +145,7 @@ final class StorageManagerAdapter implements RemoteStore, Closeable {
         for (String secret : secrets) {
             message = message.replace(secret, "[hidden]");
         }
-        IOException failure = new IOException(message);
+        IOException failure = new IOException(UrlSecrets.hide(message));
         failure.setStackTrace(root.getStackTrace());
         return failure;
     }

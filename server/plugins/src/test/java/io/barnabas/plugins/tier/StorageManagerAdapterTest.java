@@ -77,6 +77,9 @@ class StorageManagerAdapterTest {
         @Override
         public void configure(Map<String, ?> configs) {
             settings = configs;
+            if (configs.get("invalid") instanceof String name) {
+                throw new IllegalArgumentException("Invalid value " + configs.get(name));
+            }
         }
 
         @Override
@@ -160,6 +163,25 @@ class StorageManagerAdapterTest {
 
         assertTrue(failure.getMessage().endsWith("denied, caused by java.io.IOException: bad key [hidden]"));
         assertNull(failure.getCause());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "azure.sas, swordfish",
+        "hdfs.pwd, swordfish",
+        "proxy.pass, swordfish",
+        "header.Authorization, Bearer swordfish",
+        "endpoint, https://user:swordfish@host/x",
+        "endpoint, https://host/x?sig=swordfish"
+    })
+    void shouldKeepSecretsWithUnusualNamesOutOfErrors(String name, String value) {
+        IOException failure = assertThrows(
+                IOException.class,
+                () -> new StorageManagerAdapter(
+                        OneSegment.class.getConstructor(), loader, Map.of("invalid", name, name, value)));
+
+        assertTrue(failure.getMessage().contains("[hidden]"), failure.getMessage());
+        assertFalse(failure.getMessage().contains("swordfish"), failure.getMessage());
     }
 
     @Test
