@@ -1,5 +1,6 @@
 package io.barnabas.storage.tier;
 
+import static java.nio.file.FileVisitOption.FOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
@@ -21,6 +22,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Keeps objects as files in a folder, such as a network mount. It never creates the folder itself. */
@@ -108,6 +110,10 @@ final class FolderStore implements ObjectStore {
 
     /** A put that loses its new folder to this call fails, and its segment is copied again. */
     private static boolean deleteIfEmpty(Path folder) {
+        if (Files.isSymbolicLink(folder)) {
+            // It could be deleted although its target has objects.
+            return false;
+        }
         try {
             Files.deleteIfExists(folder);
             return true;
@@ -119,7 +125,7 @@ final class FolderStore implements ObjectStore {
     @Override
     public void list(String folder, Consumer<Entry> consumer) throws IOException {
         requireRoot();
-        Files.walkFileTree(root.resolve(folder), new SimpleFileVisitor<>() {
+        Files.walkFileTree(root.resolve(folder), Set.of(FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                 String key = root.relativize(file)

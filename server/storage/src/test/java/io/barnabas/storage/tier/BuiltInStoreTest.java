@@ -28,6 +28,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class BuiltInStoreTest {
@@ -63,6 +65,23 @@ class BuiltInStoreTest {
         assertEquals(-1, Files.mismatch(files.log(), root.resolve(name + ".log")));
         assertEquals(segment, store.describe(ObjectKey.parse(name + ".log").orElseThrow()));
         assertEquals(segment, store.verify(key));
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege")
+    void shouldKeepAndListAFolderThatIsALinkToAnotherVolume() throws IOException {
+        RemoteSegment other = segment(8, 1);
+        store.copy(segment, files);
+        store.copy(other, files);
+        Path topic = root.resolve("cluster/" + TOPIC);
+        Files.createSymbolicLink(topic, Files.move(topic, temp.resolve("volume")));
+        Path partition = topic.resolve("3");
+        Files.createSymbolicLink(partition, Files.move(partition, temp.resolve("third")));
+
+        store.delete(other);
+
+        assertEquals(segment, store.verify(key));
+        assertEquals(List.of(key.indexes(), key.log()), listed());
     }
 
     @Test
