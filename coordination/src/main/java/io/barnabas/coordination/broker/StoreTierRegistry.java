@@ -121,7 +121,7 @@ public final class StoreTierRegistry implements TierRegistry {
             throw Errors.INVALID_CONFIG.exception(
                     "Tiered storage cannot be turned on, because "
                             + StoreEncryptionRules.summary(obstacles)
-                            + ". All brokers need the same bucket, or the same shared folder. A broker's log says why it cannot use its store.");
+                            + ". All brokers need the same bucket, or the same shared folder. kafka-doctor.sh lets them test it again, and says why one cannot use it.");
         }
     }
 }
