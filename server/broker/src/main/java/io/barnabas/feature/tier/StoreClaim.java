@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  */
 public record StoreClaim(TierRegistry registry, ConfigStore configs, int brokerId, long timeoutMs) {
     private static final int MAX_ATTEMPTS = 3;
+    private static final String ZNODE = "/barnabas/tier_store";
 
     /** Finds a tiered topic. It is called only if the answer matters, because it reads the settings of all topics. */
     @FunctionalInterface
@@ -36,16 +37,19 @@ public record StoreClaim(TierRegistry registry, ConfigStore configs, int brokerI
     }
 
     /**
-     * Returns the marker with which a broker may use the store, or nothing if it may write the first one. Changes nothing.
+     * Returns the marker with which a broker may use the store, or nothing if it may write the first one. Leaves nothing in it.
      *
      * @param entry read before this call, so that the store already has its marker
-     * @throws IOException if the store is away, which includes a missing mount
+     * @throws IOException if the store is away, which includes a missing mount, or if it is only a copy
      * @throws ConfigException if the settings name another store than the one that has the cluster's segments
      */
     public static Optional<String> choose(
             BuiltInStore store, StoreSettings settings, Optional<Entry> entry, TieredTopic tiered) throws IOException {
         SortedSet<String> markers = store.markers();
         if (entry.isPresent() && markers.contains(entry.get().marker())) {
+            if (!isKnown(settings, entry) && !entry.get().locations().isEmpty()) {
+                throwIfCopy(store, settings, entry.get());
+            }
             return entry.map(Entry::marker);
         }
         if (entry.isEmpty() && !markers.isEmpty()) {
@@ -69,6 +73,25 @@ public record StoreClaim(TierRegistry registry, ConfigStore configs, int brokerI
         return markers.stream().findFirst();
     }
 
+    /** A backup has the marker too. Segments that a broker wrote there would be missing for all others, and then leave the disks. */
+    private static void throwIfCopy(BuiltInStore store, StoreSettings settings, Entry entry) throws IOException {
+        String last = lastLocation(entry);
+        String cure =
+                "Correct barnabas.tier.url. To move the store, stop all brokers and delete the znode " + ZNODE + ".";
+        boolean isCopy;
+        try {
+            isCopy = store.hasCopyAt(settings.withLocation(last), entry.marker());
+        } catch (IOException e) {
+            throw new IOException(
+                    settings.location() + " may be only a copy of the cluster's store " + last + ". " + cure + " "
+                            + e.getMessage(),
+                    e);
+        }
+        if (isCopy) {
+            throw new IOException(settings.location() + " is only a copy of the cluster's store " + last + ". " + cure);
+        }
+    }
+
     /**
      * Checks that a broker may use a plugin instead of the built-in store.
      *
@@ -80,7 +103,7 @@ public record StoreClaim(TierRegistry registry, ConfigStore configs, int brokerI
             throw new ConfigException("The topic " + topic.get() + " is tiered, and its segments are in "
                     + lastLocation(entry.orElseThrow())
                     + ", which a plugin cannot read. Keep barnabas.tier.url. If the plugin does have all segments,"
-                    + " delete the znode /barnabas/tier_store.");
+                    + " delete the znode " + ZNODE + ".");
         }
     }
 
@@ -108,7 +131,7 @@ public record StoreClaim(TierRegistry registry, ConfigStore configs, int brokerI
                 store.putMarker(marker);
             }
             Optional<Entry> stored = await(registry.update(now -> record(now, seen, marker, settings.location())));
-            if (stored.map(Entry::marker).equals(Optional.of(marker))) {
+            if (stored.map(Entry::marker).equals(Optional.of(marker)) && isKnown(settings, stored)) {
                 store.useMarker(marker);
                 return marker;
             }
@@ -121,12 +144,15 @@ public record StoreClaim(TierRegistry registry, ConfigStore configs, int brokerI
     }
 
     private static Optional<Entry> record(Optional<Entry> now, Optional<Entry> seen, String marker, String location) {
+        if (!now.map(Entry::marker).equals(seen.map(Entry::marker))) {
+            // Another broker was faster, and its location has not been compared with this one.
+            return now;
+        }
         if (now.isPresent() && now.get().marker().equals(marker)) {
             return Optional.of(new Entry(
                     marker, with(now.get().locations(), location), now.get().brokers()));
         }
-        boolean hasLostRace = !now.map(Entry::marker).equals(seen.map(Entry::marker));
-        return hasLostRace ? now : Optional.of(new Entry(marker, List.of(location), List.of()));
+        return Optional.of(new Entry(marker, List.of(location), List.of()));
     }
 
     /** Records whether this broker can use the store that has this marker. */

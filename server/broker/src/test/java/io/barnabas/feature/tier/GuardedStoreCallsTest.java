@@ -1,5 +1,6 @@
 package io.barnabas.feature.tier;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -30,6 +31,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts the stores of brokers on real folders. */
@@ -107,6 +110,83 @@ class GuardedStoreCallsTest {
         topics.tier();
 
         assertWorks(start(1, Files.move(mount, temp.resolve("new"))));
+    }
+
+    @Test
+    void shouldWriteNothingToACopyOfTheStoreUntilItReplacesTheOriginal() throws IOException {
+        start(1, mount);
+        topics.tier();
+        Path copy = copyOfStore();
+
+        assertSuspended(start(2, copy), "is only a copy");
+        assertEquals(List.of(1), entry().brokers());
+        assertEquals(List.of(entry().marker()), filesIn(copy));
+
+        Files.delete(mount.resolve("cluster/markers/" + entry().marker()));
+        timer.advance(1_000);
+        assertEquals(List.of(1, 2), entry().brokers());
+        assertSuspended(start(3, mount), "lacks the marker");
+    }
+
+    @Test
+    void shouldWriteNothingToTheOriginalAfterACopyHasReplacedIt() throws IOException {
+        start(1, mount);
+        topics.tier();
+        Path copy = copyOfStore();
+        registry.update(deleted -> Optional.empty()).join();
+
+        assertWorks(start(1, copy));
+        assertSuspended(start(2, mount), "is only a copy");
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege")
+    void shouldUseOneStoreAtTwoMountPoints() throws IOException {
+        start(1, mount);
+        topics.tier();
+
+        assertWorks(start(2, Files.createSymbolicLink(temp.resolve("second"), mount)));
+        assertEquals(List.of(entry().marker()), filesIn(mount));
+    }
+
+    @Test
+    void shouldNotAcceptTheStoreAndItsCopyIfTwoBrokersRecordThemAtOnce() throws IOException {
+        start(1, mount);
+        Path copy = copyOfStore();
+        registry.update(lost -> Optional.empty()).join();
+        TierRegistry slow = new TierRegistry() {
+            private boolean isFirst = true;
+
+            @Override
+            public CompletableFuture<Optional<Entry>> read() {
+                return registry.read();
+            }
+
+            @Override
+            public CompletableFuture<Optional<Entry>> update(UnaryOperator<Optional<Entry>> change) {
+                if (isFirst) {
+                    isFirst = false;
+                    assertDoesNotThrow(() -> start(1, mount));
+                }
+                return registry.update(change);
+            }
+
+            @Override
+            public CompletableFuture<Void> checkBrokers() {
+                return registry.checkBrokers();
+            }
+        };
+        StoreClaim second = new StoreClaim(slow, topics, 2, 60_000);
+
+        assertThrows(
+                IOException.class, () -> second.claim(BuiltInStore.open(settings(copy), "cluster"), settings(copy)));
+        assertEquals(List.of(settings(mount).location()), entry().locations());
+    }
+
+    private Path copyOfStore() throws IOException {
+        Path markers = Files.createDirectories(temp.resolve("copy/cluster/markers"));
+        Files.createFile(markers.resolve(entry().marker()));
+        return temp.resolve("copy");
     }
 
     @Test

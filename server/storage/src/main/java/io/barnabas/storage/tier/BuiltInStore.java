@@ -245,10 +245,36 @@ public final class BuiltInStore implements RemoteStore, Closeable {
         if (marker != null) {
             requireMarker();
         }
+        probe(objects);
+    }
+
+    /**
+     * Whether another location has a marker of this store, but does not show what is written here. Then one is a copy of the other.
+     *
+     * @throws IOException if either is away, unless the other is a folder that does not exist
+     */
+    public boolean hasCopyAt(StoreSettings location, String id) throws IOException {
+        if (location.folder().filter(Files::notExists).isPresent()) {
+            return false;
+        }
+        try (BuiltInStore other = open(location, clusterId)) {
+            if (!other.markers().contains(id)) {
+                return false;
+            }
+            try {
+                probe(other.objects);
+                return false;
+            } catch (NoSuchFileException e) {
+                return true;
+            }
+        }
+    }
+
+    private void probe(ObjectStore reader) throws IOException {
         String key = clusterId + "/probe-" + Uuid.randomUuid();
         byte[] bytes = key.getBytes(UTF_8);
         objects.put(key, bytes.length, () -> new ByteArrayInputStream(bytes));
-        try (InputStream in = objects.get(key, 1, bytes.length - 2)) {
+        try (InputStream in = reader.get(key, 1, bytes.length - 2)) {
             if (!Arrays.equals(in.readAllBytes(), Arrays.copyOfRange(bytes, 1, bytes.length - 1))) {
                 throw new IOException(
                         url + " has returned other bytes than were written. It must support ranged reads.");

@@ -31,6 +31,7 @@ public record StoreSettings(String url, String endpoint, String region, boolean 
     private static final String ENDPOINT = "s3.endpoint";
     private static final String REGION = "s3.region";
     private static final String PATH_STYLE = "s3.path.style";
+    private static final String AT = " at ";
     private static final Pattern S3_URL = Pattern.compile("s3://\\w[\\w.-]*(/(?!\\.\\.?(/|$))[\\w.=-]+)*");
     private static final Pattern FILE_URL = Pattern.compile("file:///[^?#]+");
     private static final Pattern HTTP_URL =
@@ -119,7 +120,14 @@ public record StoreSettings(String url, String endpoint, String region, boolean 
 
     /** Names the store completely: the same bucket may exist at several endpoints. */
     public String location() {
-        return endpoint.isEmpty() ? url : url + " at " + endpoint;
+        return endpoint.isEmpty() ? url : url + AT + endpoint;
+    }
+
+    /** Returns the settings for another {@link #location}. It does not name a region, so they have this one. */
+    public StoreSettings withLocation(String location) {
+        String[] parts = location.startsWith("file:") ? new String[] {location} : location.split(AT, 2);
+        String other = parts.length == 1 ? "" : parts[1];
+        return new StoreSettings(parts[0], other, region, other.equals(endpoint) ? pathStyle : !other.isEmpty());
     }
 
     /** Returns the folder of a {@code file:} URL, and nothing for S3. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.barnabas.common.config.ConfigException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,18 @@ class StoreSettingsTest {
         assertEquals(expected, of(APACHE + " barnabas.tier.url=s3://bucket/a/b"));
         assertEquals(Optional.empty(), of(APACHE.replace("true", "false")));
         assertEquals(Optional.empty(), of("remote.log.storage.manager.class.name=Other"));
+    }
+
+    @Test
+    void shouldFindAnotherStoreByItsLocation() {
+        StoreSettings own = new StoreSettings("s3://own", "", "eu", false);
+
+        for (StoreSettings other : List.of(
+                new StoreSettings("s3://other/a", "", "eu", false),
+                new StoreSettings("s3://other", "http://host:9000", "eu", true),
+                new StoreSettings("file:///data at home", "", "eu", false))) {
+            assertEquals(other, own.withLocation(other.location()));
+        }
     }
 
     @Test
