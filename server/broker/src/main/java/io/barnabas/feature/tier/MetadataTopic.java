@@ -129,6 +129,13 @@ final class MetadataTopic {
                     + " accepts records that only one broker has, and a remote segment cannot be found without its record."
                     + " Set its min.insync.replicas=2.");
         }
+        if (topic != null
+                && log.flushMessages() > 1
+                && topic.partitions().stream()
+                        .anyMatch(partition -> partition.replicas().size() == 1)) {
+            found.add(
+                    TOPIC + " has one replica, so a power cut can lose its newest records. Set its flush.messages=1.");
+        }
         if (log.uncleanLeaderElectionEnable()) {
             found.add(
                     TOPIC + " can lose records in an unclean election. Set its unclean.leader.election.enable=false.");

@@ -68,6 +68,7 @@ public final class NewTopics {
                 Map.of(),
                 Map.of(
                         "cleanup.policy", "delete",
+                        "flush.messages", "1",
                         "min.insync.replicas", Integer.toString(minIsr),
                         "remote.storage.enable", "false",
                         "retention.bytes", "-1",

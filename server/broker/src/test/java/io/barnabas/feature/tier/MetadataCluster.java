@@ -54,6 +54,7 @@ final class MetadataCluster {
 
     final List<NewTopic> creations = new ArrayList<>();
     final Map<String, String> topicSettings = new HashMap<>();
+    List<Integer> replicas = List.of(1, 2, 3);
     Errors creationError = Errors.TOPIC_ALREADY_EXISTS;
     Errors fetchError = Errors.NONE;
     /** The next produce requests, which take effect although their connection breaks. */
@@ -165,8 +166,8 @@ final class MetadataCluster {
                             .setPartitionIndex(index)
                             .setLeader(leader)
                             .setLeaderEpoch(epoch)
-                            .setIsr(List.of(1, 2, 3))
-                            .setReplicas(List.of(1, 2, 3)));
+                            .setIsr(replicas)
+                            .setReplicas(replicas));
         }
         if (partitions > 0) {
             update.topicStates().add(topic);

@@ -115,6 +115,8 @@ class TierMetadataTest {
                 Map.of(
                         "cleanup.policy",
                         "delete",
+                        "flush.messages",
+                        "1",
                         "min.insync.replicas",
                         "2",
                         "remote.storage.enable",
@@ -217,6 +219,23 @@ class TierMetadataTest {
 
         // Then
         assertProblem(text);
+    }
+
+    @Test
+    void shouldWarnOfASingleReplicaThatIsNotFlushed() {
+        // Given
+        start();
+        cluster.replicas = List.of(1);
+        cluster.elect(1);
+        cluster.run(31_000);
+        assertProblem("flush.messages=1");
+
+        // When
+        cluster.topicSettings.put("flush.messages", "1");
+        cluster.run(31_000);
+
+        // Then
+        assertEquals(Optional.empty(), metadata.problem());
     }
 
     @Test
