@@ -10,6 +10,7 @@ import io.barnabas.metadata.MetadataDelta;
 import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.UnifiedLog;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Visits the tiered logs of a broker in rounds, and when their role changes. It belongs to the loop, apart from {@link #status}. */
 final class TieredReplicas {
-    /** Reads share the loop, so a round gives way after this many partitions. */
-    private static final int VISITS_AT_A_TIME = 100;
-
     private final TierContext context;
     private final SegmentCopier copier;
     private final RemoteRetention retention;
@@ -58,14 +56,14 @@ final class TieredReplicas {
             if (hasDeletions) {
                 removeOutdated();
             }
-            visit(changed, () -> {});
+            visit(changed.iterator(), () -> {});
         });
     }
 
     private void round() {
         List<TopicPartition> hosted = new ArrayList<>();
         context.broker().replicaManager().forEachPartition(partition -> hosted.add(partition.topicPartition()));
-        visit(hosted, () -> {
+        visit(hosted.iterator(), () -> {
             context.loop().schedule(this::round, context.setting(REMOTE_LOG_MANAGER_TASK_INTERVAL_MS));
             removeOutdated();
             deletedTopics.round();
@@ -78,21 +76,20 @@ final class TieredReplicas {
                 .removeTopics(topic -> context.broker().metadataCache().image().topic(topic) == null);
     }
 
-    private void visit(List<TopicPartition> partitions, Runnable then) {
-        int count = Math.min(VISITS_AT_A_TIME, partitions.size());
+    /** Visits one partition in each task, because reads share the loop, and a visit looks at all remote segments. */
+    private void visit(Iterator<TopicPartition> rest, Runnable then) {
+        if (!rest.hasNext()) {
+            then.run();
+            return;
+        }
+        TopicPartition partition = rest.next();
         // Queued first, so that an error in one partition does not end the rounds.
-        context.loop()
-                .execute(
-                        count == partitions.size()
-                                ? then
-                                : () -> visit(partitions.subList(count, partitions.size()), then));
-        for (TopicPartition partition : partitions.subList(0, count)) {
-            TieredReplica replica = current(partition);
-            replica = replica == null ? add(partition) : replica;
-            if (replica != null) {
-                retention.check(replica);
-                copier.check(replica);
-            }
+        context.loop().execute(() -> visit(rest, then));
+        TieredReplica replica = current(partition);
+        replica = replica == null ? add(partition) : replica;
+        if (replica != null) {
+            retention.check(replica);
+            copier.check(replica);
         }
     }
 

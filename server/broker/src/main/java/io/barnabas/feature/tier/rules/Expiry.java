@@ -4,6 +4,9 @@ import io.barnabas.storage.tier.RemoteSegment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
  * The decision of a leader about the total retention. It moves the log start first, and then deletes the segments in their order.
@@ -54,8 +57,9 @@ public record Expiry(long logStartOffset, List<RemoteSegment> deletions) {
         inventory.foreign().stream()
                 .filter(each -> isTooOld(each, limits, nowMs))
                 .forEach(deletions::add);
+        NavigableMap<Long, Long> copied = runs(inventory.own());
         inventory.unfinished().stream()
-                .filter(each -> hasFailed(each, limits.copyMs(), nowMs) && isNeedless(each, view))
+                .filter(each -> hasFailed(each, limits.copyMs(), nowMs) && isNeedless(each, view, copied))
                 .forEach(deletions::add);
         // Last, so that a segment which the store refuses to delete does not keep the others.
         deletions.addAll(inventory.deleting());
@@ -71,10 +75,20 @@ public record Expiry(long logStartOffset, List<RemoteSegment> deletions) {
      * Whether no replica could rely on an unfinished copy. A former leader may finish it just before its deletion begins, and a replica
      * that sees only the first of both records deletes its local segment.
      */
-    private static boolean isNeedless(RemoteSegment unfinished, TierView view) {
-        long from = Math.max(unfinished.startOffset(), view.logStartOffset());
-        return !view.lineage().contains(unfinished)
-                || view.lineage().copiedEnd(view.segments(), from) > unfinished.endOffset();
+    private static boolean isNeedless(RemoteSegment unfinished, TierView view, NavigableMap<Long, Long> copied) {
+        Map.Entry<Long, Long> run = copied.floorEntry(Math.max(unfinished.startOffset(), view.logStartOffset()));
+        return !view.lineage().contains(unfinished) || (run != null && run.getValue() >= unfinished.endOffset());
+    }
+
+    /** Returns the last offset of each unbroken run of segments by its first offset. An outage can leave thousands of copies to look up. */
+    private static NavigableMap<Long, Long> runs(List<RemoteSegment> segments) {
+        NavigableMap<Long, Long> runs = new TreeMap<>();
+        for (RemoteSegment segment : segments) {
+            Map.Entry<Long, Long> last = runs.lastEntry();
+            boolean continues = last != null && segment.startOffset() <= last.getValue() + 1;
+            runs.merge(continues ? last.getKey() : segment.startOffset(), segment.endOffset(), Math::max);
+        }
+        return runs;
     }
 
     private static boolean isTooOld(RemoteSegment segment, Limits limits, long nowMs) {

@@ -57,6 +57,8 @@ class ExpiryTest {
             KAFKA-17428: a failed copy that was repeated  | 0@0      |  0 |  -1 | -1 | 0@0-59; 0@60-69 unfinished; 0@60-79            | 0: 1
             a failed copy below the start                 | 0@30     | 30 |  -1 | -1 | 0@0-29 unfinished; 0@30-59                     | 30: 0
             a copy that may still arrive                  | 0@0      |  0 |  -1 | -1 | 0@0-59; 0@60-69 unfinished new; 0@60-79        | 0:
+            a failed copy that two later ones cover       | 0@0      |  0 |  -1 | -1 | 0@0-59; 0@60-79 unfinished; 0@60-69; 0@70-79   | 0: 1
+            a failed copy across a gap                    | 0@0      |  0 |  -1 | -1 | 0@0-59; 0@60-79 unfinished; 0@60-69; 0@71-79   | 0:
             a copy on which replicas may come to rely     | 0@0      |  0 |  -1 | -1 | 0@0-59; 0@60-79 unfinished; 0@60-69            | 0:
             """)
     void shouldDecideWhatHasExpired(
