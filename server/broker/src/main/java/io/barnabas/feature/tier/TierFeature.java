@@ -97,7 +97,10 @@ public final class TierFeature implements Feature, RemoteTier {
     /** Returns the current state. Any thread may call it, and it does not block. */
     public TierStatus status() {
         List<String> problems = Stream.of(
-                        store.problem().stream(), metadata.problem().stream(), deletedTopics.problems().stream())
+                        store.problem().stream(),
+                        metadata.problem().stream(),
+                        replicas.problems().stream(),
+                        deletedTopics.problems().stream())
                 .flatMap(some -> some)
                 .toList();
         return new TierStatus(replicas.status(), problems, deletedTopics.unknownTopics());

@@ -190,7 +190,7 @@ final class TieredReplica {
         Inventory inventory = Inventory.of(view);
         // A follower does not know the epochs beyond its end yet.
         int foreign = leads() && !view.lacksEpochs() ? inventory.foreign().size() : 0;
-        report(new Survey(Inventory.bytes(inventory.own()), inventory.own().size(), foreign, problem(view)));
+        report(new Survey(Inventory.bytes(inventory.own()), inventory.own().size(), foreign, problem(view, inventory)));
         if (leads()) {
             context.metrics()
                     .setLevels(
@@ -223,7 +223,14 @@ final class TieredReplica {
         survey = next;
     }
 
-    private @Nullable String problem(TierView view) {
+    private @Nullable String problem(TierView view, Inventory inventory) {
+        if (leads()
+                && !view.isEnabled()
+                && !view.hasRemoteRecords()
+                && inventory.foreign().stream().anyMatch(each -> each.endOffset() < view.logStartOffset())) {
+            return "It has remote segments below its log start, and tiered storage is switched off. A leader may have taken"
+                    + " the topic for a local one. Setting remote.storage.enable=true deletes them.";
+        }
         if (!view.hasRemoteRecords()
                 || view.lacksEpochs()
                 || StartRepair.of(view).isPresent()) {

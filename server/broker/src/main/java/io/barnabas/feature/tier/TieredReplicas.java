@@ -15,14 +15,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Visits the tiered logs of a broker in rounds, and when their role changes. It belongs to the loop, apart from {@link #status}. */
+/** Visits the tiered logs of a broker in rounds, and when their role changes. It belongs to the loop, apart from the accessors. */
 final class TieredReplicas {
+    private static final Logger LOG = LoggerFactory.getLogger(TieredReplicas.class);
+
     private final TierContext context;
     private final SegmentCopier copier;
     private final RemoteRetention retention;
     private final DeletedTopics deletedTopics;
     private final Map<TopicPartition, TieredReplica> replicas = new ConcurrentHashMap<>();
+    private volatile List<String> problems = List.of();
 
     TieredReplicas(TierContext context, RemoteDeleter deleter, DeletedTopics deletedTopics) {
         this.context = context;
@@ -41,6 +46,10 @@ final class TieredReplicas {
 
     List<TierStatus.Partition> status() {
         return replicas.values().stream().map(TieredReplica::status).toList();
+    }
+
+    List<String> problems() {
+        return problems;
     }
 
     /** A new leader may have to repair its start before consumers can read there. */
@@ -63,11 +72,26 @@ final class TieredReplicas {
     private void round() {
         List<TopicPartition> hosted = new ArrayList<>();
         context.broker().replicaManager().forEachPartition(partition -> hosted.add(partition.topicPartition()));
+        reportMissingIds(hosted);
         visit(hosted.iterator(), () -> {
             context.loop().schedule(this::round, context.setting(REMOTE_LOG_MANAGER_TASK_INTERVAL_MS));
             removeOutdated();
             deletedTopics.round();
         });
+    }
+
+    /** The metadata lists remote segments by topic id. */
+    private void reportMissingIds(List<TopicPartition> hosted) {
+        List<String> found = hosted.stream()
+                .flatMap(partition -> context.logs().getLog(partition).stream())
+                .filter(log -> log.topicId().isEmpty() && log.tier().isTiered())
+                .limit(1)
+                .map(log ->
+                        log.topicPartition() + " has no topic id, so its segments are neither copied nor read from the"
+                                + " tier. A new controller assigns one, from inter.broker.protocol.version 2.8 on.")
+                .toList();
+        found.stream().filter(text -> !problems.contains(text)).forEach(LOG::warn);
+        problems = found;
     }
 
     private void removeOutdated() {

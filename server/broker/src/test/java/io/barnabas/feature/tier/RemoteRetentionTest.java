@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Uuid;
 import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
@@ -220,6 +221,36 @@ class RemoteRetentionTest {
         broker.rounds(3);
 
         assertNull(broker.status().problem());
+    }
+
+    @Test
+    void shouldReportATieredLogWithoutATopicIdUntilItHasOne() {
+        // Given
+        broker.topicId = Uuid.ZERO_UUID;
+        broker.elect(1, 1);
+        broker.rounds(2);
+        List<String> problems = broker.feature().status().problems();
+        assertTrue(problems.toString().contains("orders-1 has no topic id"), problems::toString);
+
+        // When
+        broker.topicId = TierBroker.TOPIC_ID;
+        broker.elect(1, 1);
+        broker.rounds(2);
+
+        // Then
+        assertEquals(List.of(), broker.feature().status().problems());
+    }
+
+    @Test
+    void shouldWarnBeforeSwitchingTieringOnDeletesWhatALeaderHasTakenForGone() {
+        // When
+        broker.setTopic("remote.storage.enable", "false");
+        broker.log().maybeIncrementLogStartOffset(4);
+        broker.rounds(3);
+
+        // Then
+        assertEquals(List.of(0L, 1L, 2L, 3L), store.offsets());
+        assertTrue(String.valueOf(broker.status().problem()).contains("deletes them"));
     }
 
     @Test

@@ -67,6 +67,9 @@ final class TierBroker implements AutoCloseable {
     /** The partitions in ZooKeeper. */
     final Map<TopicPartition, PartitionImage> stored = new HashMap<>();
 
+    /** The id that the controller sends. */
+    Uuid topicId = TOPIC_ID;
+
     private final Path dir;
     private final Map<String, String> settings = new HashMap<>(Map.of(
             "zookeeper.connect", "localhost:1",
@@ -154,7 +157,7 @@ final class TierBroker implements AutoCloseable {
     /** Begins the next leader epoch of these partitions. */
     void elect(int leader, int... partitions) {
         leaderEpoch++;
-        var roles = new LeaderAndIsrTopicState().setTopicName(TOPIC).setTopicId(TOPIC_ID);
+        var roles = new LeaderAndIsrTopicState().setTopicName(TOPIC).setTopicId(topicId);
         for (int partition : partitions) {
             roles.partitionStates()
                     .add(new LeaderAndIsrPartitionState()
@@ -178,7 +181,7 @@ final class TierBroker implements AutoCloseable {
 
     /** Sends UpdateMetadata. */
     void announce(int leader, int... partitions) {
-        var topic = new UpdateMetadataTopicState().setTopicName(TOPIC).setTopicId(TOPIC_ID);
+        var topic = new UpdateMetadataTopicState().setTopicName(TOPIC).setTopicId(topicId);
         for (int partition : partitions) {
             topic.partitionStates()
                     .add(new UpdateMetadataPartitionState()
