@@ -200,9 +200,13 @@ final class ClientCluster implements TierCluster, AutoCloseable {
     private Producer<byte[], byte[]> producer() {
         if (missing != null) {
             // Apache's brokers create it only at their start, and would then give up the offsets without a segment.
-            var unused = unless(
-                    Errors.TOPIC_ALREADY_EXISTS,
-                    admin.createTopics(List.of(missing)).get(TOPIC));
+            if (unless(
+                            Errors.TOPIC_ALREADY_EXISTS,
+                            admin.createTopics(List.of(missing)).get(TOPIC).thenApply(created -> true))
+                    .isEmpty()) {
+                throw new TerseException(
+                        TOPIC + " is being created or deleted. Nothing has changed.", "run this command again.");
+            }
             missing = null;
         }
         if (producer == null) {

@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -113,6 +115,16 @@ class TierCommandIT {
 
         // When
         cluster.admin.delete(List.of(METADATA));
+        // Apache's brokers hide a topic before its deletion has ended.
+        var again = List.of(new NewTopic(METADATA, 1, (short) 1));
+        cluster.await("its name is free", () -> cluster.admin
+                .admin()
+                .createTopics(again, new CreateTopicsOptions().validateOnly(true))
+                .all()
+                .toCompletionStage()
+                .handle((nothing, failure) -> failure == null)
+                .toCompletableFuture()
+                .join());
         expect(0, tier("--rebuild", "--execute"), "Restored ");
         broker.terminate();
         broker.start(Product.APACHE, forApache);
