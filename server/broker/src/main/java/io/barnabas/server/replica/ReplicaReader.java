@@ -53,22 +53,29 @@ final class ReplicaReader {
     /**
      * Reads the partitions in order until the byte limit is used up; the first that has records gets at least one. The
      * subscription learns of every later change. Records that are not ready have a byte limit of their own, so that a fetch starts
-     * no more reads from the disk than its response can take.
+     * no more reads from the disk than its response can take. Those in tiered storage have another one, because the store may hang.
      */
     PartitionRead[] read(FetchParams params, List<FetchPartition> wanted, FetchSubscription subscription) {
         PartitionRead[] reads = new PartitionRead[wanted.size()];
         int left = params.maxBytes();
-        long pendingBytes = 0;
+        long pendingLocalBytes = 0;
+        long pendingRemoteBytes = 0;
         boolean minOneMessage = true;
         for (int i = 0; i < reads.length; i++) {
             FetchPartition position = wanted.get(i);
             HostedPartition hosted = partitions.get(position.topic(), position.partition());
+            boolean isRemote = hosted != null && isOnlyRemote(hosted.partition(), position);
+            long pendingBytes = isRemote ? pendingRemoteBytes : pendingLocalBytes;
             position.onRead(hosted, pendingBytes == 0 || pendingBytes < left);
             subscription.listen(position, hosted == null ? null : hosted.fetchWaits(params.isolation()));
             reads[i] = read(hosted, position, Math.min(position.maxBytes(), left), minOneMessage);
             FetchDataInfo.Pending pending = reads[i].pending();
             position.setPending(pending != null || reads[i].isDelayed());
-            pendingBytes += pending == null ? 0 : pending.bytes();
+            if (pending != null && isRemote) {
+                pendingRemoteBytes += pending.bytes();
+            } else if (pending != null) {
+                pendingLocalBytes += pending.bytes();
+            }
             int size = reads[i].sizeInBytes();
             if (size > 0) {
                 minOneMessage = false;

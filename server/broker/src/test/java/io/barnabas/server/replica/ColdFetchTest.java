@@ -182,6 +182,15 @@ class ColdFetchTest {
     }
 
     @Test
+    void shouldPrepareLocalRecordsWhileTheTierHangs() {
+        broker.log(0).moveToTier(() -> FetchDataInfo.notReady(new FetchDataInfo.Pending(10, false, 500)));
+
+        broker.fetch(new FetchParams(-1, -1, 500, 1, 10, FetchIsolation.HIGH_WATERMARK, true, null), 0, 0, 1);
+
+        assertTrue(broker.log(1).isPreparing());
+    }
+
+    @Test
     void shouldPrepareNoMoreThanTheResponseCanTake() {
         broker.fetch(new FetchParams(-1, -1, 500, 1, 10, FetchIsolation.HIGH_WATERMARK, true, null), 0, 0, 1);
         broker.loop.advance(HAND_OVER_MS);
