@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * its end, and only up to the first segment at whose end the producer snapshot shows none of them.
  */
 final class RemoteAborts {
-    private static final int MAX_SNAPSHOT_BYTES = 1 << 20;
     private static final int HEAP_PER_TRANSACTION = 56;
 
     private record InSegment(ChunkRange.Key chunk, Uuid segmentId) {}
@@ -125,13 +124,10 @@ final class RemoteAborts {
                 && chunk.open().containsKey(txn.producerId());
     }
 
-    /** Returns the first offset of the transactions that are open at a segment's end; -1 if its snapshot is damaged or too large. */
+    /** Returns the first offset of the transactions that are open at a segment's end; -1 if its snapshot is damaged. */
     private static long firstOpenOffset(RemoteStore store, RemoteSegment segment) throws IOException {
         try (InputStream in = store.readIndex(segment, RemoteStore.Index.PRODUCER_SNAPSHOT)) {
-            return ProducerSnapshotFile.parse(ByteBuffer.wrap(in.readNBytes(MAX_SNAPSHOT_BYTES))).stream()
-                    .flatMapToLong(producer -> producer.currentTxnFirstOffset().stream())
-                    .min()
-                    .orElse(Long.MAX_VALUE);
+            return ProducerSnapshotFile.firstOpenOffset(in);
         } catch (CorruptSnapshotException e) {
             return -1;
         }

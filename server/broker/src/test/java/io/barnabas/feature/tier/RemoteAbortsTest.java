@@ -9,10 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.log.FetchIsolation;
+import io.barnabas.storage.producer.ProducerSnapshotFile;
 import io.barnabas.storage.tier.RemoteStore.Index;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,6 +63,35 @@ class RemoteAbortsTest {
         // When / Then
         assertEquals(List.of(), aborted(0));
         assertEquals(2, tier.readsOf(Index.TRANSACTION));
+    }
+
+    @Test
+    void shouldStopThereAlsoWithVeryManyProducers() throws IOException {
+        // Given
+        tier.appendInTransaction(1).roll().end(1, COMMIT);
+        tier.roll().append(1).roll().append(1).tier();
+        Path file = root.resolve("snapshot");
+        ProducerSnapshotFile.write(
+                file, Collections.nCopies(30_000, tier.log.activeProducers().get(0)), false);
+        byte[] snapshot = Files.readAllBytes(file);
+        for (int segment = 1; segment < tier.segments.size(); segment++) {
+            tier.damage(segment, Index.PRODUCER_SNAPSHOT, bytes -> snapshot);
+        }
+
+        // When / Then
+        assertEquals(List.of(), aborted(0));
+        assertEquals(1, tier.readsOf(Index.TRANSACTION));
+    }
+
+    @Test
+    void shouldNotTrustASnapshotWithAWrongChecksum() {
+        // Given
+        tier.appendInTransaction(1).roll().append(1).roll().end(1, ABORT).tier();
+        tier.damage(1, Index.PRODUCER_SNAPSHOT, bytes -> RemoteReadFixture.add(bytes.length - 1, 9)
+                .apply(bytes));
+
+        // When / Then
+        assertEquals(List.of("1:0-2"), aborted(0));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.barnabas.storage.producer;
 
 import io.barnabas.common.record.RecordBatch;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ public final class ProducerSnapshotFile {
     static final int ENTRIES_OFFSET = 6;
     static final int HEADER_SIZE = 10;
     static final int ENTRY_SIZE = 46;
+    private static final int ENTRIES_PER_READ = 1024;
 
     private ProducerSnapshotFile() {}
 
@@ -66,6 +68,36 @@ public final class ProducerSnapshotFile {
             entries.add(readEntry(bytes));
         }
         return entries;
+    }
+
+    /**
+     * Returns the first offset of the open transactions in a snapshot of any size; {@code Long.MAX_VALUE} if there are none.
+     *
+     * @throws CorruptSnapshotException when version, checksum or length are wrong
+     */
+    public static long firstOpenOffset(InputStream in) throws IOException {
+        ByteBuffer header = ByteBuffer.wrap(in.readNBytes(HEADER_SIZE));
+        if (header.limit() < HEADER_SIZE || header.getShort() != VERSION) {
+            throw new CorruptSnapshotException("Snapshot has no valid header");
+        }
+        CRC32C crc = new CRC32C();
+        crc.update(header.array(), ENTRIES_OFFSET, HEADER_SIZE - ENTRIES_OFFSET);
+        long first = Long.MAX_VALUE;
+        for (int left = header.getInt(ENTRIES_OFFSET); left > 0; left -= ENTRIES_PER_READ) {
+            ByteBuffer entries = ByteBuffer.allocate(Math.min(left, ENTRIES_PER_READ) * ENTRY_SIZE);
+            if (in.readNBytes(entries.array(), 0, entries.limit()) < entries.limit()) {
+                throw new CorruptSnapshotException("Snapshot is too short");
+            }
+            crc.update(entries.array());
+            while (entries.hasRemaining()) {
+                first = Math.min(
+                        first, readEntry(entries).currentTxnFirstOffset().orElse(first));
+            }
+        }
+        if ((int) crc.getValue() != header.getInt(CRC_OFFSET)) {
+            throw new CorruptSnapshotException("Snapshot is corrupt (CRC is no longer valid)");
+        }
+        return first;
     }
 
     private static ProducerStateEntry readEntry(ByteBuffer bytes) {
