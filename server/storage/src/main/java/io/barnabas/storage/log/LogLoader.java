@@ -1,6 +1,5 @@
 package io.barnabas.storage.log;
 
-import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.FileBatchCursor;
@@ -236,17 +235,14 @@ public final class LogLoader {
      */
     private long logStartOffset(long firstLocalOffset) {
         long earliest = firstLocalOffset;
-        if (LogState.isTierEnabled(context.topicPartition().topic(), config)) {
+        String topic = context.topicPartition().topic();
+        if (LogState.isTierEnabled(topic, config)) {
             earliest = 0;
-        } else if (config.brokerHasTier() && !epochs.epochEntries().isEmpty() && !isInternal()) {
+        } else if (config.brokerHasTier() && !epochs.epochEntries().isEmpty() && LogState.mayBeTiered(topic)) {
             // Apache Kafka stores remote.storage.enable=false for a tiered topic. Only the epochs show the tier then.
             earliest = Math.min(earliest, epochs.epochEntries().get(0).startOffset());
         }
         return Math.max(checkpoint.logStartOffset(), earliest);
-    }
-
-    private boolean isInternal() {
-        return InternalTopics.contains(context.topicPartition().topic());
     }
 
     /** Closes what is open after a load that failed or was cancelled. */

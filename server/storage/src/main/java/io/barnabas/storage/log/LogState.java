@@ -79,7 +79,11 @@ final class LogState {
     }
 
     static boolean isTierEnabled(String topic, LogConfig config) {
-        return config.tiered() && !InternalTopics.contains(topic) && !topic.equals(REMOTE_LOG_METADATA);
+        return config.tiered() && mayBeTiered(topic);
+    }
+
+    static boolean mayBeTiered(String topic) {
+        return !InternalTopics.contains(topic) && !topic.equals(REMOTE_LOG_METADATA);
     }
 
     /**

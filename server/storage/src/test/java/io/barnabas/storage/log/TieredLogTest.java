@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.metrics.Timer;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
@@ -258,6 +260,27 @@ class TieredLogTest {
 
         // Then
         assertEquals(List.of(), log.tier().epochs());
+    }
+
+    /** Its reader would wait for the tier, and the tier for its reader. */
+    @Test
+    void shouldNeverLookForRecordsOfTheMetadataTopicInTheTier() throws IOException {
+        // Given: leader epochs that begin below the first segment, as after a power cut
+        log.closeHandlers();
+        Files.delete(file(0, LogFileNames.LOG));
+        LogContext context = new LogContext(
+                new TopicPartition("__remote_log_metadata", 0),
+                fixture.dir,
+                fixture.scheduler,
+                fixture.time,
+                () -> 86_400_000,
+                new Timer());
+
+        // When
+        log = new LogLoader(context, fixture.directory(), config(), new LogLoader.Checkpoint(0, 0, 0, false)).load();
+
+        // Then
+        assertEquals(1, log.logStartOffset());
     }
 
     @Test
