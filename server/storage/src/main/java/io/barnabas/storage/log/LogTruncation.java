@@ -65,6 +65,10 @@ final class LogTruncation {
             long end = log.logEndOffset();
             long highWatermark = log.highWatermark();
             if (from >= Math.min(end, Math.max(highWatermark, doubtedEnd.get()))) {
+                if (log.offsets.isOnlyRemote(offset)) {
+                    // The records stay in the tier. Their leader epochs and producers must leave the log all the same.
+                    truncateTo(offset, null);
+                }
                 return;
             }
             log.throwIfClosed();

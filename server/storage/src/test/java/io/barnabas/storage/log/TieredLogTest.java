@@ -284,6 +284,22 @@ class TieredLogTest {
     }
 
     @Test
+    void shouldForgetItsEpochsWhenAllIsSetAsideAlthoughNoRecordIsLocal() {
+        // Given
+        deleteLocallyBelow(4);
+        deleteLocallyBelow(5);
+        assertEquals(0, log.size());
+
+        // When
+        log.doubtTail();
+        log.setAsideFrom(log.logStartOffset());
+
+        // Then
+        assertEquals(0, log.logEndOffset());
+        assertEquals(List.of(), log.tier().epochs());
+    }
+
+    @Test
     void shouldKeepItsStartAndTakeBackItsEpochsIfTheirFileIsLost() throws IOException {
         // Given
         deleteLocallyBelow(3);
