@@ -3,6 +3,7 @@ package io.barnabas.storage.log;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.CorruptRecordException;
+import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.checkpoint.AtomicFile;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint.Line;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpointFile;
@@ -166,7 +167,7 @@ public final class LogTier {
      * Prepares the copy of the segment that contains an offset. It reads the whole segment: after the copy, all replicas delete theirs, so
      * it must not be a damaged one.
      *
-     * @return null if that segment is not rolled, or ends above the last stable offset
+     * @return null if that segment is not rolled, ends above the last stable offset, or has just changed
      * @throws ApiException if the segment is encrypted, damaged, withheld or without a leader epoch, or if the disk fails
      */
     public @Nullable SegmentCopy prepareCopy(long fromOffset) {
@@ -186,22 +187,46 @@ public final class LogTier {
         }
         local.gaps().throwIfAnyBetween(fromOffset, next.baseOffset());
         try {
-            // The tier's retention trusts this time, and the time index has no checksum.
-            long newestMs = new SegmentScan(segment).throwIfDamaged();
             segment.trimIndexes();
+            OffsetIndexCheck index = new OffsetIndexCheck(segment);
+            // The tier's retention trusts this time, and the time index has no checksum.
+            long newestMs = new SegmentScan(segment).throwIfDamaged(false, index::onBatch);
+            if (!index.isIntact()) {
+                rebuildIndexes(segment, truncations);
+                return null;
+            }
             segment.flush();
             return describe(segment, next.baseOffset(), newestMs, snapshotAt(next, truncations), truncations);
         } catch (IOException | CorruptRecordException e) {
             // Without the lock, a deletion or a move looks like a failure of the disk. A real one is found by the next
             // append or read.
-            if (truncations != truncation.truncations()
-                    || log.isClosed()
-                    || !local.segments().all().contains(segment)) {
+            if (hasChanged(segment, truncations)) {
                 return null;
             }
             throw new ApiException(
                     Errors.KAFKA_STORAGE_ERROR, "Could not read " + segment.logFile() + ": " + e.getMessage(), e);
         }
+    }
+
+    private boolean hasChanged(LogSegment segment, int truncations) {
+        return truncations != truncation.truncations()
+                || log.isClosed()
+                || !local.segments().all().contains(segment);
+    }
+
+    /** A local read passes over a damaged entry. In the tier it would make the segment unreadable for good. */
+    private void rebuildIndexes(LogSegment segment, int truncations) throws IOException {
+        log.lock.lock();
+        try {
+            if (hasChanged(segment, truncations)) {
+                return;
+            }
+            LOG.warn("{} The offset index of {} does not fit its batches", local.logIdent(), segment.logFile());
+            PlatformFiles.deleteIfExists(segment.offsetIndex().file());
+        } finally {
+            log.lock.unlock();
+        }
+        repair.check();
     }
 
     private SegmentCopy describe(LogSegment segment, long end, long newestMs, Path snapshot, int truncations)

@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A tiered log of five segments with one record each. Offset N is from producer N in leader epoch N, and N seconds after the first. */
@@ -404,6 +406,24 @@ class TieredLogTest {
         assertFalse(fixture.dir.isOffline());
     }
 
+    /** A local read passes over a damaged entry. A remote read cuts the segment at it. */
+    @ParameterizedTest
+    @CsvSource({"0,64", "3,1", "3,-1", "4,64", "7,1", "15,-1", "19,1"})
+    void shouldBuildADamagedOffsetIndexAgainBeforeTheCopy(int position, int amount) throws IOException {
+        // Given
+        byte[] intact = Files.readAllBytes(rollSegmentWithIndexes().files().offsetIndex());
+        byte[] damaged = intact.clone();
+        damaged[position] = (byte) (damaged[position] + amount);
+        Files.write(file(4, LogFileNames.INDEX), damaged);
+
+        // When
+        assertNull(log.tier().prepareCopy(4));
+
+        // Then
+        assertArrayEquals(
+                intact, Files.readAllBytes(log.tier().prepareCopy(4).files().offsetIndex()));
+    }
+
     @Test
     void shouldNotHandOutASegmentOfAnEncryptedTopic() {
         // Given
@@ -440,6 +460,20 @@ class TieredLogTest {
         // When / Then
         assertError(Errors.CORRUPT_MESSAGE, () -> log.startFromTier(0, start));
         assertEquals(5, log.logEndOffset());
+    }
+
+    /** Gives the last segment the offsets 4 to 7 and three index entries, and rolls it. */
+    private SegmentCopy rollSegmentWithIndexes() throws IOException {
+        settings.put("segment.bytes", "10000");
+        settings.put("index.interval.bytes", "1");
+        restart(0);
+        for (int i = 0; i < 3; i++) {
+            log.appendAsLeader(fixture.batch(1, 1), 4);
+        }
+        set("segment.bytes", "100");
+        log.appendAsLeader(fixture.batch(1, 1), 4);
+        log.updateHighWatermark(9);
+        return log.tier().prepareCopy(4);
     }
 
     private void deleteLocallyBelow(long offset) {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 
 /** Reads all batches of a segment, to recover it after an unclean shutdown or to find a record by its time stamp. */
@@ -102,6 +103,11 @@ public final class SegmentScan {
      * @throws CorruptRecordException if a batch is damaged or out of order
      */
     public long throwIfDamaged(boolean mayBePreallocated) throws IOException {
+        return throwIfDamaged(mayBePreallocated, (batch, position) -> {});
+    }
+
+    /** Like {@link #throwIfDamaged(boolean)}, and passes on each batch with its position. A batch is valid during the call only. */
+    public long throwIfDamaged(boolean mayBePreallocated, ObjIntConsumer<RecordBatch> onBatch) throws IOException {
         long largestTimestamp = RecordBatch.NO_TIMESTAMP;
         BatchReader reader = new BatchReader(segment.log());
         long nextOffset = segment.baseOffset();
@@ -114,6 +120,7 @@ public final class SegmentScan {
                 segment.log().throwIfEncryptedWithoutKey();
                 throw segment.search().damaged(position);
             }
+            onBatch.accept(batch, position);
             position += batch.sizeInBytes();
             nextOffset = batch.nextOffset();
             largestTimestamp = Math.max(largestTimestamp, LogSegment.timestampOf(batch));
