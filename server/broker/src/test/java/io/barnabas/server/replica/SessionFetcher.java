@@ -142,6 +142,7 @@ final class SessionFetcher {
         InvocationHandler answers = (proxy, method, args) -> switch (method.getName()) {
             case "apiKey" -> ApiKeys.FETCH;
             case "apiVersion" -> (short) 12;
+            case "clientId" -> "consumer";
             case "listenerName" -> "PLAINTEXT";
             case "principal" -> KafkaPrincipal.ANONYMOUS;
             case "clientAddress" -> InetAddress.getLoopbackAddress();
