@@ -167,7 +167,8 @@ public final class TierRules extends Invariant {
         }
         history.highestLocalStart = Math.max(history.highestLocalStart, now.localStart);
         checkCopied("the " + replica, history, replica.log(), history.highestStart, now.localStart);
-        if (isRebuilt) {
+        // A volume that fails in the middle leaves a log that nobody uses. It is checked when it is loaded again.
+        if (isRebuilt && !replica.log().real().logDir().isOffline()) {
             checkState(replica, before == null || now.localStart <= before.localStart);
         }
     }
