@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
@@ -19,6 +20,7 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -76,6 +78,9 @@ class MetadataCacheTest {
 
         // Then
         assertEquals(Set.of("orders"), delta.deletedTopics());
+        assertEquals(
+                Map.of(ID, List.of(new TopicPartition("orders", 0), new TopicPartition("orders", 1))),
+                delta.deletions());
         assertNull(cache.image().topic("orders"));
         assertNull(cache.image().topicName(ID));
         assertEquals(0, cache.image().topicCount());
@@ -92,6 +97,7 @@ class MetadataCacheTest {
 
         // Then
         assertEquals(Set.of("stray"), delta.deletedTopics());
+        assertEquals(Map.of(), delta.deletions(), "a missing topic is no proof of a deletion");
         assertNull(cache.image().topic("stray"));
     }
 

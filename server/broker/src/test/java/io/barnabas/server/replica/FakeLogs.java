@@ -24,7 +24,6 @@ import java.util.function.Predicate;
 
 /** Logs in memory. */
 final class FakeLogs implements PartitionLogs {
-    final List<TopicPartition> deletedTopics = new ArrayList<>();
     final Map<TopicPartition, InMemoryLog> logs = new HashMap<>();
     final Set<TopicPartition> broken = new HashSet<>();
     final Set<TopicPartition> loading = new HashSet<>();
