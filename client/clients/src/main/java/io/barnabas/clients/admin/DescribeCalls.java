@@ -65,8 +65,16 @@ final class DescribeCalls {
                 Target.ANY,
                 new RequestSpec(
                         ApiKeys.METADATA, version -> metadata(topics, version), MetadataResponseData::new, versions),
-                response -> future.complete(reading.read((MetadataResponseData) response)),
+                response -> future.complete(reading.read(throwIfBlank((MetadataResponseData) response))),
                 future::completeExceptionally);
+    }
+
+    /** A broker that has just started knows no broker and no topic. That must not look like a deleted topic, so the call is retried. */
+    private static MetadataResponseData throwIfBlank(MetadataResponseData response) {
+        if (response.brokers().isEmpty()) {
+            throw Errors.LEADER_NOT_AVAILABLE.exception("The broker has no metadata from the controller yet.");
+        }
+        return response;
     }
 
     private static ApiMessage metadata(List<MetadataRequestTopic> topics, short version) {

@@ -18,6 +18,7 @@ import io.barnabas.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import io.barnabas.common.message.ListOffsetsResponseData;
 import io.barnabas.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import io.barnabas.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
+import io.barnabas.common.message.MetadataResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import java.io.IOException;
@@ -71,6 +72,23 @@ class AdminTest {
                     List.of("__consumer_offsets", "orders"),
                     admin.listTopics(true).get().keySet().stream().sorted().toList());
             assertEquals(List.of(ApiKeys.API_VERSIONS, ApiKeys.METADATA), broker.requested());
+        }
+    }
+
+    @Test
+    void shouldNotBelieveABrokerWithoutMetadataThatATopicIsGone() throws Exception {
+        AtomicInteger attempts = new AtomicInteger();
+        broker.serve(
+                ApiKeys.METADATA,
+                request -> attempts.incrementAndGet() == 1 ? new MetadataResponseData() : broker.metadata(request));
+        try (Admin admin = connect()) {
+            assertEquals(
+                    2,
+                    admin.describeTopics(List.of("orders"))
+                            .get("orders")
+                            .get()
+                            .partitions()
+                            .size());
         }
     }
 
