@@ -46,6 +46,11 @@ final class CachedChunk {
     /** The time of the last request for it, of the end of its download, or of its failure. */
     long usedMs;
 
+    long downloadedMs;
+
+    /** Whether readers no longer get it, because others wait for its space. */
+    boolean isRetired;
+
     long loadedNs;
     boolean isLoading;
 
@@ -64,6 +69,6 @@ final class CachedChunk {
         if (need == Need.NOW && !isDemanded) {
             return true;
         }
-        return idleMs >= ((need == Need.NOW ? servedBytes > 0 : isServedToEnd) ? HAND_OVER_MS : RETURN_MS);
+        return idleMs >= ((need == Need.NOW ? servedBytes > 0 || isRetired : isServedToEnd) ? HAND_OVER_MS : RETURN_MS);
     }
 }

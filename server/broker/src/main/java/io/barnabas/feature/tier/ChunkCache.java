@@ -19,6 +19,7 @@ import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.space.FileDescriptors;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -102,7 +103,7 @@ final class ChunkCache {
         if (entry == null) {
             entry = add(log.logDir(), range, need);
         }
-        if (entry == null) {
+        if (entry == null || entry.isRetired) {
             return null;
         }
         entry.usedMs = loop.nowMs();
@@ -268,6 +269,7 @@ final class ChunkCache {
             } else {
                 Chunk chunk = entry.download.join();
                 entry.chunk = chunk;
+                entry.downloadedMs = entry.usedMs;
                 entry.loadedNs = time.nanoseconds();
                 entry.dir.writtenBytes += entry.range.sizeBytes();
                 heapBytes += chunk.heapBytes();
@@ -323,8 +325,37 @@ final class ChunkCache {
             }
         }
         startWaiting();
+        retireOldest(nowMs);
         if (!entries.isEmpty()) {
             timer.set(waiting.isEmpty() ? TICK_MS : TICK_WHILE_WAITING_MS);
+        }
+    }
+
+    /** Withholds the oldest chunks while downloads wait for space. A client that reads all of them again and again would keep it for ever. */
+    private void retireOldest(long nowMs) {
+        List<CachedChunk> old = new ArrayList<>();
+        for (CachedChunk entry : entries.values()) {
+            entry.isRetired = false;
+            if (!waiting.isEmpty() && entry.chunk != null && nowMs - entry.downloadedMs >= CachedChunk.RETURN_MS) {
+                old.add(entry);
+            }
+        }
+        if (old.isEmpty() || !mayStart(Need.NOW)) {
+            return;
+        }
+        // Not by their last use, which changes from tick to tick.
+        old.sort(Comparator.comparingLong((CachedChunk entry) -> entry.downloadedMs)
+                .thenComparing(entry -> entry.path));
+        for (CachedChunk next : waiting) {
+            long missing = next.dir.dir.watch().state().isStalled() ? 0 : next.range.sizeBytes();
+            boolean isFull = isOverLimit(next.range.sizeBytes());
+            for (int i = 0; i < old.size() && missing > 0; i++) {
+                CachedChunk entry = old.get(i);
+                if (!entry.isRetired && (isFull || entry.dir.equals(next.dir))) {
+                    entry.isRetired = true;
+                    missing -= entry.range.sizeBytes();
+                }
+            }
         }
     }
 

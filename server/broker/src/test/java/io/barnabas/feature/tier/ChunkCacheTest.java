@@ -160,6 +160,33 @@ class ChunkCacheTest {
     }
 
     @Test
+    void shouldNotLetOneReaderKeepTheWholeCache() {
+        // Given
+        tier.set("barnabas.tier.cache.bytes", 2040);
+        tierChunks(3);
+        tier.read(0, 1);
+        tier.pass(100);
+        tier.read(6, 1);
+
+        // When
+        for (int round = 0; round < 30 && tier.tryRead(12, 1).pending() != null; round++) {
+            tier.tryRead(0, 1);
+            tier.tryRead(6, 1);
+            tier.settle();
+            tier.pass(500);
+        }
+
+        // Then
+        assertEquals(List.of(12L), offsets(tier.read(12, 1)));
+        assertEquals(3, tier.readsOf(RECORDS));
+        for (long offset = 0; offset < 12; offset += 6) {
+            tier.pass(1_000);
+            tier.settle();
+            assertEquals(List.of(offset), offsets(tier.read(offset, 1)));
+        }
+    }
+
+    @Test
     void shouldLoadAnOldChunkIntoThePageCacheBeforeItIsRead() {
         // Given
         tierChunks(1);
