@@ -59,7 +59,7 @@ public final class BuiltInStorageManager implements RemoteStorageManager {
                 data.producerSnapshotIndex(),
                 data.leaderEpochIndex());
         try {
-            store().copy(convert(segment, files.transactionIndex() == null), files);
+            store().copy(convert(segment, files.transactionIndex() == null ? true : null), files);
             return Optional.empty();
         } catch (IOException e) {
             throw new RemoteStorageException(e);
@@ -76,7 +76,7 @@ public final class BuiltInStorageManager implements RemoteStorageManager {
             throws RemoteStorageException {
         try {
             return store().readLog(
-                            convert(segment, false),
+                            convert(segment, null),
                             start,
                             Math.min(last, segment.segmentSizeInBytes() - 1) - start + 1);
         } catch (IOException e) {
@@ -87,7 +87,7 @@ public final class BuiltInStorageManager implements RemoteStorageManager {
     @Override
     public InputStream fetchIndex(RemoteLogSegmentMetadata segment, IndexType type) throws RemoteStorageException {
         try {
-            return store().readIndex(convert(segment, false), RemoteStore.Index.valueOf(type.name()));
+            return store().readIndex(convert(segment, null), RemoteStore.Index.valueOf(type.name()));
         } catch (IOException e) {
             throw new RemoteStorageException(e);
         }
@@ -96,7 +96,7 @@ public final class BuiltInStorageManager implements RemoteStorageManager {
     @Override
     public void deleteLogSegmentData(RemoteLogSegmentMetadata segment) throws RemoteStorageException {
         try {
-            store().delete(convert(segment, false));
+            store().delete(convert(segment, null));
         } catch (IOException e) {
             throw new RemoteStorageException(e);
         }
@@ -113,7 +113,7 @@ public final class BuiltInStorageManager implements RemoteStorageManager {
         return requireNonNull(store, "The plugin is not configured");
     }
 
-    private static RemoteSegment convert(RemoteLogSegmentMetadata segment, boolean txnIndexEmpty) {
+    private static RemoteSegment convert(RemoteLogSegmentMetadata segment, @Nullable Boolean txnIndexEmpty) {
         TopicIdPartition partition = segment.topicIdPartition();
         return new RemoteSegment(
                 convert(partition.topicId()),

@@ -83,7 +83,9 @@ final class RemoteAborts {
 
     private static @Nullable Found inSegment(RemoteLog remote, Chunk chunk, RemoteSegment segment, Need need) {
         return remote.lookUp(new InSegment(chunk.range().key(), segment.id()), segment, need, store -> {
-            Found indexed = segment.txnIndexEmpty() ? new Found(List.of(), -1) : searchIndex(store, segment, chunk);
+            Found indexed = Boolean.TRUE.equals(segment.txnIndexEmpty())
+                    ? new Found(List.of(), -1)
+                    : searchIndex(store, segment, chunk);
             // A store reports the index of a missing segment as empty. The snapshot shows that the segment is there.
             return indexed.stableOffset() >= chunk.endOffset()
                     ? indexed
@@ -99,6 +101,8 @@ final class RemoteAborts {
                 .collect(Collectors.toMap(AbortedTxn::lastOffset, AbortedTxn::producerId));
         long stableOffset = -1;
         try (IndexEntries entries = new IndexEntries(store, segment, RemoteStore.Index.TRANSACTION, AbortedTxn.SIZE)) {
+            // A plugin reports a lost index like one that has never existed.
+            entries.check(entries.hasNext() || segment.txnIndexEmpty() == null);
             for (long next = segment.startOffset(); entries.hasNext(); ) {
                 ByteBuffer fields = entries.fields();
                 entries.check(fields.getShort() == 0);

@@ -139,6 +139,20 @@ class RemoteAbortsTest {
         assertEquals(List.of("1:0-1"), aborted(0));
     }
 
+    @Test
+    void shouldFailForALostTransactionIndexThatTheMetadataPromises() {
+        // Given
+        tier.marksTxnIndexes = true;
+        tier.appendInTransaction(1).roll().end(1, ABORT).tier();
+        Runnable restore = tier.damage(1, Index.TRANSACTION, bytes -> new byte[0]);
+
+        // When / Then
+        assertError(Errors.UNKNOWN_SERVER_ERROR, () -> aborted(0));
+        restore.run();
+        tier.pass(StoreReads.FAILURE_LIFETIME_MS);
+        assertEquals(List.of("1:0-1"), aborted(0));
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 34, 50})
     void shouldFailForATransactionIndexThatLacksEntries(int remainingBytes) {

@@ -80,6 +80,10 @@ final class RemoteReadFixture implements AutoCloseable, StoreCalls, SegmentSourc
     MetadataReplay replay = new MetadataReplay();
     MetadataReplay caughtUp = replay;
     boolean isLoaded = true;
+
+    /** Whether a copy says if its transaction index is empty. Those of Apache Kafka 3.9 do not. */
+    boolean marksTxnIndexes;
+
     long usableBytes = 1L << 40;
     int notifications;
     int catchUps;
@@ -179,7 +183,6 @@ final class RemoteReadFixture implements AutoCloseable, StoreCalls, SegmentSourc
         tierRolled();
     }
 
-    /** Copies like Apache Kafka 3.9, which does not say whether a transaction index is empty. */
     void tierRolled() {
         long next = log.localStartOffset();
         for (LogTier.SegmentCopy copy; (copy = log.tier().prepareCopy(next)) != null; next = copy.endOffset() + 1) {
@@ -196,7 +199,7 @@ final class RemoteReadFixture implements AutoCloseable, StoreCalls, SegmentSourc
                     copy.sizeBytes(),
                     null,
                     State.COPY_STARTED,
-                    false);
+                    marksTxnIndexes ? copy.files().transactionIndex() == null : null);
             copy(segment, copy.files());
             publish(segment);
         }
@@ -228,7 +231,7 @@ final class RemoteReadFixture implements AutoCloseable, StoreCalls, SegmentSourc
                 sizeBytes,
                 null,
                 State.COPY_STARTED,
-                false);
+                model.txnIndexEmpty());
     }
 
     /** Adds a second copy of a segment, which claims the given end. */

@@ -149,8 +149,11 @@ public final class MetadataRecords {
         out.writeInt(segment.sizeBytes());
         out.writeByteBuffer("customMetadata", segment.customMetadata(), true, true);
         out.writeByte((byte) segment.state().ordinal());
+        Boolean isEmpty = segment.txnIndexEmpty();
         out.writeUnknownTaggedFields(
-                segment.txnIndexEmpty() ? List.of(new RawTaggedField(TXN_INDEX_EMPTY_TAG, new byte[] {1})) : List.of());
+                isEmpty == null
+                        ? List.of()
+                        : List.of(new RawTaggedField(TXN_INDEX_EMPTY_TAG, new byte[] {(byte) (isEmpty ? 1 : 0)})));
     }
 
     private static Segment readSegment(MessageReader in) {
@@ -251,11 +254,14 @@ public final class MetadataRecords {
         return code;
     }
 
-    private static boolean readTxnIndexEmpty(MessageReader in) {
+    private static @Nullable Boolean readTxnIndexEmpty(MessageReader in) {
         List<RawTaggedField> tags = in.readUnknownTaggedFields("segment");
-        return tags != null
-                && tags.stream()
-                        .anyMatch(tag ->
-                                tag.tag() == TXN_INDEX_EMPTY_TAG && tag.data().length == 1 && tag.data()[0] != 0);
+        return tags == null
+                ? null
+                : tags.stream()
+                        .filter(tag -> tag.tag() == TXN_INDEX_EMPTY_TAG && tag.data().length == 1)
+                        .map(tag -> tag.data()[0] != 0)
+                        .findFirst()
+                        .orElse(null);
     }
 }

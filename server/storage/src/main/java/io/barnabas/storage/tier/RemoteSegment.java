@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param epochs the leader epochs of its offsets, oldest first. The first one starts at {@code startOffset}
  * @param sizeBytes of its {@code .log} file
  * @param customMetadata what the store has returned for the copy; null for nothing. Read it through a duplicate
- * @param txnIndexEmpty whether it is known to have no index of aborted transactions (KIP-1058)
+ * @param txnIndexEmpty whether it has no aborted transactions (KIP-1058); null if unknown. Apache Kafka never writes false
  */
 public record RemoteSegment(
         Uuid topicId,
@@ -33,7 +33,7 @@ public record RemoteSegment(
         int sizeBytes,
         @Nullable ByteBuffer customMetadata,
         State state,
-        boolean txnIndexEmpty) {
+        @Nullable Boolean txnIndexEmpty) {
 
     /** The steps in the life of a remote segment. The ordinal is the code in the metadata. */
     public enum State {

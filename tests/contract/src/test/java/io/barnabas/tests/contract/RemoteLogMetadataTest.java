@@ -38,6 +38,8 @@ import org.apache.kafka.server.log.remote.storage.RemoteLogSegmentState;
 import org.apache.kafka.server.log.remote.storage.RemotePartitionDeleteMetadata;
 import org.apache.kafka.server.log.remote.storage.RemotePartitionDeleteState;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the records of {@code __remote_log_metadata}, their partitions and their replay with Apache Kafka's. */
 class RemoteLogMetadataTest {
@@ -50,7 +52,7 @@ class RemoteLogMetadataTest {
         return new Uuid(random.nextLong(), random.nextLong());
     }
 
-    private RemoteSegment segment(State state, boolean txnIndexEmpty) {
+    private RemoteSegment segment(State state, Boolean txnIndexEmpty) {
         long start = random.nextLong(1L << 50);
         List<EpochEntry> epochs = new ArrayList<>();
         for (int i = random.nextInt(10) == 0 ? 200 : 1 + random.nextInt(3); i > 0; i--) {
@@ -115,7 +117,7 @@ class RemoteLogMetadataTest {
     void shouldWriteAndReadTheSameBytesForSegmentsAndUpdates() {
         for (int round = 0; round < ROUNDS; round++) {
             // Given
-            RemoteSegment segment = segment(State.values()[round % 4], false);
+            RemoteSegment segment = segment(State.values()[round % 4], null);
             byte[] expected = serde.serialize(theirs(segment));
 
             // Then
@@ -127,7 +129,7 @@ class RemoteLogMetadataTest {
     @Test
     void shouldReadEachStepOfAPartitionsDeletionAndWriteTheFirst() {
         // Given
-        RemoteSegment segment = segment(State.COPY_STARTED, false);
+        RemoteSegment segment = segment(State.COPY_STARTED, null);
         MetadataRecord ours = new MetadataRecord.PartitionDeletion(segment.topicId(), segment.partition(), 3, 77);
 
         for (RemotePartitionDeleteState state : RemotePartitionDeleteState.values()) {
@@ -146,7 +148,7 @@ class RemoteLogMetadataTest {
     void shouldRefuseASnapshotAsApachesReaderDoes() {
         // Given
         byte[] value = serde.serialize(RemoteLogSegmentMetadataSnapshot.create(
-                (RemoteLogSegmentMetadata) theirs(segment(State.COPY_STARTED, false))));
+                (RemoteLogSegmentMetadata) theirs(segment(State.COPY_STARTED, null))));
 
         // Then
         assertThrows(UnsupportedOperationException.class, () -> serde.deserialize(value)
@@ -156,16 +158,17 @@ class RemoteLogMetadataTest {
                 assertThrows(SchemaException.class, () -> decode(value)).getMessage());
     }
 
-    @Test
-    void shouldAddTheTagOfKafka4InAWayThatApacheIgnores() {
+    @ParameterizedTest
+    @ValueSource(bytes = {0, 1})
+    void shouldAddTheTagOfKafka4InAWayThatApacheIgnores(byte flag) {
         // Given
-        RemoteSegment segment = segment(State.COPY_STARTED, true);
+        RemoteSegment segment = segment(State.COPY_STARTED, flag == 1);
 
         // When
         byte[] value = MetadataRecords.encode(MetadataRecord.of(segment));
 
-        // Then: one tagged field, tag 0, one byte, true
-        assertArrayEquals(new byte[] {1, 0, 1, 1}, Arrays.copyOfRange(value, value.length - 4, value.length));
+        // Then: one tagged field, tag 0, one byte, the flag
+        assertArrayEquals(new byte[] {1, 0, 1, flag}, Arrays.copyOfRange(value, value.length - 4, value.length));
         assertEquals(theirs(segment), serde.deserialize(value));
         assertEquals(MetadataRecord.of(segment), decode(value));
     }
@@ -173,7 +176,7 @@ class RemoteLogMetadataTest {
     @Test
     void shouldChooseTheSamePartition() {
         for (int round = 0; round < ROUNDS; round++) {
-            RemoteSegment segment = segment(State.COPY_STARTED, false);
+            RemoteSegment segment = segment(State.COPY_STARTED, null);
             int count = 1 + random.nextInt(100);
             assertEquals(
                     new RemoteLogMetadataTopicPartitioner(count).metadataPartition(partitionOf(segment)),
@@ -185,9 +188,9 @@ class RemoteLogMetadataTest {
     @Test
     void shouldNotWriteWhatWouldEndApachesReader() {
         // Given
-        RemoteSegment good = segment(State.COPY_STARTED, false);
+        RemoteSegment good = segment(State.COPY_STARTED, null);
         List<MetadataRecord> bad = List.of(
-                new MetadataRecord.Segment(segment(State.COPY_FINISHED, false)),
+                new MetadataRecord.Segment(segment(State.COPY_FINISHED, null)),
                 new MetadataRecord.Update(good.topicId(), good.partition(), good.id(), 1, 0, null, State.COPY_STARTED),
                 MetadataRecord.of(range(good, -1, 5, good.epochs())),
                 MetadataRecord.of(range(good, 6, 5, good.epochs())),
@@ -239,7 +242,7 @@ class RemoteLogMetadataTest {
     void shouldReplayAnyOrderOfOurRecordsAsApacheDoes() throws Exception {
         for (int round = 0; round < 40; round++) {
             // Given
-            RemoteSegment like = segment(State.COPY_STARTED, false);
+            RemoteSegment like = segment(State.COPY_STARTED, null);
             List<RemoteSegment> segments = new ArrayList<>();
             for (int i = 0; i < 3; i++) {
                 segments.add(range(like, i / 2 * 10L, 19, List.of(new EpochEntry(0, i / 2 * 10L))));
