@@ -13,6 +13,16 @@ final class ChunkLayout implements IndexCache.Value {
     private static final int ENTRY_BYTES = 8;
     private static final int HEAP_PER_CHUNK = 48;
 
+    private record Entry(long offset, int position) {
+        boolean isBetween(Entry low, Entry high) {
+            return low.offset < offset && offset < high.offset && low.position < position && position < high.position;
+        }
+
+        ChunkRange upTo(Entry end, RemoteSegment segment) {
+            return new ChunkRange(segment, position, end.position - position, offset);
+        }
+    }
+
     private final List<ChunkRange> chunks;
 
     /**
@@ -36,38 +46,43 @@ final class ChunkLayout implements IndexCache.Value {
     }
 
     /**
-     * Downloads the offset index, and cuts the segment at its entries.
+     * Downloads the offset index, and cuts the segment at its entries. It passes over those that do not lie between their neighbours:
+     * Apache Kafka copies damaged indexes, and the download checks each cut anyway.
      *
      * @param chunkBytes the least size of each chunk but the last
-     * @throws IOException also if the index is damaged
      */
     static ChunkLayout read(RemoteStore store, RemoteSegment segment, int chunkBytes) throws IOException {
         List<ChunkRange> chunks = new ArrayList<>();
-        int start = 0;
-        long indexedOffset = -1;
+        Entry end = new Entry(segment.endOffset() + 1, segment.sizeBytes());
+        Entry cut = new Entry(-1, 0);
         try (IndexEntries entries = new IndexEntries(store, segment, RemoteStore.Index.OFFSET, ENTRY_BYTES)) {
-            long lastOffset = segment.startOffset() - 1;
-            int lastPosition = -1;
-            while (entries.hasNext()) {
-                long offset = segment.startOffset() + entries.fields().getInt();
-                int position = entries.fields().getInt();
-                // Apache Kafka may copy an index before it has trimmed it.
-                if (position == 0 && offset == segment.startOffset()) {
-                    continue;
+            Entry previous = new Entry(segment.startOffset() - 1, -1);
+            for (Entry entry = next(entries, segment, end); !entry.equals(end); ) {
+                Entry next = next(entries, segment, end);
+                if (entry.isBetween(previous, next)
+                        && entry.isBetween(cut, end)
+                        && entry.position() - cut.position() >= chunkBytes) {
+                    chunks.add(cut.upTo(entry, segment));
+                    cut = entry;
                 }
-                entries.check(offset > lastOffset && offset <= segment.endOffset());
-                entries.check(position > lastPosition && position < segment.sizeBytes());
-                lastOffset = offset;
-                lastPosition = position;
-                if (position - start >= chunkBytes) {
-                    chunks.add(new ChunkRange(segment, start, position - start, indexedOffset));
-                    start = position;
-                    indexedOffset = offset;
-                }
+                previous = entry;
+                entry = next;
             }
         }
-        chunks.add(new ChunkRange(segment, start, segment.sizeBytes() - start, indexedOffset));
+        chunks.add(cut.upTo(end, segment));
         return new ChunkLayout(chunks);
+    }
+
+    private static Entry next(IndexEntries entries, RemoteSegment segment, Entry end) throws IOException {
+        while (entries.hasNext()) {
+            int relativeOffset = entries.fields().getInt();
+            int position = entries.fields().getInt();
+            // Apache Kafka may copy an index before it has trimmed it.
+            if (relativeOffset != 0 || position != 0) {
+                return new Entry(segment.startOffset() + relativeOffset, position);
+            }
+        }
+        return end;
     }
 
     int size() {

@@ -175,9 +175,23 @@ class RemoteReaderTest {
         assertFalse(tier.dir.isOffline());
     }
 
+    /** The sixth entry, at position 40, would begin the second chunk. */
+    @ParameterizedTest
+    @CsvSource({"43,-1", "42,1", "43,5", "46,4", "44,-128", "14,8", "11,9", "0,1", "150,1"})
+    void shouldPassOverAnIndexEntryThatDoesNotFitItsNeighbours(int position, int amount) {
+        // Given
+        tier.append(20).tier();
+        tier.damage(0, Index.OFFSET, add(position, amount));
+
+        // When / Then
+        for (long from = 19; from >= 0; from--) {
+            assertEquals(range(from, 20), tier.consume(from, 1000, new ArrayList<>()));
+        }
+    }
+
     /** The sixth entry, at position 40, begins the second chunk. */
     @ParameterizedTest
-    @CsvSource({"43,-1", "47,1", "42,1"})
+    @CsvSource({"47,1", "47,2"})
     void shouldFailForADamagedOffsetIndexAndDownloadItAgain(int position, int amount) {
         // Given
         tier.append(20).tier();
