@@ -12,6 +12,8 @@ import java.util.Map;
  * A part of a remote segment that was downloaded into a file, and checked. It has whole batches, and at least one. Thread-safe.
  *
  * @param endOffset the offset after its last batch
+ * @param recordsEndOffset the offset after its last batch that is not empty; -1 if all are
+ * @param hasEmptyBatches whether an erasure or compaction has left batches without records in it
  * @param marks some of its batches, including the first, which shorten searches
  * @param aborted the transactions that have records and an abort marker in it. Their first offsets are those within the chunk
  * @param open the transactions that have records but no marker in it: their first offsets within the chunk, by producer id
@@ -20,6 +22,8 @@ record Chunk(
         ChunkRange range,
         FileRecords records,
         long endOffset,
+        long recordsEndOffset,
+        boolean hasEmptyBatches,
         Marks marks,
         List<AbortedTxn> aborted,
         Map<Long, Long> open) {
@@ -54,11 +58,13 @@ record Chunk(
      *
      * @param endOffset the offset after the last of them
      * @param isTooLarge whether there are none because the first one exceeds the byte limit
+     * @param isOnlyEmptyBatch whether they are one empty batch
      */
-    record Slice(FileRecords records, long endOffset, boolean isTooLarge) {}
+    record Slice(FileRecords records, long endOffset, boolean isTooLarge, boolean isOnlyEmptyBatch) {}
 
     /**
-     * Returns the batches from the one that has an offset, or follows it. It reads some headers from the file.
+     * Returns the batches from the one that has an offset, or follows it. It reads some headers from the file. As in a local read,
+     * an empty batch comes only between two others, or alone if no other follows: kafka-go panics otherwise.
      *
      * @param offset below {@link #endOffset}
      * @param limitOffset batches that reach it are left out
@@ -70,23 +76,35 @@ record Chunk(
                 throw new IOException("The cached batches end before offset " + offset);
             }
         } while (cursor.header().lastOffset() < offset);
-        int start = cursor.position();
-        long sliceEndOffset = cursor.header().nextOffset();
-        int end = cursor.nextPosition();
+        int start;
+        int end;
+        long sliceEndOffset;
+        boolean isEmpty;
+        do {
+            start = cursor.position();
+            end = cursor.nextPosition();
+            sliceEndOffset = cursor.header().nextOffset();
+            isEmpty = cursor.header().count() == 0;
+        } while (isEmpty && cursor.next() && cursor.header().nextOffset() <= limitOffset);
         if (sliceEndOffset > limitOffset || (end - start > maxBytes && !minOneBatch)) {
-            return new Slice(records.slice(start, 0), offset, sliceEndOffset <= limitOffset);
+            return new Slice(records.slice(start, 0), offset, sliceEndOffset <= limitOffset, false);
         }
         int maxEnd = (int) Math.min(records.sizeInBytes(), (long) start + maxBytes);
         // The batch before a mark is the last one that is known to fit.
         int mark = Math.min(marks.atOrBeforePosition(maxEnd), marks.atOrBeforeOffset(limitOffset - 1));
-        cursor = records.batches(Math.max(end, marks.atOrBeforePosition(mark - 1)));
-        while (cursor.next()
+        cursor = records.batches(hasEmptyBatches ? end : Math.max(end, marks.atOrBeforePosition(mark - 1)));
+        int emptyInARow = 0;
+        while (emptyInARow < 2
+                && cursor.next()
                 && cursor.nextPosition() <= maxEnd
                 && cursor.header().nextOffset() <= limitOffset) {
-            end = cursor.nextPosition();
-            sliceEndOffset = cursor.header().nextOffset();
+            emptyInARow = cursor.header().count() == 0 ? emptyInARow + 1 : 0;
+            if (emptyInARow == 0) {
+                end = cursor.nextPosition();
+                sliceEndOffset = cursor.header().nextOffset();
+            }
         }
-        return new Slice(records.slice(start, end - start), sliceEndOffset, false);
+        return new Slice(records.slice(start, end - start), sliceEndOffset, false, isEmpty);
     }
 
     /** An estimate of its memory. */

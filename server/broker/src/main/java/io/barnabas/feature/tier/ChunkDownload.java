@@ -57,6 +57,8 @@ final class ChunkDownload {
     private int receivedBytes;
     private int position;
     private long nextOffset;
+    private long recordsEndOffset = -1;
+    private boolean hasEmptyBatches;
     private boolean hasIndexedOffset;
 
     private ChunkDownload(ChunkRange range, InputStream in, FileChannel file) {
@@ -116,6 +118,8 @@ final class ChunkDownload {
                 range,
                 new FileRecords(file, 0, range.sizeBytes(), new AtomicInteger()),
                 nextOffset,
+                recordsEndOffset,
+                hasEmptyBatches,
                 new Chunk.Marks(
                         markPositions.build().toArray(), markOffsets.build().toArray()),
                 aborted,
@@ -132,8 +136,13 @@ final class ChunkDownload {
         boolean isLegacy = batch.magic() < RecordBatch.MAGIC_VALUE_V2;
         // The header of a compressed message in an old format has only its last offset.
         checkOffsets(isLegacy && batch.isCompressed() ? nextOffset : batch.headerOffset(), batch.lastOffset());
-        if (batch.isTransactional() && batch.count() != 0) {
-            track(batch);
+        if (batch.count() == 0) {
+            hasEmptyBatches = true;
+        } else {
+            recordsEndOffset = nextOffset;
+            if (batch.isTransactional()) {
+                track(batch);
+            }
         }
         long expected = batch.crc();
         Checksum checksum = isLegacy ? legacyCrc : crc;

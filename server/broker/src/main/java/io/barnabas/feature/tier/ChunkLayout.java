@@ -107,9 +107,9 @@ final class ChunkLayout implements IndexCache.Value {
         return low;
     }
 
-    /** Records where a chunk ends, so that a reader of the next one does not need it any more. */
+    /** Records where the records of a chunk end, or -1 if it has none, so that a reader of the next one does not need it any more. */
     void setEndOffset(int chunk, long endOffset) {
-        starts.accumulateAndGet(chunk + 1, endOffset, Math::min);
+        starts.accumulateAndGet(chunk + 1, Math.max(endOffset, starts.get(chunk)), Math::min);
     }
 
     @Override

@@ -87,8 +87,12 @@ final class RemoteLog {
                     isLoading = services.chunks().isLoading(layout.range(i));
                     return null;
                 }
-                layout.setEndOffset(i, chunk.endOffset());
-                if (from < chunk.endOffset()) {
+                // Empty batches count as a gap, unless no later batch can advance the consumer's position.
+                long end = chunk.recordsEndOffset() < chunk.endOffset() && chunk.endOffset() < log.lastStableOffset()
+                        ? chunk.recordsEndOffset()
+                        : chunk.endOffset();
+                layout.setEndOffset(i, end);
+                if (from < end) {
                     return new Place(chunk, from);
                 }
                 services.chunks().onServed(chunk.range(), 1, true);

@@ -96,16 +96,18 @@ final class RemoteReader {
             throw services.store().onFailure(chunk.range().segment(), e);
         }
         int bytes = slice.records().sizeInBytes();
-        int depth = services.chunks().onServed(chunk.range(), bytes, slice.endOffset() == chunk.endOffset());
+        int depth = services.chunks().onServed(chunk.range(), bytes, slice.endOffset() >= chunk.recordsEndOffset());
         if (need == Need.NOW && bytes > 0) {
             readAhead(remote, chunk, depth, isCommitted ? limitOffset : -1);
         }
+        // Waiting for fetch.min.bytes would not make the read longer.
+        FetchDataInfo.Cut cut =
+                bytes > 0 || slice.isTooLarge() ? FetchDataInfo.Cut.BEFORE_UNPREPARED : FetchDataInfo.Cut.NONE;
         return new FetchDataInfo(
                 slice.records(),
                 slice.isTooLarge(),
                 isCommitted ? within(aborted, offset, slice.endOffset()) : null,
-                // Waiting for fetch.min.bytes would not make the read longer.
-                bytes > 0 || slice.isTooLarge() ? FetchDataInfo.Cut.BEFORE_UNPREPARED : FetchDataInfo.Cut.NONE,
+                slice.isOnlyEmptyBatch() ? FetchDataInfo.Cut.ONLY_EMPTY_BATCH : cut,
                 null);
     }
 

@@ -10,8 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.FileBatchCursor;
+import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.LegacyBatchBuilder;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.TimestampType;
 import io.barnabas.feature.tier.rules.MetadataReplay;
 import io.barnabas.storage.log.FetchDataInfo;
@@ -27,6 +30,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.LongStream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -142,6 +146,62 @@ class RemoteReaderTest {
         assertEquals(List.of(0L, 1L, 20L, 21L, 22L, 24L), tier.consume(0, 1000, new ArrayList<>()));
         assertEquals(20, search(1002).offset());
         assertEquals(TimestampAndOffset.NOT_FOUND, search(1023));
+    }
+
+    @Test
+    void shouldServeAnEmptyBatchOnlyBetweenTwoOthers() throws IOException {
+        // Given
+        appendEmpty(2).append(1);
+        appendEmpty(1).append(1);
+        appendEmpty(2).append(1);
+        appendEmpty(40).roll();
+        appendEmpty(2).roll().append(1);
+        appendEmpty(1).tier();
+
+        // When / Then
+        assertEquals(List.of(2L, 3L, 4L), batches(tier.read(0, 1000)));
+        assertEquals(List.of(2L), batches(tier.read(1, 300)));
+        assertEquals(List.of(7L), batches(tier.read(5, 1000)));
+        assertEquals(List.of(50L), batches(tier.read(8, 1000)));
+        assertEquals(List.of(52L), batches(tier.read(51, 1000)));
+        assertEquals(List.of(7L), batches(tier.read(7, 1000)));
+    }
+
+    @Test
+    void shouldServeTheEmptyBatchAtTheEndOfTheLogAlone() throws IOException {
+        // Given
+        tier.append(1);
+        appendEmpty(3).tier();
+        tier.log.truncateTo(4);
+
+        // When
+        FetchDataInfo read = tier.read(1, 1000);
+
+        // Then
+        assertEquals(List.of(3L), batches(read));
+        assertEquals(FetchDataInfo.Cut.ONLY_EMPTY_BATCH, read.cut());
+    }
+
+    /** Appends what an erasure leaves of batches. */
+    private RemoteReadFixture appendEmpty(int batches) {
+        for (int i = 0; i < batches; i++) {
+            ByteBuffer header = ByteBuffer.allocate(RecordBatch.RECORD_BATCH_OVERHEAD);
+            header.put(tier.batch(tier.log.logEndOffset(), 0).build().buffer().slice(0, header.capacity()));
+            header.putInt(8, header.capacity() - 12).putInt(header.capacity() - 4, 0);
+            CRC32C crc = new CRC32C();
+            crc.update(header.position(21));
+            tier.append(
+                    new MemoryRecords(header.putInt(17, (int) crc.getValue()).clear()));
+        }
+        return tier;
+    }
+
+    private static List<Long> batches(FetchDataInfo read) throws IOException {
+        List<Long> offsets = new ArrayList<>();
+        for (FileBatchCursor cursor = ((FileRecords) read.records()).batches(0); cursor.next(); ) {
+            offsets.add(cursor.header().lastOffset());
+        }
+        return offsets;
     }
 
     /** The positions are in the length, offset, checksum and value of batches, also at the edges of chunks. */
