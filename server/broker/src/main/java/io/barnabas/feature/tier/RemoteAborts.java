@@ -105,7 +105,8 @@ final class RemoteAborts {
             entries.check(entries.hasNext() || segment.txnIndexEmpty() == null);
             for (long next = segment.startOffset(); entries.hasNext(); ) {
                 ByteBuffer fields = entries.fields();
-                entries.check(fields.getShort() == 0);
+                // A local read accepts later versions too, so such an entry can get here.
+                entries.check(fields.getShort() >= 0);
                 AbortedTxn txn = new AbortedTxn(fields.getLong(), fields.getLong(), fields.getLong(), fields.getLong());
                 entries.check(txn.lastOffset() >= next && txn.lastOffset() <= segment.endOffset());
                 entries.check(txn.producerId() >= 0 && txn.firstOffset() >= 0 && txn.firstOffset() <= txn.lastOffset());

@@ -6,6 +6,7 @@ import static io.barnabas.feature.tier.RemoteReadFixture.RECORDS;
 import static io.barnabas.feature.tier.RemoteReadFixture.assertError;
 import static io.barnabas.feature.tier.RemoteReadFixture.offsets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.log.FetchIsolation;
@@ -150,6 +151,26 @@ class RemoteAbortsTest {
         assertError(Errors.UNKNOWN_SERVER_ERROR, () -> aborted(0));
         restore.run();
         tier.pass(StoreReads.FAILURE_LIFETIME_MS);
+        assertEquals(List.of("1:0-1"), aborted(0));
+    }
+
+    /** The positions are in the version, the producer id and the first offset. -1 empties the file. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 9, 17, -1})
+    void shouldBuildADamagedTransactionIndexAgainBeforeTheCopy(int position) throws IOException {
+        // Given
+        tier.appendInTransaction(1).roll().end(1, ABORT).roll().append(1);
+        Path file = root.resolve("orders-0/00000000000000000001.txnindex");
+        Files.write(
+                file,
+                position < 0 ? new byte[0] : RemoteReadFixture.add(position, 1).apply(Files.readAllBytes(file)));
+
+        // When: the first round ends at the damage
+        tier.tierRolled();
+        tier.tierRolled();
+
+        // Then
+        assertTrue(tier.log.localStartOffset() > 1);
         assertEquals(List.of("1:0-1"), aborted(0));
     }
 

@@ -191,8 +191,13 @@ public final class LogTier {
             OffsetIndexCheck index = new OffsetIndexCheck(segment);
             // The tier's retention trusts this time, and the time index has no checksum.
             long newestMs = new SegmentScan(segment).throwIfDamaged(false, index::onBatch);
-            if (!index.isIntact()) {
-                rebuildIndexes(segment, truncations);
+            if (!index.isIntact() || !segment.txnIndex().isIntact()) {
+                rebuildIndex(
+                        segment,
+                        index.isIntact()
+                                ? segment.txnIndex().file()
+                                : segment.offsetIndex().file(),
+                        truncations);
                 return null;
             }
             segment.flush();
@@ -214,15 +219,15 @@ public final class LogTier {
                 || !local.segments().all().contains(segment);
     }
 
-    /** A local read passes over a damaged entry. In the tier it would make the segment unreadable for good. */
-    private void rebuildIndexes(LogSegment segment, int truncations) throws IOException {
+    /** In the tier, a damaged index would make the segment unreadable, or expose its aborted records, for good. */
+    private void rebuildIndex(LogSegment segment, Path index, int truncations) throws IOException {
         log.lock.lock();
         try {
             if (hasChanged(segment, truncations)) {
                 return;
             }
-            LOG.warn("{} The offset index of {} does not fit its batches", local.logIdent(), segment.logFile());
-            PlatformFiles.deleteIfExists(segment.offsetIndex().file());
+            LOG.warn("{} {} is damaged", local.logIdent(), index);
+            PlatformFiles.deleteIfExists(index);
         } finally {
             log.lock.unlock();
         }

@@ -88,6 +88,20 @@ public final class TransactionIndex {
         }
     }
 
+    /** Reads the file, and returns whether it still has the entries that were loaded or appended. The caller excludes appends. */
+    public boolean isIntact() throws IOException {
+        try (Cursor cursor = new Cursor()) {
+            Checksum sum = Checksum.EMPTY;
+            for (AbortedTxn txn = cursor.next(); txn != null; txn = cursor.next()) {
+                sum = sum.plus(txn);
+            }
+            // The entries that Apache Kafka has written have no checksum.
+            return sum.equals(checksum) || sum.entries() > checksum.entries();
+        } catch (CorruptIndexException e) {
+            return false;
+        }
+    }
+
     /** The checksum of all entries, as they were loaded or appended. */
     public Checksum checksum() {
         return checksum;
