@@ -2,10 +2,7 @@ package io.barnabas.tools.backup;
 
 import static io.barnabas.common.Quantities.count;
 
-import io.barnabas.cli.Syntax;
-import io.barnabas.common.config.ConfigException;
 import io.barnabas.coordination.CoordinationException;
-import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.coordination.zookeeper.ClusterZnodes;
@@ -13,14 +10,12 @@ import io.barnabas.coordination.zookeeper.ZnodeAclMigration;
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
-import io.barnabas.tools.CommandFailure;
+import io.barnabas.tools.OfflineTool;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.TerseException;
-import io.barnabas.tools.Tool;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +35,7 @@ import picocli.CommandLine.Mixin;
             "# List the topics that wait for a confirmation after a restore or a rebuild",
             "zookeeper-backup.sh --zookeeper localhost:2181 --confirm"
         })
-public final class BackupCommand extends Tool {
+public final class BackupCommand extends OfflineTool {
 
     private static final int TIMEOUT_MS = 30_000;
 
@@ -51,7 +46,7 @@ public final class BackupCommand extends Tool {
     final BackupOptions options = new BackupOptions();
 
     BackupCommand(PrintStream out, PrintStream err) {
-        super(Syntax.STANDARD, out, err);
+        super(out, err);
     }
 
     public static void main(String[] args) {
@@ -182,23 +177,5 @@ public final class BackupCommand extends Tool {
         }
         out.println();
         out.println("Retention and compaction stay off in each topic until you confirm its settings with --confirm.");
-    }
-
-    @Override
-    protected int failed(Exception failure) {
-        if (failure instanceof ConfigException invalid) {
-            err.println(invalid.explanation());
-        } else if (failure instanceof NoSuchFileException missing) {
-            err.println(missing.getFile() + " does not exist.");
-        } else {
-            boolean hasSentence = failure.getMessage() != null && !(failure instanceof IOException);
-            err.println(hasSentence ? failure.getMessage() : failure);
-        }
-        if (failure instanceof CommandFailure known) {
-            hint(known.hint());
-        } else if (MetadataStoreException.codeOf(failure) == MetadataStoreException.Code.NO_AUTH) {
-            hint("log in to ZooKeeper as the brokers do: see --zookeeper and --zk-tls-config-file in --help.");
-        }
-        return FAILURE;
     }
 }

@@ -9,20 +9,17 @@ import io.barnabas.server.BrokerIdentity;
 import io.barnabas.server.config.AuthorizerConfig;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.handler.NewTopics;
-import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
 import io.barnabas.storage.log.checkpoint.CleanShutdownFile;
 import io.barnabas.storage.log.checkpoint.MetaProperties;
 import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.tier.MetadataRecords;
+import io.barnabas.tools.LogDirLock;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -102,16 +99,7 @@ final class DiskScan {
     }
 
     private static void throwIfInUse(Path dir) throws IOException {
-        Path file = dir.resolve(LogDir.LOCK_FILE);
-        boolean isFree = !Files.exists(file);
-        if (!isFree) {
-            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-                isFree = channel.tryLock(0, Long.MAX_VALUE, true) != null;
-            } catch (OverlappingFileLockException e) {
-                isFree = false;
-            }
-        }
-        if (!isFree) {
+        if (LogDirLock.isHeld(dir)) {
             throw new TerseException("A broker is using " + dir + ". Stop all brokers before you take inventories.");
         }
     }
