@@ -133,6 +133,13 @@ public final class ClusterZnodes implements AutoCloseable {
                         + " has no Kafka cluster. Copy zookeeper.connect of the brokers, with its path."));
     }
 
+    /** Whether the brokers protect their znodes, as {@code zookeeper.set.acl} does. */
+    public boolean isProtected() {
+        return await(StoreFutures.optional(store.describe(ClusterIdZNode.PATH)))
+                .filter(znode -> !znode.acl().equals(Ids.OPEN_ACL_UNSAFE))
+                .isPresent();
+    }
+
     /**
      * Reads the znodes of a cluster that may be running. A walk is not atomic, so it is repeated until nothing has changed.
      *

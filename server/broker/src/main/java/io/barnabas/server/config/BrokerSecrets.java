@@ -45,7 +45,7 @@ public final class BrokerSecrets {
     }
 
     /** Whether values of this key are encrypted before they are stored. The rule is the one of Apache's brokers. */
-    static boolean isSecret(String name) {
+    public static boolean isSecret(String name) {
         return KEYS.stream().anyMatch(name::endsWith);
     }
 

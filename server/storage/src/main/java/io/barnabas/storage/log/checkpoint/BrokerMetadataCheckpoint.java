@@ -15,6 +15,9 @@ import java.util.regex.Pattern;
 public final class BrokerMetadataCheckpoint {
     public static final String NAME = "meta.properties";
 
+    /** The key that {@code kafka-kraft-export.sh} adds to a converted file. KRaft drops it at its first start. */
+    public static final String EXPORT_ID = "barnabas.export.id";
+
     private static final String PLAIN = "0";
     /**
      * The version that marks a directory with encrypted logs. Apache Kafka refuses to start with it. Otherwise it would take encrypted
@@ -57,8 +60,14 @@ public final class BrokerMetadataCheckpoint {
             throw new IOException("Failed to read " + file.file() + ": " + e.getMessage(), e);
         }
         String version = properties.getProperty("version", "").trim();
+        if (properties.containsKey(EXPORT_ID)) {
+            throw new KRaftException(
+                    "kafka-kraft-export.sh has converted this directory for KRaft. Start Apache Kafka 4 on"
+                            + " it, or return with kafka-kraft-export.sh --undo. See docs/kraft-export.md.");
+        }
         if (version.equals("1")) {
-            throw new KRaftException(file.file() + " has version=1: the directory was formatted for a KRaft cluster, "
+            throw new KRaftException(file.file()
+                    + " has version=1: the directory was formatted for a KRaft cluster, or exported to one, "
                     + "and this broker works with ZooKeeper. Keep Apache Kafka on this broker: its data cannot be "
                     + "taken over. For a new cluster, set log.dirs to another directory.");
         }
