@@ -35,6 +35,7 @@ class OptionNamesIT {
             "kafka-encryption.sh",
             "kafka-erase.sh",
             "kafka-groups.sh",
+            "kafka-kraft-export.sh",
             "kafka-rolling-restart.sh",
             "kafka-share-groups.sh",
             "kafka-tier.sh",

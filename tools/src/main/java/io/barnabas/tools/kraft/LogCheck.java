@@ -1,0 +1,178 @@
+package io.barnabas.tools.kraft;
+
+import io.barnabas.common.Quantities;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.coordination.export.StoppedCluster.Partition;
+import io.barnabas.coordination.export.StoppedCluster.Topic;
+import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.storage.log.LogConfigKeys;
+import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint;
+import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpointFile;
+import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
+import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
+import io.barnabas.storage.log.segment.LogFileNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+
+/** Compares the logs of a broker with the znodes. KRaft trusts every in-sync replica, and starts one empty if it does not find its log. */
+final class LogCheck {
+
+    static final String REMOTE_METADATA = "__remote_log_metadata";
+
+    private final Plan plan;
+    private final Map<ConfigEntity, Map<String, String>> configs;
+    private final boolean hasTier;
+    private final Map<TopicPartition, Replica> replicas = new TreeMap<>();
+    private final Set<TopicPartition> found = new HashSet<>();
+    private final Map<Path, Uuid> withoutId = new LinkedHashMap<>();
+
+    /**
+     * A replica that the znodes assign to this broker.
+     *
+     * @param isTrusted whether it must have all committed records
+     */
+    private record Replica(Uuid topicId, int leaderEpoch, boolean isTrusted) {}
+
+    LogCheck(
+            Plan plan,
+            int brokerId,
+            List<Topic> topics,
+            Map<ConfigEntity, Map<String, String>> configs,
+            Set<Integer> lost) {
+        this.plan = plan;
+        this.configs = configs;
+        this.hasTier = topics.stream().anyMatch(topic -> topic.name().equals(REMOTE_METADATA));
+        for (Topic topic : topics) {
+            for (Partition partition : topic.partitions()) {
+                if (partition.assignment().replicas().contains(brokerId)) {
+                    LeaderAndIsr state = partition.state();
+                    boolean isTrusted =
+                            state != null && Obstacles.isr(partition, lost).contains(brokerId);
+                    int epoch = state == null ? LeaderAndIsr.INITIAL_LEADER_EPOCH : state.leaderEpoch();
+                    replicas.put(partition.name(), new Replica(topic.id().orElse(Uuid.ZERO_UUID), epoch, isTrusted));
+                }
+            }
+        }
+    }
+
+    /** Checks all directories of the broker. */
+    void check(List<Path> dirs) throws IOException {
+        for (Path dir : dirs) {
+            Map<TopicPartition, Long> starts =
+                    hasTier ? new OffsetCheckpointFile(dir, OffsetCheckpointFile.LOG_START_OFFSET).read() : Map.of();
+            for (String name : new TreeSet<>(LogFileNames.list(dir))) {
+                if (Files.isDirectory(dir.resolve(name))) {
+                    checkFolder(dir.resolve(name), name, starts);
+                }
+            }
+        }
+        replicas.forEach((partition, replica) -> {
+            if (replica.isTrusted() && !found.contains(partition)) {
+                plan.refuseUntilRun(
+                        "In-sync replicas of this broker are in none of its log directories",
+                        partition,
+                        "wait until all replicas are in sync. But check first that log.dirs names all directories.");
+            }
+        });
+    }
+
+    private void checkFolder(Path folder, String name, Map<TopicPartition, Long> starts) throws IOException {
+        TopicPartition partition = LogFileNames.partition(name).orElse(null);
+        if (partition == null) {
+            if (!name.equals("remote-log-index-cache")) {
+                plan.refuse("Apache Kafka does not start with folders that are no logs", folder, "Move them away.");
+            }
+        } else if (LogFileNames.isMarked(name, LogFileNames.FUTURE_DIR)) {
+            plan.refuseUntilRun("Logs are moving between directories", folder, "let the moves end.");
+        } else if (name.equals(LogFileNames.directoryName(partition))) {
+            checkLog(folder, partition, starts.get(partition));
+        }
+    }
+
+    private void checkLog(Path folder, TopicPartition partition, Long logStart) throws IOException {
+        Replica replica = replicas.get(partition);
+        Optional<Uuid> id;
+        try {
+            id = new PartitionMetadataFile(folder).read();
+        } catch (IllegalStateException e) {
+            plan.refuse(
+                    "Logs have an invalid " + PartitionMetadataFile.NAME,
+                    folder,
+                    "Delete that file. This command writes it again.");
+            found.add(partition);
+            return;
+        }
+        boolean isOtherTopic = replica != null && id.isPresent() && !id.get().equals(replica.topicId());
+        if (replica == null || (isOtherTopic && !replica.isTrusted())) {
+            plan.lose("Kafka 4 sets aside the logs that the znodes do not assign to this broker", folder);
+        } else if (!found.add(partition)) {
+            plan.refuse("Partitions have a log in two directories", partition, "Move the outdated one away.");
+        } else if (isOtherTopic || lastEpoch(folder) > replica.leaderEpoch()) {
+            plan.refuse(
+                    "Logs have another topic id or a newer leader epoch than the znodes",
+                    folder,
+                    "ZooKeeper or this disk may be an old copy. Repair the cluster first: see docs/backup.md.");
+        } else if (replica.isTrusted()
+                && offsets(folder, LogFileNames.INCOMPLETE).findAny().isPresent()) {
+            plan.refuseUntilRun(
+                    "Logs of in-sync replicas are being copied anew after a damage",
+                    folder,
+                    "wait until all replicas are in sync.");
+        } else if (logStart != null
+                && !isTiered(partition.topic())
+                && logStart < offsets(folder, LogFileNames.LOG).min().orElse(0)) {
+            plan.refuseUntilRun(
+                    "Logs begin in the remote store, which Kafka 4 would not read for them",
+                    folder,
+                    "set remote.storage.enable=true for their topics, or delete those records with kafka-delete-records.sh.");
+        } else if (id.isEmpty()) {
+            withoutId.put(folder, replica.topicId());
+        }
+    }
+
+    private boolean isTiered(String topic) {
+        Map<String, String> settings = configs.getOrDefault(ConfigEntity.topic(topic), Map.of());
+        return Boolean.parseBoolean(
+                settings.getOrDefault(LogConfigKeys.REMOTE_STORAGE_ENABLE, "").trim());
+    }
+
+    private static int lastEpoch(Path folder) throws IOException {
+        return new LeaderEpochCheckpointFile(folder)
+                .read().stream()
+                        .mapToInt(LeaderEpochCheckpoint.Line::epoch)
+                        .max()
+                        .orElse(-1);
+    }
+
+    private static LongStream offsets(Path folder, String suffix) throws IOException {
+        return LogFileNames.list(folder).stream()
+                .filter(name -> name.endsWith(suffix))
+                .mapToLong(LogFileNames::offset);
+    }
+
+    String summary() {
+        return Quantities.count(found.size(), "log") + ", " + Quantities.count(withoutId.size()) + " without "
+                + PartitionMetadataFile.NAME;
+    }
+
+    /** Writes the missing topic ids, as a broker would. KRaft sets a log without one aside. */
+    void writeTopicIds() throws IOException {
+        for (Map.Entry<Path, Uuid> log : withoutId.entrySet()) {
+            PartitionMetadataFile file = new PartitionMetadataFile(log.getKey());
+            file.write(log.getValue());
+            file.flush();
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.barnabas.tools.kraft;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.curator.test.TestingServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The base of tests with a {@link StoppedFixture} in a ZooKeeper of this process. */
+abstract class FixtureTest {
+
+    static final String EXECUTE = "--execute";
+
+    private static TestingServer server;
+    private static CuratorFramework client;
+
+    @TempDir
+    Path dir;
+
+    StoppedFixture cluster;
+
+    @BeforeAll
+    static void start() throws Exception {
+        server = new TestingServer();
+        client = CuratorFrameworkFactory.newClient(server.getConnectString(), new RetryOneTime(100));
+        client.start();
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        client.close();
+        server.close();
+    }
+
+    @BeforeEach
+    void createCluster() throws Exception {
+        cluster = new StoppedFixture(client, Files.createTempDirectory(dir, "cluster"));
+    }
+}
