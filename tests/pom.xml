@@ -16,6 +16,7 @@
 
   <modules>
     <module>apache-kafka</module>
+    <module>apache-kafka/4.4.0</module>
     <module>architecture</module>
     <module>contract</module>
     <module>fuzz</module>
@@ -78,9 +79,6 @@
         <tests.only>comparison</tests.only>
         <tests.without>plugins</tests.without>
       </properties>
-      <modules>
-        <module>apache-kafka/4.4.0</module>
-      </modules>
     </profile>
     <profile>
       <!-- Long runs, above all clusters of Apache's brokers that are rolled to ours and back: mvn verify -Prolls -->

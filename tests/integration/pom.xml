@@ -50,6 +50,19 @@
     </dependency>
     <dependency>
       <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-tests-apache-kafka-4.4.0</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.barnabas</groupId>
       <artifactId>barnabas-tests-plugins</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -170,25 +183,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <id>comparison</id>
-      <dependencies>
-        <!-- Only for the order, as above. -->
-        <dependency>
-          <groupId>io.barnabas</groupId>
-          <artifactId>barnabas-tests-apache-kafka-4.4.0</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
     <profile>
       <id>rolls</id>
       <properties>

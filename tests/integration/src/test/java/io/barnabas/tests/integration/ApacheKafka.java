@@ -11,7 +11,7 @@ import java.util.Map;
 /** Apache Kafka as published on Maven Central, run as processes: {@link #RELEASE} unless another release is named. */
 public final class ApacheKafka {
     public static final String RELEASE = "3.9.2";
-    /** The reference for consumer groups and share groups. The Maven profile {@code comparison} downloads it. */
+    /** The reference for consumer groups and share groups, and the target of the export to KRaft. */
     public static final String KRAFT_RELEASE = "4.4.0";
 
     private static final Path HOME = Installation.HOME.resolve("tests/apache-kafka");
