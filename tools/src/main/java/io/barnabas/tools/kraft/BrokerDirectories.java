@@ -111,7 +111,7 @@ final class BrokerDirectories {
             meta.convert(fence.clusterId(), brokerId, export);
         }
         plan.line("Converted the directories of broker " + brokerId + ". Convert all brokers before you start one:"
-                + " --undo ends with the first start.");
+                + " --undo works only until then.");
     }
 
     private void checkOrder(KRaftExport export, boolean execute) {

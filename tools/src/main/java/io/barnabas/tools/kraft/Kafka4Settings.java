@@ -13,6 +13,7 @@ final class Kafka4Settings {
     static final List<String> ONLY_IN_FILE =
             List.of("listeners", "advertised.listeners", "listener.security.protocol.map");
 
+    private static final String JMX_REPORTER = "org.apache.kafka.common.metrics.JmxReporter";
     private static final int MIN_SEGMENT_BYTES = 1024 * 1024;
 
     private static final List<String> UNKNOWN_PREFIXES =
@@ -21,6 +22,10 @@ final class Kafka4Settings {
     private static final Set<String> REMOVED = Set.of(
             "broker.id.generation.enable",
             "control.plane.listener.name",
+            "controlled.shutdown.max.retries",
+            "controlled.shutdown.retry.backoff.ms",
+            "group.share.enable",
+            "leader.imbalance.per.broker.percentage",
             "inter.broker.protocol.version",
             "log.message.downconversion.enable",
             "log.message.format.version",
@@ -44,6 +49,18 @@ final class Kafka4Settings {
             }
             // A broker of Kafka 4 does not start with a smaller value.
             adapted.computeIfPresent(prefix + "segment.bytes", (name, value) -> atLeast(value, MIN_SEGMENT_BYTES));
+        }
+        // -1 was the default of the pools of tiered storage, and is invalid now.
+        adapted.entrySet()
+                .removeIf(each -> each.getKey().endsWith(".thread.pool.size")
+                        && each.getValue().trim().equals("-1"));
+        // Kafka 4 no longer adds this reporter to a list that is set.
+        if (!"false".equalsIgnoreCase(adapted.remove("auto.include.jmx.reporter"))) {
+            adapted.computeIfPresent(
+                    "metric.reporters",
+                    (name, value) -> value.contains(JMX_REPORTER)
+                            ? value
+                            : value.isBlank() ? JMX_REPORTER : value + "," + JMX_REPORTER);
         }
         return adapted;
     }

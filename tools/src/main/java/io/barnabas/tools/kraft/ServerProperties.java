@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,7 +78,7 @@ final class ServerProperties {
 
     /** @param dynamic the broker's stored settings */
     void addChanges(Plan plan, int brokerId, ExportFence fence, Map<String, String> dynamic) {
-        SortedMap<String, String> changed = Kafka4Settings.adapt(file);
+        Map<String, String> changed = Kafka4Settings.adapt(file);
         Kafka4Settings.ONLY_IN_FILE.stream()
                 .filter(dynamic::containsKey)
                 .forEach(name -> changed.put(name, dynamic.get(name)));
@@ -165,7 +164,7 @@ final class ServerProperties {
         }
         plan.add(
                 NOTES,
-                "The principals of brokers and controllers on the controllers' listener must be in super.users.");
+                "The principals of brokers and controllers on the controllers' listener must be in super.users. Keep clients away from that listener.");
         String connect = config.zooKeeper().connect();
         String aclStore = config.originals()
                 .getOrDefault("authorizer.zookeeper.url", connect)

@@ -237,6 +237,19 @@ class KRaftExportCommandTest extends FixtureTest {
     }
 
     @Test
+    void shouldKeepJmxAndMoveDynamicListenersToTheFile() throws Exception {
+        cluster.config(
+                "brokers/1", Map.of("advertised.listeners", "PLAINTEXT://new:9092", "metric.reporters", "my.Reporter"));
+
+        assertTrue(cluster.export(EXECUTE)
+                .succeeded()
+                .contains("my.Reporter,org.apache.kafka.common.metrics.JmxReporter"));
+
+        assertExported(false, "advertised.listeners".getBytes(UTF_8));
+        assertTrue(cluster.broker(1).succeeded().contains("advertised.listeners=PLAINTEXT://new:9092"));
+    }
+
+    @Test
     void shouldRefuseAclsThatWouldChangeTheirMeaning() throws Exception {
         cluster.acl("/kafka-acl-extended/prefixed/Group/a/b", "*");
         cluster.acl("/kafka-acl/Future/x", "*");
