@@ -30,6 +30,18 @@
       <artifactId>barnabas-broker</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For the snapshot of the export to KRaft, which needs nothing beyond the broker. -->
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-tools</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Apache's broker: its configuration is compared with ours. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
