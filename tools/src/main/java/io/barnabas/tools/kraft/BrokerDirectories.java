@@ -99,6 +99,12 @@ final class BrokerDirectories {
         logs.check(metas.stream().map(MetaFile::dir).toList());
         plan.line("Logs:        " + logs.summary());
         file.addChanges(plan, brokerId, fence, configs.getOrDefault(ConfigEntity.broker(brokerId), Map.of()));
+        if (!file.hasAuthorizer() && !cluster.acls().bindings().isEmpty()) {
+            plan.add(
+                    "Warning",
+                    "These settings have no authorizer, so Kafka 4 will ignore the ACLs of the cluster. Use --override"
+                            + " for settings that the broker gets elsewhere.");
+        }
         plan.print();
         if (!execute) {
             plan.line("Nothing was changed. " + (export == null ? "After the export with --output, " : "")
@@ -120,7 +126,11 @@ final class BrokerDirectories {
                 plan.refuse(
                         "KRaft has opened directories",
                         meta.dir(),
-                        "Do not export this cluster again: the znodes are older than these logs. Go on with the KRaft cluster.");
+                        "Do not export this cluster again: the znodes are older than these logs. Go on with the KRaft cluster."
+                                + (meta.isForKRaft()
+                                        ? ""
+                                        : " If you have reverted an online migration instead, delete its folder "
+                                                + MetaFile.METADATA_LOG + "."));
             } else if (meta.isForKRaft() && (export == null || !meta.isOf(export))) {
                 plan.refuse(
                         "Directories were converted for an export that ZooKeeper does not have",

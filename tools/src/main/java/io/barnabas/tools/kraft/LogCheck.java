@@ -77,6 +77,7 @@ final class LogCheck {
                     checkFolder(dir.resolve(name), name, starts);
                 }
             }
+            checkSegments(dir);
         }
         replicas.forEach((partition, replica) -> {
             if (replica.isTrusted() && !found.contains(partition)) {
@@ -84,8 +85,31 @@ final class LogCheck {
                         "In-sync replicas of this broker are in none of its log directories",
                         partition,
                         "wait until all replicas are in sync. But check first that log.dirs names all directories.");
+            } else if (!found.contains(partition)) {
+                plan.lose(
+                        "Logs are missing, and will be copied from their leaders. Check that log.dirs names all directories",
+                        partition);
             }
         });
+    }
+
+    /** Finds the folders that were emptied, for example to free a disk. As a leader, such a replica would truncate the others. */
+    private void checkSegments(Path dir) throws IOException {
+        var highWatermarks = new OffsetCheckpointFile(dir, OffsetCheckpointFile.HIGH_WATERMARK).read();
+        for (Map.Entry<TopicPartition, Long> committed : highWatermarks.entrySet()) {
+            Replica replica = replicas.get(committed.getKey());
+            Path folder = dir.resolve(LogFileNames.directoryName(committed.getKey()));
+            if (committed.getValue() > 0
+                    && replica != null
+                    && replica.isTrusted()
+                    && Files.isDirectory(folder)
+                    && offsets(folder, LogFileNames.LOG).findAny().isEmpty()) {
+                plan.refuse(
+                        "Logs of in-sync replicas have no segments, but had records",
+                        folder,
+                        "Put the files back, or name this broker in --lost when you export the metadata.");
+            }
+        }
     }
 
     private void checkFolder(Path folder, String name, Map<TopicPartition, Long> starts) throws IOException {

@@ -155,6 +155,11 @@ final class MetadataExport {
                 + Quantities.count(acls, "ACL") + ", " + Quantities.count(tokens.size(), "token"));
         directories.forEach(directory -> plan.line("Controller:  " + directory.dir()));
         ServerProperties.addOfController(plan, controllers, acls > 0);
+        plan.add(
+                NOTES,
+                "KRaft will trust the disks of the brokers "
+                        + brokers.stream().filter(id -> !lost.contains(id)).toList()
+                        + ". Each must pass --broker. Name one that is gone in --lost, or its empty disk could become a leader.");
         plan.add(NOTES, "Kafka 4 refuses clients older than 2.1, and needs Java 17.");
         if (topics.stream().anyMatch(topic -> topic.name().equals(LogCheck.REMOTE_METADATA))) {
             plan.add(

@@ -23,6 +23,7 @@ final class ServerProperties {
     private static final String OLD_TOKEN_KEY = "delegation.token.master.key";
     private static final String TIER = "barnabas.tier.";
     private static final String NOTES = "Note";
+    private static final String ON_CONTROLLERS = "Set on each controller";
 
     /** The settings that the controllers apply in KRaft. Without them, permissions and defaults would change silently. */
     private static final List<String> FOR_CONTROLLERS = List.of(
@@ -30,6 +31,9 @@ final class ServerProperties {
             "super.users",
             "allow.everyone.if.no.acl.found",
             "principal.builder.class",
+            "ssl.principal.mapping.rules",
+            "sasl.kerberos.principal.to.local.rules",
+            "sasl.kerberos.service.name",
             "create.topic.policy.class.name",
             "alter.config.policy.class.name",
             "client.quota.callback.class",
@@ -66,6 +70,7 @@ final class ServerProperties {
                 .forEach(line -> plan.add(heading, line));
         if (hasAcls) {
             plan.add(heading, "# Without an authorizer on controllers and brokers, every client may do everything.");
+            plan.add(heading, "# If --broker prints another authorizer or none, follow that.");
             plan.add(heading, AUTHORIZER + "=" + KRAFT_AUTHORIZER);
         }
     }
@@ -108,20 +113,38 @@ final class ServerProperties {
         });
         Stream.concat(Stream.of(PROTOCOLS, "sasl.mechanism.controller.protocol"), FOR_CONTROLLERS.stream())
                 .filter(changed::containsKey)
-                .forEach(name -> plan.add("Set on each controller", line(name, changed.get(name))));
+                .forEach(name -> plan.add(ON_CONTROLLERS, line(name, changed.get(name))));
         file.keySet().stream()
                 .filter(name -> name.matches("(barnabas|confluent)\\..*") && !name.startsWith(TIER))
                 .forEach(name -> plan.lose("Features end that Apache Kafka does not have", name));
+        Stream.of("host.name", "port", "advertised.host.name", "advertised.port")
+                .filter(file::containsKey)
+                .forEach(name ->
+                        plan.lose("Kafka 4 ignores old addresses. Set listeners and advertised.listeners", name));
+        Stream.of("quota.producer.default", "quota.consumer.default")
+                .filter(file::containsKey)
+                .forEach(
+                        name -> plan.lose("Kafka 4 ignores quotas in this file. Set them with kafka-configs.sh", name));
     }
 
+    boolean hasAuthorizer() {
+        return !file.getOrDefault(AUTHORIZER, "").isBlank();
+    }
+
+    /** Escapes all but ASCII. Brokers read the file as ISO 8859-1, so a pasted name could become another principal. */
     private static String line(String name, String value) {
-        return name + "=" + (name.equals(TOKEN_KEY) ? "THE_SAME_SECRET" : value.replace("\\", "\\\\"));
+        StringBuilder line = new StringBuilder(name).append('=');
+        for (char c : (name.equals(TOKEN_KEY) ? "THE_SAME_SECRET" : value).toCharArray()) {
+            line.append(c == '\\' ? "\\\\" : c < ' ' || c > '~' ? "\\u%04x".formatted((int) c) : String.valueOf(c));
+        }
+        return line.toString();
     }
 
     /** Gives the controllers' listener the protection of the listener between brokers. */
     private void changeListeners(Plan plan, Map<String, String> changed) {
         ListenerConfig listeners = config.listeners();
         String name = listeners.securityProtocols().containsKey("CONTROLLER") ? "KRAFT_CONTROLLER" : "CONTROLLER";
+        String prefix = "listener.name." + name.toLowerCase(Locale.ROOT) + ".";
         String protocol = listeners.interBrokerSecurityProtocol().name();
         String present = changed.getOrDefault(
                 PROTOCOLS,
@@ -138,22 +161,23 @@ final class ServerProperties {
         if (protocol.startsWith("SASL_")) {
             String mechanism = file.getOrDefault("sasl.mechanism.inter.broker.protocol", "GSSAPI");
             // Controllers load SCRAM credentials only when they have a quorum.
-            changed.put("sasl.mechanism.controller.protocol", mechanism.startsWith("SCRAM") ? "PLAIN" : mechanism);
+            mechanism = mechanism.startsWith("SCRAM") ? "PLAIN" : mechanism;
+            changed.put("sasl.mechanism.controller.protocol", mechanism);
+            plan.add(ON_CONTROLLERS, prefix + "sasl.enabled.mechanisms=" + mechanism);
         }
         if (!protocol.equals("PLAINTEXT")) {
             plan.add(
                     NOTES,
-                    "Give the listener " + name
-                            + " its credentials on brokers and controllers, with the prefix listener.name."
-                            + name.toLowerCase(Locale.ROOT) + ".");
+                    "Give the listener " + name + " its credentials on brokers and controllers, with the prefix "
+                            + prefix);
         }
     }
 
     private void changeAuthorizer(Plan plan, Map<String, String> changed) {
-        String authorizer = file.getOrDefault(AUTHORIZER, "").trim();
-        if (authorizer.isEmpty()) {
+        if (!hasAuthorizer()) {
             return;
         }
+        String authorizer = config.originals().get(AUTHORIZER).trim();
         if (AuthorizerConfig.CLASS_NAMES.contains(authorizer)) {
             changed.put(AUTHORIZER, KRAFT_AUTHORIZER);
         } else {

@@ -1,0 +1,82 @@
+package io.barnabas.tools.kraft;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
+import java.nio.file.Files;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The plan must not lead an operator into a loss, also with a wrong or an old file. */
+class OperatorMistakesTest extends FixtureTest {
+
+    private static final String AUTHORIZER = "authorizer.class.name=kafka.security.authorizer.AclAuthorizer";
+
+    private static void assertSays(String output, String... texts) {
+        for (String text : texts) {
+            assertTrue(output.contains(text), text + " is not in " + output);
+        }
+    }
+
+    @Test
+    void shouldNameTheLogsOfAForgottenDirectoryThatAreNotInSync() throws Exception {
+        cluster.settings(2, "log.dirs=" + cluster.logDir(2, 0).toString().replace('\\', '/'));
+        assertSays(cluster.broker(2).succeeded(), "Check that log.dirs names all directories: t-1");
+    }
+
+    @Test
+    void shouldRefuseAnInSyncReplicaWhoseSegmentsWereDeleted() throws Exception {
+        new OffsetCheckpointFile(cluster.logDir(1, 0), OffsetCheckpointFile.HIGH_WATERMARK)
+                .write(Map.of(StoppedFixture.T0, 5L));
+        cluster.broker(1).refused("have no segments");
+        Files.createFile(cluster.logDir(1, 0).resolve("t-0/00000000000000000000.log"));
+        cluster.broker(1).succeeded();
+    }
+
+    @Test
+    void shouldWarnOfAclsWithoutAnAuthorizer() throws Exception {
+        assertSays(cluster.broker(1).succeeded(), "Kafka 4 will ignore the ACLs");
+        assertFalse(cluster.broker(1, "--override", AUTHORIZER).succeeded().contains("ignore the ACLs"));
+    }
+
+    @Test
+    void shouldNameTheSettingsThatOnlyKafka2Has() throws Exception {
+        cluster.settings(1, "host.name=10.0.0.1", "port=9093", "quota.producer.default=1000");
+        assertSays(
+                cluster.broker(1).succeeded(),
+                "Set listeners and advertised.listeners: host.name, port",
+                "with kafka-configs.sh: quota.producer.default");
+    }
+
+    @Test
+    void shouldPrintWhatControllersNeedToRecognizeTheBrokers() throws Exception {
+        cluster.settings(
+                1,
+                AUTHORIZER,
+                "listeners=SASL_PLAINTEXT://:9092",
+                "security.inter.broker.protocol=SASL_PLAINTEXT",
+                "sasl.enabled.mechanisms=SCRAM-SHA-256",
+                "sasl.mechanism.inter.broker.protocol=SCRAM-SHA-256",
+                "ssl.principal.mapping.rules=RULE:^CN=(.*)$/$1/",
+                "super.users=User:Z\\u00fcrich");
+        String output = cluster.broker(1).succeeded();
+        assertSays(
+                output.substring(output.indexOf("Set on each controller")),
+                "listener.name.controller.sasl.enabled.mechanisms=PLAIN",
+                "ssl.principal.mapping.rules=RULE:^CN=(.*)$/$1/",
+                "super.users=User:Z\\u00fcrich");
+    }
+
+    @Test
+    void shouldSayWhatToDoWithTheLogOfARevertedMigration() throws Exception {
+        Files.createDirectory(cluster.logDir(1, 0).resolve(MetaFile.METADATA_LOG));
+        cluster.broker(1).refused("online migration");
+    }
+
+    @Test
+    void shouldNameTheBrokersWhoseDisksKRaftWillTrust() {
+        assertSays(cluster.export().succeeded(), "KRaft will trust the disks of the brokers [1, 2]");
+        assertSays(cluster.export("--lost", "2").succeeded(), "KRaft will trust the disks of the brokers [1].");
+    }
+}
