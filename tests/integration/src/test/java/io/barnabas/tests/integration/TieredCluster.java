@@ -22,7 +22,7 @@ final class TieredCluster implements AutoCloseable {
 
     final BrokerCluster brokers;
     final ClusterAdmin admin;
-    private final ZooKeeperEnsemble zooKeeper;
+    final ZooKeeperEnsemble zooKeeper;
     private final Path store;
 
     TieredCluster(Path work, int size, String... further) throws IOException {
