@@ -7,7 +7,7 @@ import io.barnabas.coordination.export.StoppedCluster.Partition;
 import io.barnabas.coordination.export.StoppedCluster.Topic;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.LeaderAndIsr;
-import io.barnabas.storage.log.LogConfigKeys;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpointFile;
 import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
@@ -29,7 +29,7 @@ import java.util.stream.LongStream;
 /** Compares the logs of a broker with the znodes. KRaft trusts every in-sync replica, and starts one empty if it does not find its log. */
 final class LogCheck {
 
-    static final String REMOTE_METADATA = "__remote_log_metadata";
+    static final String REMOTE_METADATA = io.barnabas.storage.tier.MetadataRecords.TOPIC;
 
     private final Plan plan;
     private final Map<ConfigEntity, Map<String, String>> configs;
@@ -155,7 +155,7 @@ final class LogCheck {
                     folder,
                     "wait until all replicas are in sync.");
         } else if (logStart != null
-                && !isTiered(partition.topic())
+                && !Tiering.isOn(configs.getOrDefault(ConfigEntity.topic(partition.topic()), Map.of()))
                 && logStart < offsets(folder, LogFileNames.LOG).min().orElse(0)) {
             plan.refuseUntilRun(
                     "Logs begin in the remote store, which Kafka 4 would not read for them",
@@ -164,12 +164,6 @@ final class LogCheck {
         } else if (id.isEmpty()) {
             withoutId.put(folder, replica.topicId());
         }
-    }
-
-    private boolean isTiered(String topic) {
-        Map<String, String> settings = configs.getOrDefault(ConfigEntity.topic(topic), Map.of());
-        return Boolean.parseBoolean(
-                settings.getOrDefault(LogConfigKeys.REMOTE_STORAGE_ENABLE, "").trim());
     }
 
     private static int lastEpoch(Path folder) throws IOException {

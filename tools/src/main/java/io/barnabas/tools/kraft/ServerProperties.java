@@ -2,9 +2,11 @@ package io.barnabas.tools.kraft;
 
 import io.barnabas.coordination.export.ExportFence;
 import io.barnabas.metadata.KRaftExport;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.server.config.AuthorizerConfig;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.ListenerConfig;
+import io.barnabas.storage.tier.StoreSettings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,7 +46,7 @@ final class ServerProperties {
             "unclean.leader.election.enable",
             "auto.leader.rebalance.enable",
             "leader.imbalance.check.interval.seconds",
-            "remote.log.storage.system.enable",
+            Tiering.BROKER_SETTING,
             TOKEN_KEY,
             "delegation.token.max.lifetime.ms",
             "delegation.token.expiry.time.ms");
@@ -208,9 +210,9 @@ final class ServerProperties {
             Stream.of("url", "s3.endpoint", "s3.region", "s3.path.style")
                     .filter(name -> file.containsKey(TIER + name))
                     .forEach(name -> changed.put(prefix + name, file.get(TIER + name)));
-            changed.put(prefix + "cluster.id", clusterId);
-            changed.put("remote.log.storage.system.enable", "true");
-            changed.put("remote.log.storage.manager.class.name", "io.barnabas.tier.BuiltInStorageManager");
+            changed.put(prefix + StoreSettings.CLUSTER_ID, clusterId);
+            changed.put(Tiering.BROKER_SETTING, "true");
+            changed.put("remote.log.storage.manager.class.name", StoreSettings.MANAGER_CLASS);
             changed.putIfAbsent("remote.log.storage.manager.class.path", "BARNABAS_HOME/libs/tier/*");
             if (file.get(TIER + "url").trim().startsWith("s3:")) {
                 plan.add(
@@ -218,7 +220,7 @@ final class ServerProperties {
                         "Add the folder that install-component.sh s3 prints to remote.log.storage.manager.class.path, with /*.");
             }
         }
-        if (Boolean.parseBoolean(changed.get("remote.log.storage.system.enable"))) {
+        if (Boolean.parseBoolean(changed.get(Tiering.BROKER_SETTING))) {
             changed.putIfAbsent(
                     "remote.log.metadata.manager.listener.name",
                     config.listeners().interBrokerListenerName());

@@ -189,7 +189,6 @@ class KRaftExportIT {
     private PrintedPlan command(String... arguments) {
         RunningProcess run = Installation.run(work, COMMAND, arguments);
         assertEquals(0, run.awaitExit(LIMIT), run::transcript);
-        System.out.println(String.join("\n", run.out()));
         return new PrintedPlan(run.out());
     }
 
