@@ -167,7 +167,8 @@ final class Rebuild implements Survey.Action {
         String amount = count(restoredSegments, "segment");
         return executes
                 ? "Restored " + amount
-                        + ". If the topic was deleted while brokers of Apache Kafka ran, restart them now."
+                        + ". Consumers get them now, but --status needs up to remote.log.manager.task.interval.ms to show it."
+                        + " If the topic was deleted while brokers of Apache Kafka ran, restart them now."
                 : "Nothing has changed. --execute restores " + amount + ".";
     }
 }

@@ -85,7 +85,7 @@ public final class TierCommand extends AdminTool {
         if (config.builtInStore().isEmpty()) {
             throw new TerseException(
                     options.brokerConfig + " has no barnabas.tier.url.",
-                    "only --status works with the store of a plugin.");
+                    "this action needs the built-in store. With a plugin, only --status works.");
         }
         return config;
     }

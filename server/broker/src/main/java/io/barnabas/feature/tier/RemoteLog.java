@@ -164,7 +164,7 @@ final class RemoteLog {
                                     .onFailure(
                                             log.topicPartition().topic(),
                                             "No remote segment has offset " + offset + " of " + log.topicPartition()
-                                                    + ". If it is lost, move the log start with kafka-delete-records.sh");
+                                                    + ". kafka-tier.sh --status names the cure");
                         }
                         return new CaughtUp();
                     }));

@@ -3,6 +3,7 @@ package io.barnabas.feature.tier;
 import static io.barnabas.server.config.keys.RemoteLogConfigs.REMOTE_FETCH_MAX_WAIT_MS;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.CorruptRecordException;
@@ -16,6 +17,7 @@ import io.barnabas.storage.log.index.AbortedTxn;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -141,6 +143,11 @@ final class RemoteReader {
     /** See {@link RemoteTier#search}. */
     CompletableFuture<TimestampAndOffset> search(UnifiedLog log, long timestamp, long endOffset) {
         return new RemoteSearch(services, loop, log, timestamp, endOffset).start();
+    }
+
+    /** See {@link StoreReads#problems}. */
+    Map<TopicPartition, String> problems() {
+        return services.store().problems();
     }
 
     /** The disk space that the cache takes. */

@@ -2,11 +2,13 @@ package io.barnabas.feature.tier;
 
 import io.barnabas.common.LogLimit;
 import io.barnabas.common.Time;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.tier.RemoteSegment;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -21,17 +23,24 @@ final class StoreReads {
     private static final Logger LOG = LoggerFactory.getLogger(StoreReads.class);
     private static final int MAX_FAILED_SEGMENTS = 1024;
 
+    /** The time for which the status shows a failure after its reader has given up. */
+    private static final long REPORT_LIFETIME_MS = 600_000;
+
+    private record Failure(long number, TopicPartition partition, String message, long atMs) {}
+
     private final StoreCalls calls;
+    private final Time time;
     private final TierMetrics metrics;
     private final LogLimit warnings;
 
-    /** The number of each segment's last failure, oldest first. */
-    private final Map<Uuid, Long> failed = new LinkedHashMap<>();
+    /** The last failure of each segment that has not been downloaded since, oldest first. */
+    private final Map<Uuid, Failure> failed = new LinkedHashMap<>();
 
     private long failures;
 
     StoreReads(StoreCalls calls, TierMetrics metrics, Time time) {
         this.calls = calls;
+        this.time = time;
         this.metrics = metrics;
         this.warnings = new LogLimit(time);
     }
@@ -45,14 +54,15 @@ final class StoreReads {
 
     /** Reports that a segment could not be read, and returns the error for its readers. */
     ApiException onFailure(RemoteSegment segment, Throwable cause) {
+        String message = ("Could not read " + segment + ": " + cause).replaceFirst("\\.$", "");
         synchronized (this) {
             failed.remove(segment.id());
-            failed.put(segment.id(), ++failures);
+            failed.put(segment.id(), new Failure(++failures, segment.partition(), message, time.milliseconds()));
             if (failed.size() > MAX_FAILED_SEGMENTS) {
                 failed.remove(failed.keySet().iterator().next());
             }
         }
-        return onFailure(segment.partition().topic(), "Could not read " + segment + ": " + cause);
+        return onFailure(segment.partition().topic(), message);
     }
 
     /** Reports a failed read of a topic, and returns the error for its readers. */
@@ -67,10 +77,25 @@ final class StoreReads {
 
     void onDownloaded(RemoteSegment segment, int bytes) {
         metrics.onFetch(segment.partition().topic(), bytes);
+        synchronized (this) {
+            failed.remove(segment.id());
+        }
+    }
+
+    /** Returns the newest recent failure of each partition, as a sentence. Consumers show none: they only wait. */
+    synchronized Map<TopicPartition, String> problems() {
+        Map<TopicPartition, String> problems = new HashMap<>();
+        for (Failure failure : failed.values()) {
+            if (time.milliseconds() - failure.atMs() < REPORT_LIFETIME_MS) {
+                problems.put(failure.partition(), failure.message() + ".");
+            }
+        }
+        return problems;
     }
 
     /** Returns a number that is higher the later the segment has failed, and 0 if it has not. */
     synchronized long lastFailure(RemoteSegment segment) {
-        return failed.getOrDefault(segment.id(), 0L);
+        Failure last = failed.get(segment.id());
+        return last == null ? 0 : last.number();
     }
 }

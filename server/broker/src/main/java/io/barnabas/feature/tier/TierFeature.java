@@ -19,6 +19,7 @@ import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.manager.LogManager;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -57,9 +58,11 @@ public final class TierFeature implements Feature, RemoteTier {
                 new FollowerStart(broker.brokerId(), leaders::sendInVersion, loop, metadata, store, metrics);
         broker.metrics().gauge(MetricName.of("kafka.server", "TierCache", "SizeBytes"), reader::cacheBytes);
         broker.metrics()
-                .gauge(MetricName.of("kafka.server", "Tier", "MaxCopyStalledMs"), () -> replicas.status().stream()
-                        .mapToLong(TierStatus.Partition::stalledMs)
-                        .reduce(0, Math::max));
+                .gauge(
+                        MetricName.of("kafka.server", "Tier", "MaxCopyStalledMs"),
+                        () -> replicas.status(Map.of()).stream()
+                                .mapToLong(TierStatus.Partition::stalledMs)
+                                .reduce(0, Math::max));
         logs.useTier(this);
     }
 
@@ -103,7 +106,7 @@ public final class TierFeature implements Feature, RemoteTier {
                         deletedTopics.problems().stream())
                 .flatMap(some -> some)
                 .toList();
-        return new TierStatus(replicas.status(), problems, deletedTopics.unknownTopics());
+        return new TierStatus(replicas.status(reader.problems()), problems, deletedTopics.unknownTopics());
     }
 
     @Override

@@ -250,13 +250,13 @@ final class TieredReplica {
     }
 
     /** Any thread may call it. */
-    TierStatus.Partition status() {
+    TierStatus.Partition status(@Nullable String readProblem) {
         LogTier tier = log.tier();
         Survey last = survey;
         Failure stall = copying.failure;
         long copiedEnd = tier.copiedEnd();
         long uncopied = Math.max(copiedEnd, tier.localStartOffset());
-        String problem = Stream.of(last.problem(), copying.problem(), moving.problem(), deleting.problem())
+        String problem = Stream.of(last.problem(), copying.problem(), moving.problem(), deleting.problem(), readProblem)
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining(" "));
         return new TierStatus.Partition(

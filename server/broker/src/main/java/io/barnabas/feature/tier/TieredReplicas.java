@@ -44,8 +44,10 @@ final class TieredReplicas {
         context.loop().execute(this::round);
     }
 
-    List<TierStatus.Partition> status() {
-        return replicas.values().stream().map(TieredReplica::status).toList();
+    List<TierStatus.Partition> status(Map<TopicPartition, String> readProblems) {
+        return replicas.values().stream()
+                .map(each -> each.status(readProblems.get(each.topicPartition())))
+                .toList();
     }
 
     List<String> problems() {

@@ -286,6 +286,28 @@ class RemoteReaderTest {
         assertEquals(2, tier.readsOf(RECORDS));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldReportAFailedReadUntilItIsRepairedOrLongAgo(boolean isRepaired) {
+        // Given
+        tier.append(4).tier();
+        Runnable repair = tier.damage(0, RECORDS, add(100, 1));
+        assertError(Errors.UNKNOWN_SERVER_ERROR, () -> tier.read(0, 1000));
+        tier.pass(599_000);
+        assertTrue(tier.reader.problems().get(tier.log.topicPartition()).startsWith("Could not read "));
+
+        // When
+        if (isRepaired) {
+            repair.run();
+            tier.read(0, 1000);
+        } else {
+            tier.pass(1_000);
+        }
+
+        // Then
+        assertTrue(tier.reader.problems().isEmpty());
+    }
+
     @Test
     void shouldNotCallAFailingStoreForEachFetch() {
         // Given

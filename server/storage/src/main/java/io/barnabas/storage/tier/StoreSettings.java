@@ -78,9 +78,12 @@ public record StoreSettings(String url, String endpoint, String region, boolean 
         String endpoint = text(settings, prefix + ENDPOINT);
         String region = text(settings, prefix + REGION);
         String pathStyle = text(settings, prefix + PATH_STYLE);
-        String noSecrets = ", without credentials. They come from the environment, such as AWS_ACCESS_KEY_ID.";
+        String noSecrets = ". Credentials come only from the environment, such as AWS_ACCESS_KEY_ID.";
         boolean isS3 = S3_URL.matcher(url).matches();
-        require(isS3 || isFolder(url), prefix + URL + " must be s3://BUCKET/PREFIX or file:///FOLDER" + noSecrets);
+        require(
+                isS3 || isFolder(url),
+                prefix + URL + " must be s3://BUCKET/PREFIX, or file:///FOLDER with three slashes"
+                        + (url.startsWith("s3:") ? noSecrets : "."));
         require(
                 endpoint.isEmpty() || HTTP_URL.matcher(endpoint).matches(),
                 prefix + ENDPOINT + " must be https://HOST:PORT or http://HOST:PORT" + noSecrets);

@@ -116,7 +116,7 @@ class TieredStorageIT {
     }
 
     /** One consumer reads the tiered topic and a local one. It would throw if it were asked to skip records. */
-    private static void readDuring(TieredCluster cluster, String fault, String logLine) throws Exception {
+    private void readDuring(TieredCluster cluster, String fault, String logLine) throws Exception {
         ClusterBroker broker = cluster.brokers.broker(1);
         TopicPartition local = new TopicPartition("local", 0);
         List<Long> offsets = new ArrayList<>();
@@ -142,6 +142,10 @@ class TieredStorageIT {
                     return consumer.position(local) == end;
                 });
                 assertEquals(0, consumer.position(PARTITION));
+                assertSays(
+                        0,
+                        "Could not read",
+                        Installation.run(work, "kafka-tier.sh", "--bootstrap-server", broker.address(), "--status"));
             }
             cluster.await("the old records arrive", () -> {
                 poll.run();
