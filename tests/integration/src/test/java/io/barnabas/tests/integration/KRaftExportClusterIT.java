@@ -182,6 +182,11 @@ class KRaftExportClusterIT {
         cluster = TieredCluster.withStore(
                 work, size, Stream.concat(SETTINGS.stream(), Stream.of(further)).toArray(String[]::new));
         kraft = new KRaftCluster(work, cluster);
+        // Ids that began again at 0 could otherwise exceed the old ones by chance.
+        cluster.zooKeeper.shell(
+                "create",
+                "/latest_producer_id_block",
+                "{\"version\":1,\"broker\":1,\"block_start\":\"999000\",\"block_end\":\"999999\"}");
         for (ClusterBroker broker : cluster.brokers.brokers()) {
             List<String> own = List.of(
                     "listeners=PLAINTEXT://" + broker.address() + ",SASL_PLAINTEXT://127.0.0.1:"
@@ -345,6 +350,7 @@ class KRaftExportClusterIT {
                             .offset());
         }
         List<Long> all = producerIds(partition);
+        assertTrue(all.get(0) >= 1_000_000, all::toString);
         assertEquals(old, all.subList(0, all.size() - 1), "the new producer has the highest id");
     }
 
