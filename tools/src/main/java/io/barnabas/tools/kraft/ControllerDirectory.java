@@ -7,6 +7,7 @@ import io.barnabas.metadata.KRaftExport;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
 import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -61,9 +62,14 @@ record ControllerDirectory(int id, Path dir) {
     }
 
     /** Creates the empty directory. */
-    void create() throws IOException {
-        Files.createDirectories(dir);
-        restrict(dir, "rwx------");
+    void create() {
+        try {
+            Files.createDirectories(dir);
+            restrict(dir, "rwx------");
+        } catch (IOException e) {
+            throw new TerseException(
+                    "Could not create " + dir + ".", "choose an --output folder that this user may write to.", e);
+        }
     }
 
     /** Writes the snapshot, then {@code meta.properties}, without which no controller starts. Returns when both are on the device. */

@@ -157,6 +157,13 @@ class KRaftExportCommandTest extends FixtureTest {
     }
 
     @Test
+    void shouldNotMarkTheZnodesIfTheOutputCannotBeWritten() throws Exception {
+        Files.createFile(cluster.dir.resolve("out"));
+
+        exportRefuses("choose an --output folder");
+    }
+
+    @Test
     void shouldNameAllWorkInProgressAtOnce() throws Exception {
         cluster.assign(Optional.empty(), new ReplicaAssignment(List.of(1, 2), List.of(2), List.of()));
         cluster.put(DeleteTopicsZNode.path("old"), "");
