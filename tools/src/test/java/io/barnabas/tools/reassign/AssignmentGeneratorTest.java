@@ -9,6 +9,7 @@ import io.barnabas.clients.admin.Admin;
 import io.barnabas.common.message.DescribeClusterResponseData;
 import io.barnabas.common.message.DescribeClusterResponseData.DescribeClusterBroker;
 import io.barnabas.common.message.MetadataResponseData;
+import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponsePartition;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.barnabas.common.protocol.ApiKeys;
@@ -35,6 +36,11 @@ class AssignmentGeneratorTest {
         try (ScriptedBroker broker =
                         new ScriptedBroker(Map.of(ApiKeys.DESCRIBE_CLUSTER, cluster, ApiKeys.METADATA, metadata));
                 Admin admin = Admin.create(Map.of("bootstrap.servers", broker.address()))) {
+            metadata.brokers()
+                    .add(new MetadataResponseBroker()
+                            .setNodeId(1)
+                            .setHost("localhost")
+                            .setPort(broker.port()));
             new AssignmentGenerator(admin, new PrintStream(out, true, UTF_8), bound -> 0)
                     .generate("{\"topics\":[{\"topic\":\"t\"}]}", brokers, rackAware);
         }
