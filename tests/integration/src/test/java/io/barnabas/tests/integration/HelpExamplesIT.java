@@ -182,6 +182,10 @@ class HelpExamplesIT {
 
     private static Void runExamples(String script) throws IOException {
         Path folder = Files.createDirectory(work.resolve(script));
+        if (script.equals("kafka-kraft-export.sh")) {
+            runOnStoppedCluster(folder, script);
+            return null;
+        }
         write(
                 folder.resolve("client.properties"),
                 "security.protocol=SASL_PLAINTEXT",
@@ -206,6 +210,16 @@ class HelpExamplesIT {
             }
         }
         return null;
+    }
+
+    /** The export ends a cluster, so it gets one of its own. */
+    private static void runOnStoppedCluster(Path folder, String script) throws IOException {
+        try (LocalCluster own = LocalCluster.started(Files.createDirectory(folder.resolve("cluster")))) {
+            own.broker().terminate();
+            Files.copy(own.brokerProperties(), folder.resolve("server.properties"));
+            ExampleShell shell = new ExampleShell(folder, Map.of("localhost:2181", own.zooKeeperAddress()));
+            Help.of(folder, script).forEach(help -> help.examples().forEach(shell::succeed));
+        }
     }
 
     private static void createEmptyStore(Path folder) throws IOException {
