@@ -86,7 +86,9 @@ final class Orphans implements Survey.Action {
         for (ObjectKey key : partition.stored().keySet()) {
             orphans.put(
                     key,
-                    partition.segments().isDeleted() || isDeleted(partition, key) ? Kind.DELETION_RECORDED : unproven);
+                    partition.segments().isDeleted() || partition.recorded().isDeleted(key)
+                            ? Kind.DELETION_RECORDED
+                            : unproven);
         }
         if (isNamed) {
             // Brokers report the topic until it has no recorded segment.
@@ -102,7 +104,7 @@ final class Orphans implements Survey.Action {
         Coverage replacements = new Coverage(partition.finished().filter(each -> store.isStored(partition, each)));
         for (ObjectKey key : partition.stored().keySet()) {
             RemoteSegment segment = recorded.get(key);
-            if (isDeleted(partition, key)) {
+            if (partition.recorded().isDeleted(key)) {
                 orphans.put(key, Kind.DELETION_RECORDED);
             } else if (segment == null) {
                 orphans.put(key, Kind.UNRECORDED);
@@ -118,11 +120,6 @@ final class Orphans implements Survey.Action {
                 .filter(each -> each.segment() != null && each.segment().endOffset() < logStart)
                 .forEach(each -> orphans.put(each.key(), Kind.BELOW_LOG_START));
         return orphans;
-    }
-
-    private static boolean isDeleted(SurveyedPartition partition, ObjectKey key) {
-        State state = partition.recorded().stateOf(key.segmentId());
-        return state == State.DELETE_STARTED || state == State.DELETE_FINISHED;
     }
 
     private boolean isOld(StoredSegment objects) {

@@ -1,5 +1,6 @@
 package io.barnabas.tools.tier;
 
+import static io.barnabas.storage.tier.MetadataRecords.partitionFor;
 import static io.barnabas.storage.tier.RemoteSegment.State.COPY_STARTED;
 import static io.barnabas.storage.tier.RemoteSegment.State.DELETE_FINISHED;
 import static io.barnabas.storage.tier.RemoteSegment.State.DELETE_STARTED;
@@ -8,11 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Uuid;
 import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.tier.MetadataRecord;
 import io.barnabas.storage.tier.RemoteSegment;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -47,6 +50,22 @@ class OrphansTest extends TierFixture {
         assertEquals(List.of("10-19 DELETE_STARTED", "10-19 DELETE_FINISHED"), delete(false));
         assertGone(late, begun);
         assertKept(used);
+    }
+
+    @Test
+    void shouldNotTakeTheDeletionOfASegmentForThatOfItsCopyInAnotherTopic() throws Exception {
+        Uuid other = new Uuid(7, 7);
+        int count = cluster.metadataPartitions();
+        assertEquals(partitionFor(FakeCluster.TOPIC_ID, 0, count), partitionFor(other, 0, count));
+        RemoteSegment deleted = record(finish(copy(0, 9)), DELETE_STARTED, DELETE_FINISHED);
+        Path copy = Path.of(logOf(deleted).toString().replace(FakeCluster.TOPIC_ID.toString(), other.toString()));
+        Files.createDirectories(copy.getParent());
+        Files.copy(logOf(deleted), copy);
+
+        delete(false);
+
+        assertGone(deleted);
+        assertTrue(Files.exists(copy), output);
     }
 
     @Test
