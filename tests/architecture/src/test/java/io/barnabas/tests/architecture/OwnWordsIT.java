@@ -4,14 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -48,8 +44,7 @@ class OwnWordsIT {
 
         Set<String> repeated = new TreeSet<>();
         for (JavaClass type : ProductClasses.ALL) {
-            for (String text :
-                    strings(type.getSource().orElseThrow().getUri().toURL().openStream())) {
+            for (String text : ProductClasses.strings(type)) {
                 if (MATCHED_LINES.stream().anyMatch(text::contains)) {
                     continue;
                 }
@@ -71,7 +66,8 @@ class OwnWordsIT {
                 try (ZipFile jar = new ZipFile(path.toFile())) {
                     for (ZipEntry entry : Collections.list(jar.entries())) {
                         if (entry.getName().endsWith(".class")) {
-                            strings(jar.getInputStream(entry)).forEach(text -> passages.addAll(passages(text)));
+                            ProductClasses.strings(jar.getInputStream(entry))
+                                    .forEach(text -> passages.addAll(passages(text)));
                         }
                     }
                 }
@@ -89,26 +85,5 @@ class OwnWordsIT {
                 .results()
                 .map(found -> found.group(1))
                 .toList();
-    }
-
-    /** Reads the strings of a class file's constant pool (JVMS 4.4), and closes the file. */
-    private static List<String> strings(InputStream classFile) throws IOException {
-        List<String> strings = new ArrayList<>();
-        try (DataInputStream in = new DataInputStream(new BufferedInputStream(classFile))) {
-            in.skipNBytes(8); // magic number and version
-            for (int slots = in.readUnsignedShort() - 1; slots > 0; slots--) {
-                switch (in.readUnsignedByte()) {
-                    case 1 -> strings.add(in.readUTF());
-                    case 7, 8, 16, 19, 20 -> in.skipNBytes(2);
-                    case 15 -> in.skipNBytes(3);
-                    case 5, 6 -> {
-                        in.skipNBytes(8);
-                        slots--; // A long or a double takes two slots.
-                    }
-                    default -> in.skipNBytes(4);
-                }
-            }
-        }
-        return strings;
     }
 }
