@@ -1,4 +1,5 @@
 #!/usr/bin/env bash
+# Reads and changes znodes: zookeeper-shell.sh HOST:PORT[/PATH] [-zk-tls-config-file FILE] [command...]
 if [ $# -lt 1 ]; then
   echo "USAGE: $0 zookeeper_host:port[/path] [-zk-tls-config-file file] [args...]"
   exit 1
