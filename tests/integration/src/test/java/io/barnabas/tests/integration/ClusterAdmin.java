@@ -138,7 +138,7 @@ public final class ClusterAdmin implements AutoCloseable {
      * Metadata can name a leader that does not take records yet. If Apache's broker gets ready between a new producer's first
      * two batches, it takes the second and never the first.
      */
-    private void awaitServed(String topic) {
+    void awaitServed(String topic) {
         // The admin client does not retry if it asks a broker that does not know the topic yet.
         Await.until(
                 "the leaders of " + topic + " answer",

@@ -73,11 +73,12 @@ class FolderStoreIT {
 
             // The mount goes while the broker runs, and is still missing at its next start.
             Path data = Files.move(mount, work.resolve("data"));
-            Files.createDirectory(mount);
             assertSays(
                     Installation.run(
                             work, "kafka-doctor.sh", "--bootstrap-server", broker.address(), "--timeout-ms", "30000"),
                     "Copying to the remote store is suspended");
+            // Not earlier: a write that has just seen the marker would go into the empty folder.
+            Files.createDirectory(mount);
             Events.write(broker.address(), TOPIC, EVENTS, 2 * EVENTS, "none");
             broker.process().awaitLine("that the folder is mounted", LIMIT);
             broker.terminate();

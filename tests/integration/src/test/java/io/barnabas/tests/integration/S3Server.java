@@ -1,5 +1,6 @@
 package io.barnabas.tests.integration;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
@@ -17,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -30,8 +34,9 @@ final class S3Server implements AutoCloseable {
 
     private static final String HOST = "127.0.0.1";
     private static final List<String> SERVICES = List.of("s3", "filer", "volume", "master");
+    private static final Pattern REQUEST_LINE = Pattern.compile("[A-Z]+ (\\S+) HTTP/1");
 
-    /** The bytes that the relay passes to the server, and from it, before it kills it. */
+    /** The bytes that the relay passes to the server, and from it, before it kills it. Only requests for {@code .log} objects count. */
     final AtomicLong uploadBudget = new AtomicLong(Long.MAX_VALUE);
 
     final AtomicLong downloadBudget = new AtomicLong(Long.MAX_VALUE);
@@ -120,20 +125,25 @@ final class S3Server implements AutoCloseable {
     private void connect(Socket client) {
         try (client;
                 Socket server = new Socket(HOST, ports[0])) {
-            threads.execute(() -> pass(client, server, uploadBudget));
-            pass(server, client, downloadBudget);
+            AtomicBoolean isForLog = new AtomicBoolean();
+            threads.execute(() -> pass(client, server, uploadBudget, isForLog));
+            pass(server, client, downloadBudget, isForLog);
         } catch (IOException expected) {
             // The server is down, and the client sees its connection end.
         }
     }
 
-    private void pass(Socket from, Socket to, AtomicLong budget) {
+    private void pass(Socket from, Socket to, AtomicLong budget, AtomicBoolean isForLog) {
         byte[] buffer = new byte[4096];
         try (from;
                 to) {
             to.setTcpNoDelay(true);
             for (int read; (read = from.getInputStream().read(buffer)) >= 0; ) {
-                if (budget.addAndGet(-read) < 0) {
+                Matcher request = REQUEST_LINE.matcher(new String(buffer, 0, read, ISO_8859_1));
+                if (request.lookingAt()) {
+                    isForLog.set(request.group(1).endsWith(".log"));
+                }
+                if (isForLog.get() && budget.addAndGet(-read) < 0) {
                     process.killHard();
                     return;
                 }

@@ -30,7 +30,7 @@ class S3StoreIT {
     /** More bytes than the headers of a request, and fewer than the smallest copy. */
     private static final int INTO_FIRST_UPLOAD = 1_500;
 
-    /** More bytes than the indexes of the first segments, and fewer than their records. */
+    /** More bytes than the headers of some responses, and fewer than the records of the first segments. */
     private static final int INTO_FIRST_RECORDS = 10_000;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -127,6 +127,7 @@ class S3StoreIT {
     }
 
     private static int writeAndReadAll(TieredCluster cluster, int written) {
+        cluster.admin.awaitServed(TOPIC);
         Events.write(cluster.brokers.bootstrap(), TOPIC, written, written + EVENTS, "none");
         cluster.awaitOnlyRemote(PARTITION, written + EVENTS / 2);
         Events.assertHolds(cluster.brokers.bootstrap(), TOPIC, written + EVENTS);

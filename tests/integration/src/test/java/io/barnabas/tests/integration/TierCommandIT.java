@@ -142,10 +142,11 @@ class TierCommandIT {
                 .findFirst()
                 .orElseThrow();
         cluster.admin.delete(List.of(TOPIC));
-        cluster.await("only the marker is left", () -> ageObjects().size() == 1);
+        // The broker deletes the empty folders last, and would take those that are created below.
+        Path ofTopic = key.getParent().getParent();
+        cluster.await("only the marker is left", () -> ageObjects().size() == 1 && Files.notExists(ofTopic));
         String otherId = new Uuid(1, 1).toString();
-        Path unknown =
-                key.getParent().getParent().resolveSibling(otherId).resolve("0").resolve(key.getFileName());
+        Path unknown = ofTopic.resolveSibling(otherId).resolve("0").resolve(key.getFileName());
         for (Path file : List.of(key, unknown)) {
             Files.createDirectories(file.getParent());
             Files.writeString(file, "records");
@@ -182,8 +183,13 @@ class TierCommandIT {
     }
 
     private void write(int from) {
+        cluster.admin.awaitServed(TOPIC);
         Events.write(broker.address(), TOPIC, from, from + EVENTS, "none");
-        cluster.awaitOnlyRemote(PARTITION, from + EVENTS / 2);
+        // The broker would discard the objects of a copy that is running when a test deletes a topic.
+        Path log = broker.dataDir().resolve(PARTITION.toString());
+        cluster.await(
+                "only the active segment is local",
+                () -> log.toFile().list((folder, name) -> name.endsWith(".log")).length == 1);
     }
 
     private void assertStuckAtTheStart() {
