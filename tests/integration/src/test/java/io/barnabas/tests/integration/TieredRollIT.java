@@ -100,11 +100,17 @@ class TieredRollIT {
     }
 
     private static void replaceDuringCopy(TieredCluster cluster, ClusterBroker broker, Product kind) throws Exception {
+        // Only a leader copies. After a quick restart, the last call may have seen the metadata from before the kill.
+        restoreLeaders(cluster);
         try (AutoCloseable fault = cluster.fault("hang-copy")) {
             cluster.awaitHanging(broker);
             broker.kill();
         }
         broker.start(kind);
+        restoreLeaders(cluster);
+    }
+
+    private static void restoreLeaders(TieredCluster cluster) {
         cluster.admin.awaitInSync(TOPIC, BROKERS);
         cluster.admin.awaitInSync("__remote_log_metadata", BROKERS);
         cluster.admin.electPreferred(TOPIC);
