@@ -14,8 +14,10 @@ SECONDS = 12
 PLANNED_PARTITIONS = 200_000
 
 
-def run(bench, clusters):
-    clusters = [cluster for cluster in clusters if has_balancer(cluster.members[1])]
+def run(bench):
+    clusters = [cluster for cluster in bench.three.clusters if has_balancer(cluster.members[1])]
+    for cluster in clusters:
+        cluster.start()
     with loads.WarmProducer(bench.loader) as producer:
         for number in range(min(bench.options.rounds, 3)):
             for cluster in clusters if number % 2 == 0 else clusters[::-1]:
@@ -29,7 +31,7 @@ def time_planner(bench, cluster):
                              loads.HERE / "PlannerTime.java", str(PLANNED_PARTITIONS), str(bench.options.rounds + 1)],
                             capture_output=True, text=True, check=True, timeout=600).stdout.splitlines()
     for number, line in enumerate(rounds):
-        bench.record(cluster, {f"plan for {PLANNED_PARTITIONS} partitions, {'warm' if number else 'first'}, ms": int(line.split()[0])})
+        bench.record(cluster, {f"plan for {PLANNED_PARTITIONS:,} partitions, {'warm' if number else 'first'}, ms": int(line.split()[0])})
 
 
 def has_balancer(member):

@@ -1,10 +1,10 @@
-"""Our client library beside kafka-clients 3.9.1 on one and the same broker: the load is scripts/benchmark/ClientLoad.java."""
+"""Our client library beside kafka-clients on one and the same broker: the load is scripts/benchmark/ClientLoad.java."""
 
 import os
 from pathlib import Path
 
 import loads
-from servers import REPO
+from servers import RELEASE, REPO
 
 GB = 1e9
 PARTITIONS = 4
@@ -53,8 +53,12 @@ def latency(library, size, rate, seconds):
             f"{label}, client CPU s per million records": cpu / (rate * seconds)}
 
 
-def run(bench, broker, megabytes):
-    """Records the figures of all loads in the bench, whose products are the two libraries."""
+def run(bench):
+    """The two libraries take the place of the bench's products."""
+    broker, megabytes = bench.products[0], bench.options.megabytes
+    broker.start()
+    bench.products = [Library(name, broker, bench.libs, bench.loader.work / "tools-log4j.properties") for name in ("barnabas", "apache")]
+    bench.result["other"] = f"kafka-clients {RELEASE}"
     for topic in ("clients-100", "clients-1024", "clients-latency"):
         loads.create_topic(broker, topic, PARTITIONS)
     for size in (100, 1024):

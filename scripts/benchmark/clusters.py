@@ -6,7 +6,6 @@ import signal
 import subprocess
 import time
 
-import balancing
 import loads
 from servers import REPO, wait_for
 
@@ -38,7 +37,8 @@ class Cluster:
 
     def start(self):
         for member in self.members.values():
-            member.launch()
+            if not member.broker:
+                member.launch()
         for member in self.members.values():
             member.await_answer()
 
@@ -93,13 +93,13 @@ class Cluster:
 
 
 class ClusterBench:
-    def __init__(self, bench, work, zookeeper):
+    def __init__(self, bench):
         self.bench = bench
-        self.clusters = [Cluster(name, work / "clusters", make, zookeeper) for name, make in bench.makers.items()]
+        self.clusters = [Cluster(name, bench.work / "clusters", make, bench.zookeeper) for name, make in bench.makers.items()]
 
-    def stop(self):
+    def start(self):
         for cluster in self.clusters:
-            cluster.stop()
+            cluster.start()
 
     def rounds(self, load, count, warm_up=0):
         """load(cluster, round) for both in turns, the order turned each round."""
@@ -109,31 +109,18 @@ class ClusterBench:
                 if number >= warm_up:
                     self.bench.record(cluster, figures)
 
-    def run(self, parts):
+    def first_minute(self):
+        """Brokers that have just started, with a moderate load: what the JVM's compilers take is part of it."""
         for cluster in self.clusters:
             cluster.start()
-            if "first-minute" in parts:
-                self.bench.note(f"first minute of {cluster.name}")
-                self.first_minute(cluster)
-        # The balancing comes first, because the data of the other parts would hide its imbalance.
-        for part, method in (("balancing", lambda: balancing.run(self.bench, self.clusters)),
-                             ("replicated", self.replicated), ("first-records", self.first_records),
-                             ("failover", self.failover), ("restart", self.restart)):
-            if part in parts:
-                self.bench.note(f"{part}: two clusters of three brokers")
-                method()
-        self.stop()
-
-    def first_minute(self, cluster):
-        """Brokers that have just started, with a moderate load: what the JVM's compilers take is part of it."""
-        cluster.create("first-minute", "--replica-assignment", ASSIGNMENT)
-        with loads.WarmProducer(self.bench.loader) as producer:
-            producer.latency(cluster, "first-minute", "all", 1024, rate=2000, seconds=55)
-        self.bench.record(cluster, {"3 brokers, RF=3: CPU s of all brokers in their first minute, at 2000 records/s":
-                                    cluster.cpu_seconds()})
+            cluster.create("first-minute", "--replica-assignment", ASSIGNMENT)
+            with loads.WarmProducer(self.bench.loader) as producer:
+                producer.latency(cluster, "first-minute", "all", 1024, rate=2000, seconds=55)
+            self.bench.record(cluster, {"3 brokers, RF=3: CPU s of all brokers in their first minute, at 2000 records/s":
+                                        cluster.cpu_seconds()})
 
     def first_records(self):
-        self.bench.note("first records of new topics")
+        self.start()
         label = "3 brokers, RF=3: first records of a new topic"
 
         def load(cluster, number):
@@ -143,6 +130,7 @@ class ClusterBench:
         self.rounds(load, min(self.bench.options.rounds, 2))
 
     def replicated(self):
+        self.start()
         rounds = min(self.bench.options.rounds, 3)
         for cluster in self.clusters:
             cluster.create("replicated", "--replica-assignment", ASSIGNMENT)
@@ -160,6 +148,7 @@ class ClusterBench:
                         rounds, producer.WARM_UP_ROUNDS)
 
     def failover(self):
+        self.start()
         rounds = min(self.bench.options.rounds, 2)
         for cluster in self.clusters:
             cluster.create("failover", "--replica-assignment", ASSIGNMENT)
@@ -201,6 +190,7 @@ class ClusterBench:
         return {f"writes with acks=all continue after kill -9 of {whom}, s": millis / 1000}
 
     def restart(self):
+        self.start()
         for cluster in self.clusters:
             cluster.create("thousand", "--partitions", "1000", "--replication-factor", "3")
         self.bench.note("restart of a broker with 1,000 partitions")

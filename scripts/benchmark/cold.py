@@ -11,7 +11,6 @@ from pathlib import Path
 import loads
 from servers import Process
 
-PART = "cold"
 DISK_BYTES_PER_SECOND = 50_000_000
 READERS = 4
 SECONDS = 6
@@ -21,20 +20,15 @@ OLD_RECORD_BYTES = 250_000
 CGROUPS = Path("/sys/fs/cgroup")
 
 
-def run(bench, work, zookeeper):
+def run(bench):
     with contextlib.ExitStack() as cleanup:
         try:
-            group = cleanup.enter_context(slow_reads(work))
+            group = cleanup.enter_context(slow_reads(bench.work))
         except OSError as e:
-            bench.note(f"skipped {PART}: it needs root, a control group for block I/O, and TMPDIR on a disk: {e}")
-            return
+            raise loads.Skipped(f"its loads, which need root, a control group for block I/O, and TMPDIR on a disk: {e}") from e
         for product in bench.products:
-            product.stop()
-            product.wipe()
             # A group can be removed only after its processes have ended.
-            cleanup.callback(product.wipe)
             cleanup.callback(product.stop)
-            product.write_properties(zookeeper, chroot=f"{product.name}-{PART}")
             (group / "cgroup.procs").write_text(str(product.start().popen.pid))
             loads.create_topic(product, "new", 1)
             loads.create_topic(product, "old", READERS)

@@ -3,26 +3,19 @@
 import statistics
 
 import loads
-from servers import Barnabas
 
-PART = "encryption"
 RECORD_BYTES = 1024
 PRODUCE = f"warm producer, acks=all {RECORD_BYTES} B, broker CPU s per GB"
 CONSUME = f"consume {RECORD_BYTES} B, broker CPU s per GB"
 
 
-def run(bench, work, zookeeper):
-    # A broker of its own, because its log directory cannot be used without the key afterwards.
-    product = Barnabas("barnabas", work / PART)
+def run(bench):
+    product = bench.products[0]
     key_file = product.work / "master.key"
     loads.timed([product.home / "bin/kafka-encryption.sh", "--create-key-file", key_file])
-    product.write_properties(zookeeper, PART, f"barnabas.encryption.key.file={key_file}\n")
-    try:
-        product.start()
-        measure(bench, product)
-    finally:
-        product.stop()
-        product.wipe()
+    product.write_properties(bench.zookeeper, extra=f"barnabas.encryption.key.file={key_file}\n")
+    product.start()
+    measure(bench, product)
 
 
 def measure(bench, product):
@@ -38,7 +31,7 @@ def measure(bench, product):
         raise RuntimeError("the broker has not encrypted the topic")
 
     def median(topic, figure):
-        return statistics.median(bench.figures[f"{topic}: {figure}"][product.name])
+        return statistics.median(bench.result["figures"][f"{topic}: {figure}"][product.name])
 
     bench.record(product, {
         "encrypted: produce, times the CPU of plain": median("encrypted", PRODUCE) / median("plain", PRODUCE),

@@ -7,7 +7,6 @@ import time
 import loads
 from servers import Process
 
-PART = "groups"
 MEMBERS = 1000
 # With two for each member, every new member takes a partition from another.
 PARTITIONS = 2 * MEMBERS
@@ -58,8 +57,6 @@ def share(product, load, number, records):
 
 
 def run(bench):
-    for product in bench.products:
-        product.start()
     # The share consumers come first. They create the offsets topic, and the work for many partitions does not count for them.
     with started(bench.loader, "ShareGroupLoad") as load:
         records = bench.options.megabytes * 1_000_000 // RECORD_BYTES

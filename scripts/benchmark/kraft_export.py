@@ -8,11 +8,11 @@ from types import SimpleNamespace
 import loads
 from servers import REPO, ZooKeeper
 
-PART = "scale-export"
 LOST = ",".join(map(str, range(200)))
 
 
-def run(bench, work):
+def run(bench):
+    work = bench.work / "export"
     partitions = bench.options.stub_partitions
     zookeeper = ZooKeeper(work)
     address = f"127.0.0.1:{zookeeper.port}"

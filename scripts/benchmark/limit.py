@@ -14,7 +14,6 @@ import time
 
 import loads
 
-PART = "limit"
 RECORD_BYTES = 1024
 # As many as fit into the batch.
 RECORDS_OF_16_KIB = 15
@@ -155,25 +154,22 @@ def limit_cpu_seconds(program, file, load):
     return usage.ru_utime + usage.ru_stime
 
 
-def run(bench, work):
+def run(bench):
     if not shutil.which("cc"):
-        bench.note(f"skipping the part {PART}: it needs a C compiler, and there is no cc on the PATH")
-        return
-    program = work / "limit"
+        raise loads.Skipped("its loads, because there is no C compiler cc on the PATH")
+    program = bench.work / "limit"
     loads.timed(["cc", "-O2", "-o", program, loads.HERE / "limit.c"])
     volume_bytes = bench.options.megabytes * 1_000_000
     small = Produce("limit-16", RECORDS_OF_16_KIB, volume_bytes)
     large = Produce("limit-900", RECORDS_OF_900_KIB, volume_bytes)
     for product in bench.products:
-        if not product.broker:
-            product.start()
         for load in small, large:
             loads.create_topic(product, load.topic, 1)
         warm_up(product)
     for label, load in (("produce batches of 16 KiB", small), ("produce batches of 900 KiB", large),
                         ("consume", Consume(small, BATCHES_PER_FETCH, CONSUME_PASSES))):
-        bench.note(f"{PART}: {label}, {len(load.requests)} requests a round")
-        bench.rounds(lambda product, _: measure(product, program, f"{PART}: {label}", load), warm_up=2)
+        bench.note(f"{label}, {len(load.requests)} requests a round")
+        bench.rounds(lambda product, _: measure(product, program, f"limit: {label}", load), warm_up=2)
 
 
 def warm_up(product):

@@ -14,6 +14,10 @@ GB = 1e9
 HERE = Path(__file__).resolve().parent
 
 
+class Skipped(Exception):
+    """The machine lacks something that a part needs. The message continues "The part skipped"."""
+
+
 def timed(command):
     started = time.monotonic()
     done = subprocess.run(command, capture_output=True, text=True, timeout=300)
@@ -78,7 +82,6 @@ def produce(product, loader, topic, acks, size, records):
     per_second = float(re.search(r"([\d.]+) records/sec", last).group(1))
     label = f"produce acks={acks} {size} B"
     return {f"{label}, broker CPU s per GB": cpu / (records * size / GB),
-            f"{label}, broker CPU s per million records": cpu / (records / 1e6),
             f"{label}, records per second": per_second}
 
 
@@ -148,5 +151,4 @@ def consumer_perf_test(product, loader, topic, size, records):
 def consume(product, loader, topic, size, records):
     (count, size_total, millis), cpu = source(product, loader, "AssignedConsumer.java", topic, records, *settings_of(product))
     return {f"consume {size} B, broker CPU s per GB": cpu / (size_total / GB),
-            f"consume {size} B, broker CPU s per million records": cpu / (count / 1e6),
             f"consume {size} B, records per second": count / (millis / 1000)}

@@ -1,12 +1,26 @@
-"""How much of the machine's CPU time goes to processes that are not the bench's own."""
+"""The conditions of a run, and how much of the machine's CPU time goes to processes that are not the bench's own."""
 
 import os
+import platform
+import re
+import subprocess
 import time
 
-from servers import TICKS_PER_SECOND, Process
+from servers import REPO, TICKS_PER_SECOND, Process
 
 # From this share on, figures are marked.
 BUSY = 0.1
+
+
+def conditions():
+    def run(*command):
+        return subprocess.run(command, cwd=REPO, capture_output=True, text=True)
+
+    changes = run("git", "status", "--porcelain", "--untracked-files=no", "--", ":!docs", ":!*.md").stdout
+    return {"date": time.strftime("%F %H:%M UTC", time.gmtime()),
+            "commit": (run("git", "rev-parse", "--short", "HEAD").stdout.strip() or "unknown") + (" with changes" if changes else ""),
+            "cores": os.cpu_count(), "java": re.search(r'version "(.*?)"', run("java", "-version").stderr)[1],
+            "system": platform.platform()}
 
 
 def used():

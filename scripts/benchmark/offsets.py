@@ -18,22 +18,18 @@ LOADED = re.compile(rf"Finished loading offsets and group metadata from {PARTITI
 
 
 class OffsetsBench:
-    def __init__(self, bench, work, zookeeper):
+    def __init__(self, bench):
         self.bench = bench
-        self.work = work
-        self.zookeeper = zookeeper
 
     def run(self):
         for product in self.bench.products:
-            product.stop()
-            product.wipe()
-            product.write_properties(self.zookeeper, chroot=f"{product.name}-offsets", extra=SETTINGS)
+            product.write_properties(self.bench.zookeeper, extra=SETTINGS)
             product.start()
             loads.create_topic(product, PARTITION[:-2], 1)
             product.stop()
         for batch in (1, 100):
             self.bench.note(f"loading {COMMITS} commits, {batch} in a batch")
-            segment = self.work / "offsets.log"
+            segment = self.bench.work / "offsets.log"
             loads.timed([*self.bench.loader.java(["-Xmx256M"], "tools-log4j.properties"),
                          loads.HERE / "OffsetsLog.java", str(segment), str(COMMITS), str(KEYS), str(batch)])
             for product in self.bench.products:
@@ -41,8 +37,6 @@ class OffsetsBench:
             segment.unlink()
             # The first start makes the indexes anew, so it does not count.
             self.bench.rounds(lambda product, _, b=batch: self.load(product, b))
-        for product in self.bench.products:
-            product.wipe()
 
     def place(self, product, segment):
         folder = product.work / "data" / PARTITION
@@ -64,4 +58,4 @@ class OffsetsBench:
         milliseconds = int(loaded().group(1))
         product.stop()
         name = f"load {COMMITS:,} commits of {KEYS:,} keys, {batch} in a batch"
-        return {f"{name}: s": milliseconds / 1000, f"{name}: broker CPU s from start to loaded": cpu}
+        return {f"{name}: loading, s": milliseconds / 1000, f"{name}: broker CPU s from start to loaded": cpu}

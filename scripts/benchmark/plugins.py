@@ -6,19 +6,13 @@ import sys
 import tls
 from servers import REPO
 
-PART = "authorizer"
 SETTINGS = "authorizer.class.name=com.example.plugins.PrefixAuthorizer\nallow.everyone.if.no.acl.found=true\n"
 
 
-def run(bench, zookeeper):
+def run(bench):
     subprocess.run([REPO / "bin/install-component.sh", "plugins"], check=True, stdout=sys.stderr)
     for product in bench.products:
-        product.stop()
         product.plugin_jars = [REPO / "tests/plugins/target/example-plugins.jar"]
-        product.write_properties(zookeeper, extra=SETTINGS)
+        product.write_properties(bench.zookeeper, extra=SETTINGS)
         product.start()
     tls.measure(bench, bench.products, "with an authorizer", "authorized")
-    for product in bench.products:
-        product.stop()
-        product.plugin_jars = []
-        product.write_properties(zookeeper)

@@ -55,18 +55,15 @@ def read_bytes(process):
 
 
 class RecoveryBench:
-    def __init__(self, bench, work, zookeeper):
+    def __init__(self, bench):
         self.bench = bench
-        self.work = work
-        self.zookeeper = zookeeper
 
     def run(self):
-        if shutil.disk_usage(self.work).free < MIN_FREE:
+        if shutil.disk_usage(self.bench.work).free < MIN_FREE:
             raise RuntimeError("recovery: 2 GB are written for each product, and less than 8 GB are free")
         rounds = min(self.bench.options.rounds, 3)
         for product in self.bench.products:
-            product.stop()
-            product.write_properties(self.zookeeper, chroot=f"{product.name}-recovery", extra=SETTINGS)
+            product.write_properties(self.bench.zookeeper, chroot=f"{product.name}-recovery", extra=SETTINGS)
         try:
             for product in self.bench.products:
                 self.bench.note(f"recovery: {product.name}, 2 GB in {PARTITIONS} partitions")
@@ -105,7 +102,7 @@ class RecoveryBench:
         """Apache's broker does not take over an old registration."""
         deadline = time.monotonic() + 30
         while time.monotonic() < deadline:
-            _, out = loads.timed([REPO / "bin/zookeeper-shell.sh", f"127.0.0.1:{self.zookeeper}", "ls",
+            _, out = loads.timed([REPO / "bin/zookeeper-shell.sh", f"127.0.0.1:{self.bench.zookeeper}", "ls",
                                   f"/{product.name}-recovery/brokers/ids"])
             if "[]" in out:
                 return

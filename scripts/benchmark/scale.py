@@ -11,19 +11,17 @@ from clusters import SIZE, Cluster
 from recovery import receive
 from servers import answers, wait_for
 
-# Creation and the heap are measured in each of them.
-PARTS = ("scale-create", "scale-idle", "scale-busy", "scale-failover")
 BUSY = "busy"
 TOPIC_PARTITIONS = 1000
 WAIT_SECONDS = 600
 
 
-def run(bench, work, zookeeper, parts):
+def run(bench):
     for name, make in bench.makers.items():
-        cluster = Cluster(f"{name}-scale", work, make, zookeeper)
+        cluster = Cluster(f"{name}-scale", bench.work, make, bench.zookeeper)
         try:
             cluster.start()
-            ScaleBench(bench, name, cluster).run(parts)
+            ScaleBench(bench, name, cluster).run()
         finally:
             cluster.stop()
             for member in cluster.members.values():
@@ -76,22 +74,19 @@ class ScaleBench:
     def record(self, figures):
         self.bench.record(self, {f"{self.partitions:,} partitions, RF=3: {name}": value for name, value in figures.items()})
 
-    def run(self, parts):
+    def run(self):
         self.cluster.create(BUSY, "--replica-assignment", "1:2:3")
         with loads.WarmProducer(self.bench.loader) as producer:
-            alone = self.busy(producer, "alone", self.seconds * 3 // 2) if "scale-busy" in parts else None
+            alone = self.busy(producer, "alone", self.seconds * 3 // 2)
             self.create()
-            if "scale-idle" in parts:
-                self.idle()
-            if alone:
-                among = self.busy(producer, "among idle ones", self.seconds // 2)
-                self.record({"one busy partition, among idle ones / alone": among / alone})
+            self.idle()
+            among = self.busy(producer, "among idle ones", self.seconds // 2)
+            self.record({"one busy partition, among idle ones / alone": among / alone})
         self.record({"live heap, MiB per broker": statistics.mean(
             member.broker.live_heap_mib() for member in self.cluster.members.values())})
-        if "scale-failover" in parts:
-            victim = self.cluster.controller()
-            self.kill(victim)
-            self.restart(self.cluster.members[victim])
+        victim = self.cluster.controller()
+        self.kill(victim)
+        self.restart(self.cluster.members[victim])
 
     def await_in_sync(self, brokers):
         """Until each of these brokers reports for every partition that they are the in-sync replicas, and that one leads it."""

@@ -75,6 +75,11 @@ class Process:
     def running(cls):
         return [process for process in cls.started_processes if process.popen.returncode is None]
 
+    @classmethod
+    def kill_all(cls):
+        for process in cls.running():
+            process.kill()
+
     def __init__(self, command, log, env=None, dialog=False):
         """With dialog, the process answers ask(), and only its errors go to the log."""
         self.log = open(log, "ab")

@@ -9,7 +9,6 @@ import time
 import loads
 from servers import REPO, Process, ZooKeeper, free_port
 
-PART = "scale-controller"
 VICTIM = 1
 STANDBYS = (2, 3)
 # The epochs of the two real controllers. The stubs write the partitions as those of epoch 1.
@@ -22,11 +21,11 @@ WAIT_SECONDS = 180
 GOALS = {"LEADERS": "new leaders", "CHANGES": "all brokers know the changes", "EVERYTHING": "all brokers have the full state"}
 
 
-def run(bench, work):
+def run(bench):
     for name, make in bench.makers.items():
         if name != "apache":
             with contextlib.ExitStack() as cleanup:
-                cluster = StubCluster(bench, name, work / name, make, cleanup)
+                cluster = StubCluster(bench, name, bench.work / "stubs" / name, make, cleanup)
                 cluster.start()
                 cluster.fail_over()
 

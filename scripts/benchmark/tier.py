@@ -13,7 +13,6 @@ import time
 import loads
 from servers import REPO, Process
 
-PART = "tier"
 PARTITIONS = 12
 SEGMENT_MB = 16
 DELAY_MS = 50
@@ -38,11 +37,11 @@ rsm.config.delay.ms={DELAY_MS}
 """
 
 
-def run(bench, zookeeper):
+def run(bench):
     subprocess.run([REPO / "bin/install-component.sh", "plugins"], check=True, stdout=sys.stderr)
     label = f"store of {DELAY_MS} ms"
     # The producer has a JVM of its own, so that the consumer's garbage does not pause it.
-    with client(bench) as load, client(bench) as producer, brokers(bench.products, zookeeper, "plugin", slow_plugin):
+    with client(bench) as load, client(bench) as producer, brokers(bench.products, bench.zookeeper, "plugin", slow_plugin):
         bench.note(f"{label}: a consumer of {PARTITIONS} partitions, and a producer beside it")
         bench.rounds(lambda product, number: measure(product, load, producer, f"old-{number}", bench.options.megabytes, label))
         bench.note(f"{label}: read_committed before {SMALL_SEGMENTS} segments")
@@ -71,7 +70,7 @@ def brokers(products, zookeeper, name, settings_of):
             cleanup.callback(shutil.rmtree, folder)
             cleanup.callback(product.wipe)
             cleanup.callback(product.stop)
-            product.write_properties(zookeeper, chroot=f"{product.name}-{PART}-{name}", extra=SETTINGS + settings_of(folder))
+            product.write_properties(zookeeper, chroot=f"{product.name}-tier-{name}", extra=SETTINGS + settings_of(folder))
             product.start()
             loads.create_topic(product, "new", 1)
         yield

@@ -19,19 +19,18 @@ CREDENTIALS = {"AWS_ACCESS_KEY_ID": "bench", "AWS_SECRET_ACCESS_KEY": "bench"}
 ROLL_SECONDS = 2
 
 
-def run(bench, zookeeper):
+def run(bench):
     [product] = [each for each in bench.products if each.name == "barnabas"]
     with client(bench) as load:
-        with brokers([product], zookeeper, "folder", lambda folder: f"barnabas.tier.url={folder.as_uri()}\n"):
+        with brokers([product], bench.zookeeper, "folder", lambda folder: f"barnabas.tier.url={folder.as_uri()}\n"):
             measure(bench, product, load, "folder")
         if not shutil.which("weed"):
-            bench.note("S3: skipped, because weed of SeaweedFS is not on the PATH")
-            return
+            raise loads.Skipped("S3, because weed of SeaweedFS is not on the PATH")
         subprocess.run([REPO / "bin/install-component.sh", "s3"], check=True, stdout=sys.stderr)
         os.environ.update(CREDENTIALS)
         with s3_server(product.work / "s3") as endpoint:
             settings = f"barnabas.tier.url=s3://bench\nbarnabas.tier.s3.endpoint={endpoint}\n"
-            with brokers([product], zookeeper, "s3", lambda _: settings):
+            with brokers([product], bench.zookeeper, "s3", lambda _: settings):
                 measure(bench, product, load, "S3")
 
 

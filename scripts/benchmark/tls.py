@@ -30,8 +30,7 @@ class TlsListener:
     def bootstrap(self):
         return f"127.0.0.1:{self.port}"
 
-    def restart(self, zookeeper, optional_jars):
-        self.product.stop()
+    def start(self, zookeeper, optional_jars):
         self.product.optional_jars = optional_jars
         self.product.write_properties(zookeeper, extra=(
             f"listeners=PLAINTEXT://127.0.0.1:{self.product.port},SSL://{self.bootstrap}\n"
@@ -56,16 +55,18 @@ def fetch_boringssl(folder):
     return sorted(folder.glob("netty-tcnative-*.jar"))
 
 
-def run(bench, work, zookeeper):
-    key_store = make_key_store(work)
+def run(bench, label="TLS", jars=()):
+    key_store = make_key_store(bench.work)
     plain = bench.products
     bench.products = [TlsListener(product, key_store) for product in plain]
-    # Apache's broker has no choice. It restarts as well, so that both have compiled their code for the same time.
-    for label, topic, jars in (("TLS", "tls", []), ("TLS with BoringSSL", "boringssl", fetch_boringssl(work))):
-        for listener in bench.products:
-            listener.restart(zookeeper, jars)
-        measure(bench, plain, label, topic)
-    bench.products = plain
+    for listener in bench.products:
+        listener.start(bench.zookeeper, list(jars))
+    measure(bench, plain, label, "tls")
+
+
+def run_boringssl(bench):
+    """Apache's broker has no choice, and uses the JDK's TLS."""
+    run(bench, "TLS with BoringSSL", fetch_boringssl(bench.work))
 
 
 def measure(bench, products, label, topic):

@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks the shell scripts with ShellCheck, if it is installed, and compares the Windows scripts with them. */
+/** Checks the scripts with ShellCheck and their own tests, and compares the Windows scripts with the shell scripts. */
 class ScriptsTest {
     @Test
     void shouldPassShellCheck() throws IOException, InterruptedException {
         // Given
-        assumeTrue(isInstalled(), "shellcheck is not installed");
+        assumeTrue(isInstalled("shellcheck"), "shellcheck is not installed");
         List<String> command = new ArrayList<>(List.of("shellcheck", "--severity=warning"));
         for (String folder : List.of("bin", "scripts", ".ci")) {
             List<String> scripts = Sources.below(Sources.top().resolve(folder)).stream()
@@ -32,12 +32,15 @@ class ScriptsTest {
             command.addAll(scripts);
         }
 
-        // When
-        Process check = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String findings = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
         // Then
-        assertEquals(0, check.waitFor(), findings);
+        assertSucceeds(command);
+    }
+
+    @Test
+    void shouldPassTheTestsOfTheBenchmarkReport() throws IOException, InterruptedException {
+        assumeTrue(isInstalled("python3"), "python3 is not installed");
+        Path tests = Sources.top().resolve("scripts/benchmark/report_test.py");
+        assertSucceeds(List.of("python3", "-B", tests.toString()));
     }
 
     @Test
@@ -63,9 +66,15 @@ class ScriptsTest {
         assertTrue(compared > 20, "scripts were found: " + compared);
     }
 
-    private static boolean isInstalled() {
+    private static void assertSucceeds(List<String> command) throws IOException, InterruptedException {
+        Process check = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String findings = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, check.waitFor(), findings);
+    }
+
+    private static boolean isInstalled(String program) {
         return Stream.of(System.getenv("PATH").split(":"))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "shellcheck")));
+                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
     }
 
     private static boolean isShellScript(Path file) {

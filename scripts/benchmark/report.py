@@ -1,0 +1,166 @@
+"""Turns the raw figures of scripts/bench into tables, and writes them into the marked regions of the documents.
+
+A region starts with the line <!-- bench:NAME --> and ends with <!-- /bench:NAME -->. NAME is summary, run, or a list of parts. A list
+gets all figures of these parts, so a new figure needs no change here.
+"""
+
+import json
+import re
+import statistics
+
+import chart
+
+RAW = "docs/performance.json"
+DETAILS = "docs/performance.md"
+REGION = re.compile(r"(<!-- bench:(\S+) -->\n).*?(<!-- /bench:\2 -->)", re.DOTALL)
+# These figures describe the measurement and not a product.
+NO_WINNER = ("the limit's CPU s per GB", "records of the warm-up", "standbys that were ready")
+DISTURBED = "(*) Other processes used more than a tenth of the machine during this measurement."
+THREE = "3 brokers, RF=3: "
+# Selected figures, each with its label, unit, part and name.
+SUMMARY = (
+    ("start of a broker", "s", "start", "start to first answer, s"),
+    ("memory of an idle broker", "MiB", "memory", "resident memory idle, MiB"),
+    ("memory after load", "MiB", "memory", "resident memory after load, MiB"),
+    ("CPU time of three brokers per GB, `acks=all`, 1 KiB records", "s", "replicated",
+     THREE + "produce acks=all 1024 B, CPU of all brokers s per GB"),
+    ("writes continue after a broker was killed", "s", "failover", "writes with acks=all continue after kill -9 of a leader, s"),
+    ("the command `kafka-topics.sh --list`", "s", "commands", "kafka-topics --list, s"),
+)
+THROUGHPUT = (
+    ("produce to one broker, 100 B records", "", "produce", "produce acks=all 100 B, records per second"),
+    ("produce to one broker, 1 KiB records", "", "produce", "produce acks=all 1024 B, records per second"),
+    ("consume from one broker, 100 B records", "", "consume", "consume 100 B, records per second"),
+    ("consume from one broker, 1 KiB records", "", "consume", "consume 1024 B, records per second"),
+    ("produce to three replicas, 100 B records", "", "replicated", THREE + "produce acks=all 100 B, records per second"),
+    ("produce to three replicas, 1 KiB records", "", "replicated", THREE + "produce acks=all 1024 B, records per second"),
+)
+CHARTS = {"bench-summary.svg": ("Time and memory: shorter is better", SUMMARY),
+          "bench-throughput.svg": ("Records per second: longer is better", THROUGHPUT)}
+
+
+def number(value):
+    """Three significant digits, without an exponent."""
+    return f"{float(f'{value:.3g}'):,.9f}".rstrip("0").rstrip(".")
+
+
+def spread(values):
+    if len(values) < 2:
+        return "".join(map(number, values))
+    return f"{number(statistics.median(values))} ({number(min(values))}–{number(max(values))})"
+
+
+def ahead(name, ours, theirs, other):
+    """The product with the better median, and its lead. Higher is better only for figures per second."""
+    if name.endswith(NO_WINNER) or not ours:
+        return ""
+    mine, its = statistics.median(ours), statistics.median(theirs)
+    if number(mine) == number(its):
+        return "neither"
+    is_rate = name.endswith("per second")
+    winner = "Barnabas" if (mine > its) == is_rate else f"**{other}**"
+    factor = f"{number(max(mine, its) / min(mine, its))}× " if min(mine, its) > 0 else ""
+    overlap = ", ranges overlap" if max(min(ours), min(theirs)) <= min(max(ours), max(theirs)) else ""
+    return f"{winner}: {factor}{'higher' if is_rate else 'lower'}{overlap}"
+
+
+def table(header, rows):
+    lines = ["| " + " | ".join(cells) + " |" for cells in (header, *rows)]
+    return "\n".join([lines[0], "|---" * len(header) + "|", *lines[1:]])
+
+
+def tables(results, parts):
+    """All figures of these parts, after a warning for each incomplete part. The start of a name up to a colon becomes a heading."""
+    by_header = {}
+    for result in (results[part] for part in parts if part in results):
+        for name, values in result["figures"].items():
+            heading, _, label = name.rpartition(": ")
+            ours = values.get("barnabas", [])
+            header, row = ("figure", "Barnabas"), [label + mark(result, name), spread(ours)]
+            if theirs := values.get("apache") or values.get("other"):
+                header += (result["other"], "ahead")
+                row += [spread(theirs), ahead(name, ours, theirs, "Apache" if "apache" in values else "other")]
+            by_header.setdefault(header, {"": []}).setdefault(heading, []).append(row)
+    blocks = problems(results, parts)
+    for header, by_heading in by_header.items():
+        rows = []
+        for heading, group in by_heading.items():
+            rows += [[f"**{heading}**"], *group] if heading else group
+        blocks.append(table(header, rows))
+    return "\n\n".join(blocks)
+
+
+def mark(result, name):
+    return " (*)" if name in result["disturbed"] else ""
+
+
+def problems(results, parts):
+    found = ((part, results[part]["problem"] if part in results else "was not measured.") for part in parts)
+    return [f"**Figures are missing.** The part `{part}` {problem}" for part, problem in found if problem]
+
+
+def selected(results, figures):
+    """The title of Apache's column, and the label, our bar and Apache's bar of each figure. A bar is a median and its text."""
+    title, rows = "Apache Kafka", []
+    for label, unit, part, name in figures:
+        values = results[part]["figures"].get(name, {}) if part in results else {}
+        if "barnabas" in values and "apache" in values:
+            title = results[part]["other"]
+            medians = (statistics.median(values[product]) for product in ("barnabas", "apache"))
+            rows.append((label + mark(results[part], name), *((each, f"{number(each)} {unit}".strip()) for each in medians)))
+        else:
+            rows.append((label, (0, "not measured"), (0, "not measured")))
+    return title, rows
+
+
+def with_footnote(text):
+    return f"{text}\n\n{DISTURBED}" if "(*)" in text else text
+
+
+def summary(results):
+    title, rows = selected(results, SUMMARY)
+    return with_footnote(table(("lower is better", "Barnabas", title), [(label, ours[1], theirs[1]) for label, ours, theirs in rows]))
+
+
+def run(results):
+    """When and where the figures were measured, and the charts."""
+    by_conditions = {}
+    for part, result in results.items():
+        text = "on {date} at commit {commit}, on {cores} cores with Java {java}".format(**result["conditions"])
+        by_conditions.setdefault(text, []).append(f"`{part}`")
+    main, *repeated = sorted(by_conditions, key=lambda text: -len(by_conditions[text]))
+    lines = [f"Measured {main}. [The raw figures](performance.json) include every round.",
+             *(f"A separate run measured {', '.join(by_conditions[text])} {text}." for text in repeated)]
+    images = [f"![{title}](images/{file})" for file, (title, _) in CHARTS.items()]
+    return "\n\n".join(["\n".join(lines), *problems(results, results), *images])
+
+
+def replace_regions(text, content_of):
+    """Returns the text with content_of(NAME) in each region."""
+    replaced, count = REGION.subn(lambda found: f"{found[1]}\n{content_of(found[2])}\n\n{found[3]}", text)
+    if not count == text.count("<!-- bench:") == text.count("<!-- /bench:"):
+        raise ValueError("a region lacks its start or its end")
+    return replaced
+
+
+def save(results, file):
+    file.parent.mkdir(parents=True, exist_ok=True)
+    # The rounds of a figure share a line.
+    file.write_text(re.sub(r"\[[-+\d.e,\s]+]", lambda found: json.dumps(json.loads(found[0])), json.dumps(results, indent=1)) + "\n")
+
+
+def write(results, top):
+    """Writes the raw figures, the charts and the documents below this folder. Returns the names that no region shows."""
+    save(results, top / RAW)
+    for file, (title, figures) in CHARTS.items():
+        (top / "docs/images" / file).write_text(chart.bars(title, *selected(results, figures)), encoding="utf-8")
+    missing = dict.fromkeys(["summary", "run", *results])
+
+    def content_of(name):
+        for each in name.split(","):
+            missing.pop(each, None)
+        return summary(results) if name == "summary" else run(results) if name == "run" else tables(results, name.split(","))
+
+    for document in (top / "README.md", top / DETAILS):
+        document.write_text(replace_regions(document.read_text(encoding="utf-8"), content_of), encoding="utf-8")
+    return list(missing)
