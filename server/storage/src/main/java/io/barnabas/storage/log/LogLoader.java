@@ -214,6 +214,10 @@ public final class LogLoader {
         producers.rebuild(segments, logEndOffset);
         UnifiedLog log = assemble(logEndOffset);
         log.state.wasTiered = wasTiered;
+        if (!wasTiered && log.state.isTierEnabled() && log.state.hasRemoteRecords()) {
+            // The log may come from Apache Kafka, and its first election replaces the epoch file without an fsync.
+            TierEpochs.keep(log.state, log.localStartOffset());
+        }
         return log;
     }
 

@@ -73,7 +73,7 @@ final class LogRetention {
             deleted += deleteByTime(config.localRetentionMs(), locally);
             deleted += deleteBySize(config.localRetentionBytes(), locally);
             if (log.hasRemoteRecords()) {
-                // The log may come from Apache Kafka, or the disk was full.
+                // The disk may have been full, or the setting off.
                 tier.keepEpochsBelow(log.localStartOffset());
             }
         }

@@ -238,6 +238,22 @@ class TieredLogTest {
     }
 
     @Test
+    void shouldKeepTheEpochsOfALogFromApacheBeforeItsFirstRetention() throws IOException {
+        // Given
+        deleteLocallyBelow(3);
+        List<EpochEntry> all = log.tier().epochs();
+        Files.delete(fixture.directory().resolve("tier-epoch-checkpoint"));
+        restart(0);
+
+        // When
+        Files.writeString(fixture.directory().resolve("leader-epoch-checkpoint"), "");
+        restart(0);
+
+        // Then
+        assertEquals(all, log.tier().epochs());
+    }
+
+    @Test
     void shouldNotTakeBackTheEpochsOfATierThatItsStartHasLeftBehind() throws IOException {
         // Given
         deleteLocallyBelow(2);
