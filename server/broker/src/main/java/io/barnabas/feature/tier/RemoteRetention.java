@@ -54,7 +54,7 @@ final class RemoteRetention {
     }
 
     private boolean isDue(TieredReplica replica, TierView view, Inventory inventory) {
-        if (StartRepair.of(view).isPresent()) {
+        if (StartRepair.of(view).isPresent() || Inventory.toRetain(view).isPresent()) {
             return true;
         }
         if (!replica.leads() || view.lacksEpochs() || view.segments().all().isEmpty()) {
@@ -76,6 +76,11 @@ final class RemoteRetention {
         if (repair != null) {
             return change(replica, view, () -> repair(replica.log(), view, repair))
                     .thenRun(() -> repairListener.accept(replica));
+        }
+        RemoteSegment last = Inventory.toRetain(view).orElse(null);
+        if (last != null) {
+            return context.metadata()
+                    .write(last.with(last.state(), last.customMetadata(), Inventory.RETAINED, last.eventTimestampMs()));
         }
         if (!isDue(replica, view, replica.survey(view))) {
             return completedFuture(null);

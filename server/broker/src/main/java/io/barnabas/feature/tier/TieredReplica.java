@@ -226,10 +226,9 @@ final class TieredReplica {
     private @Nullable String problem(TierView view, Inventory inventory) {
         if (leads()
                 && !view.isEnabled()
-                && !view.hasRemoteRecords()
                 && inventory.foreign().stream().anyMatch(each -> each.endOffset() < view.logStartOffset())) {
             return "It has remote segments below its log start, and tiered storage is switched off. A leader may have taken"
-                    + " the topic for a local one. Setting remote.storage.enable=true deletes them.";
+                    + " the topic for a local one. They are kept until retention.ms has passed. Set remote.storage.enable=true.";
         }
         if (!view.hasRemoteRecords()
                 || view.lacksEpochs()

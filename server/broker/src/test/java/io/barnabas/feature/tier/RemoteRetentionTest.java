@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Offsets 0 and 1 are of epoch 0, and 2 to 4 of epoch 1. Only offset 4 is local. */
@@ -241,16 +242,46 @@ class RemoteRetentionTest {
         assertEquals(List.of(), broker.feature().status().problems());
     }
 
-    @Test
-    void shouldWarnBeforeSwitchingTieringOnDeletesWhatALeaderHasTakenForGone() {
-        // When
+    /** The leader's first local segment may begin below this replica's. */
+    @ParameterizedTest
+    @CsvSource({"1, 4", "2, 4", "1, 3"})
+    void shouldKeepWhatALeaderHasTakenForGoneWhenTieringIsSwitchedOnAgain(int leader, long start) throws IOException {
+        // Given
+        broker.elect(leader, 0);
         broker.setTopic("remote.storage.enable", "false");
-        broker.log().maybeIncrementLogStartOffset(4);
+        broker.log().maybeIncrementLogStartOffset(start);
+        broker.rounds(3);
+
+        // When
+        broker.setTopic("remote.storage.enable", "true");
+        broker.close();
+        broker.start();
+        broker.elect(1, 0);
         broker.rounds(3);
 
         // Then
         assertEquals(List.of(0L, 1L, 2L, 3L), store.offsets());
-        assertTrue(String.valueOf(broker.status().problem()).contains("deletes them"));
+        assertEquals(start, broker.status().foreignSegments());
+        broker.setTopic("retention.ms", "1");
+        broker.rounds(3);
+        assertEquals(List.of(), store.offsets());
+    }
+
+    @Test
+    void shouldGiveUpWhatALeaderHasTakenForGoneWithALaterSegment() {
+        // Given
+        broker.setTopic("remote.storage.enable", "false");
+        broker.log().maybeIncrementLogStartOffset(3);
+        broker.rounds(3);
+        assertTrue(String.valueOf(broker.status().problem()).contains("below its log start"));
+        broker.setTopic("remote.storage.enable", "true");
+
+        // When
+        broker.log().maybeIncrementLogStartOffset(4);
+        broker.rounds(4);
+
+        // Then
+        assertEquals(List.of(), store.offsets());
     }
 
     @Test

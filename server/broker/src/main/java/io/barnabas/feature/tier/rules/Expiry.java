@@ -54,9 +54,15 @@ public record Expiry(long logStartOffset, List<RemoteSegment> deletions) {
         inventory.own().stream().filter(each -> each.endOffset() < newStart).forEach(deletions::add);
         // So an interrupted expiry leaves no gap between segments.
         deletions.sort(Comparator.comparingLong(RemoteSegment::startOffset));
-        inventory.foreign().stream()
-                .filter(each -> isTooOld(each, limits, nowMs))
-                .forEach(deletions::add);
+        boolean keepsEarlier = false;
+        for (RemoteSegment segment : inventory.foreign()) {
+            // A mark must outlast the segments that it covers.
+            if (!isTooOld(segment, limits, nowMs) || (keepsEarlier && segment.brokerId() == Inventory.RETAINED)) {
+                keepsEarlier = true;
+            } else {
+                deletions.add(segment);
+            }
+        }
         NavigableMap<Long, Long> copied = runs(inventory.own());
         inventory.unfinished().stream()
                 .filter(each -> hasFailed(each, limits.copyMs(), nowMs) && isNeedless(each, view, copied))

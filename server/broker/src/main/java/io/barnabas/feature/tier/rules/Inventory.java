@@ -3,7 +3,10 @@ package io.barnabas.feature.tier.rules;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The remote segments of a partition, sorted by their meaning for one log. Each list is ordered by start offset.
@@ -22,10 +25,17 @@ public record Inventory(
         List<RemoteSegment> unfinished,
         List<RemoteSegment> deleting) {
 
+    /**
+     * The broker id in a repeated COPY_FINISHED record that marks the last segment below a doubtful log start. That segment and the earlier
+     * ones count as foreign. Apache's brokers accept such a record.
+     */
+    public static final int RETAINED = -2;
+
     public static Inventory of(TierView view) {
         var sorted = new Inventory(
                 new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         long foreignEpoch = foreignEpochAtStart(view);
+        long retainedEnd = retainedEnd(view);
         for (RemoteSegment segment : view.segments().all()) {
             if (segment.state() == State.COPY_STARTED) {
                 sorted.unfinished.add(segment);
@@ -33,7 +43,9 @@ public record Inventory(
                 sorted.deleting.add(segment);
             } else if (view.lineage().contains(segment)) {
                 sorted.own.add(segment);
-            } else if (segment.endOffset() < view.logStartOffset() && Lineage.lastEpochOf(segment) > foreignEpoch) {
+            } else if (segment.endOffset() < view.logStartOffset()
+                    && segment.endOffset() > retainedEnd
+                    && Lineage.lastEpochOf(segment) > foreignEpoch) {
                 sorted.obsolete.add(segment);
             } else {
                 sorted.foreign.add(segment);
@@ -47,7 +59,7 @@ public record Inventory(
      * through its start offset, the segments before it may be of that history.
      */
     private static long foreignEpochAtStart(TierView view) {
-        if (!view.isEnabled() && !view.hasRemoteRecords()) {
+        if (!view.isEnabled()) {
             // A broker that takes the topic for a local one moves the log start to its first segment.
             return Long.MAX_VALUE;
         }
@@ -59,6 +71,35 @@ public record Inventory(
                 .filter(epoch -> epoch != own)
                 .max()
                 .orElse(Long.MIN_VALUE);
+    }
+
+    /**
+     * Returns the segment that needs the mark {@link #RETAINED}. Once the setting is on again, nothing else would tell a start that a leader
+     * has raised by mistake from one of DeleteRecords.
+     */
+    public static Optional<RemoteSegment> toRetain(TierView view) {
+        return view.isEnabled()
+                ? Optional.empty()
+                : belowStart(view)
+                        .max(Comparator.comparingLong(RemoteSegment::endOffset))
+                        .filter(last -> last.brokerId() != RETAINED);
+    }
+
+    /** Returns the last offset that a mark covers, or -1. The deletion of a later segment proves that the earlier ones are due too. */
+    private static long retainedEnd(TierView view) {
+        return belowStart(view)
+                .filter(each -> each.brokerId() == RETAINED)
+                .filter(mark -> view.segments().expired().tailMap(Lineage.lastEpochOf(mark)).values().stream()
+                        .noneMatch(end -> end > mark.endOffset()))
+                .mapToLong(RemoteSegment::endOffset)
+                .max()
+                .orElse(-1);
+    }
+
+    private static Stream<RemoteSegment> belowStart(TierView view) {
+        return view.segments().all().stream()
+                .takeWhile(each -> each.startOffset() < view.logStartOffset())
+                .filter(each -> each.state() == State.COPY_FINISHED && each.endOffset() < view.logStartOffset());
     }
 
     /** Returns the size of these segments. */

@@ -53,6 +53,9 @@ class ExpiryTest {
             foreign segments within their time            | 5@0      |  0 |  99 |  0 | 5@0-59; 0@0-39 new; 0@40-139 new               | 60: 0
             foreign segments past their time              | 5@0      |  0 |  99 | -1 | 5@0-59 new; 0@0-39; 0@40-139 new               | 0: 1
             foreign segments that the start has passed    | 5@50     | 50 |  -1 | -1 | 5@0-49; 5@50-59; 0@0-39; 0@40-139              | 50: 0
+            retained segments                             | 0@60     | 60 |  99 |  0 | 0@0-29 new; 0@30-59 retained new               | 60:
+            a mark that a younger segment needs           | 0@60     | 60 |  99 | -1 | 0@0-9; 0@10-29 new; 0@30-59 retained           | 60: 0
+            a mark that the log start has not passed      | 0@30     | 30 |  -1 | -1 | 0@0-29; 0@30-59 retained                       | 30: 0
             the common past of an unclean election        | 0@20 2@40 | 20 | -1 | -1 | 0@0-19; 0@20-49; 0@20 2@40-59                  | 20: 0
             KAFKA-17428: a failed copy that was repeated  | 0@0      |  0 |  -1 | -1 | 0@0-59; 0@60-69 unfinished; 0@60-79            | 0: 1
             a failed copy below the start                 | 0@30     | 30 |  -1 | -1 | 0@0-29 unfinished; 0@30-59                     | 30: 0

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /**
  * Builds views from text. An epoch is {@code EPOCH@OFFSET}. A segment is its epochs, a minus and its end offset, such as {@code 0@0 1@5-9}.
  * It is finished and has one byte for each offset. Its newest record is from time 0, or from time 100 with the mark {@code new}. Other marks
- * are {@code unfinished}, {@code deleting} and {@code deleted}. Semicolons separate segments.
+ * are {@code retained}, {@code unfinished}, {@code deleting} and {@code deleted}. Semicolons separate segments.
  */
 final class PlayedTier {
     private PlayedTier() {}
@@ -35,7 +35,8 @@ final class PlayedTier {
         for (int id = 0; id < texts.length; id++) {
             RemoteSegment segment = segment(id, texts[id]);
             for (int state = 0; state <= segment.state().ordinal(); state++) {
-                replay.apply(MetadataRecord.of(segment.with(State.values()[state], null, 1, segment.maxTimestampMs())));
+                replay.apply(MetadataRecord.of(
+                        segment.with(State.values()[state], null, segment.brokerId(), segment.maxTimestampMs())));
             }
         }
         return new TierView(
@@ -58,7 +59,7 @@ final class PlayedTier {
                 start,
                 end,
                 timeMs,
-                1,
+                text.contains("retained") ? Inventory.RETAINED : 1,
                 timeMs,
                 epochs,
                 (int) (end - start + 1),
