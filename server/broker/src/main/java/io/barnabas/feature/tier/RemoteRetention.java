@@ -25,11 +25,14 @@ final class RemoteRetention {
 
     private final TierContext context;
     private final RemoteDeleter deleter;
+    private final RetentionClock clock;
     private final Consumer<TieredReplica> repairListener;
 
-    RemoteRetention(TierContext context, RemoteDeleter deleter, Consumer<TieredReplica> repairListener) {
+    RemoteRetention(
+            TierContext context, RemoteDeleter deleter, RetentionClock clock, Consumer<TieredReplica> repairListener) {
         this.context = context;
         this.deleter = deleter;
+        this.clock = clock;
         this.repairListener = repairListener;
     }
 
@@ -164,12 +167,6 @@ final class RemoteRetention {
                             return new Extent(segment.baseOffset(), log.segmentEndOffset(segment) - 1, size);
                         })
                         .toList();
-        return Expiry.of(
-                view,
-                inventory,
-                local,
-                highWatermark,
-                limits,
-                context.broker().time().milliseconds());
+        return Expiry.of(view, inventory, local, highWatermark, limits, clock.nowMs());
     }
 }

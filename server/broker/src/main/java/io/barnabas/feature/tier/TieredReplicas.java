@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,7 @@ final class TieredReplicas {
 
     private final TierContext context;
     private final SegmentCopier copier;
+    private final RetentionClock clock;
     private final RemoteRetention retention;
     private final DeletedTopics deletedTopics;
     private final Map<TopicPartition, TieredReplica> replicas = new ConcurrentHashMap<>();
@@ -32,7 +34,8 @@ final class TieredReplicas {
     TieredReplicas(TierContext context, RemoteDeleter deleter, DeletedTopics deletedTopics) {
         this.context = context;
         this.copier = new SegmentCopier(context, deleter);
-        this.retention = new RemoteRetention(context, deleter, repaired -> {
+        this.clock = new RetentionClock(context.broker().time());
+        this.retention = new RemoteRetention(context, deleter, clock, repaired -> {
             repaired.survey();
             copier.check(repaired);
         });
@@ -51,7 +54,7 @@ final class TieredReplicas {
     }
 
     List<String> problems() {
-        return problems;
+        return Stream.concat(problems.stream(), clock.problem().stream()).toList();
     }
 
     /** A new leader may have to repair its start before consumers can read there. */
@@ -72,6 +75,7 @@ final class TieredReplicas {
     }
 
     private void round() {
+        clock.update();
         List<TopicPartition> hosted = new ArrayList<>();
         context.broker().replicaManager().forEachPartition(partition -> hosted.add(partition.topicPartition()));
         reportMissingIds(hosted);

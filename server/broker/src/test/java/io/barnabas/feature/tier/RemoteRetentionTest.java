@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -282,6 +283,26 @@ class RemoteRetentionTest {
 
         // Then
         assertEquals(List.of(), store.offsets());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldIgnoreAJumpOfTheClockForADay(boolean isCorrected) {
+        // Given
+        broker.setTopic("retention.ms", "" + TimeUnit.DAYS.toMillis(7));
+
+        // When
+        broker.clockStepMs = TimeUnit.DAYS.toMillis(365);
+        broker.rounds(3);
+
+        // Then
+        assertEquals(0, broker.log().logStartOffset());
+        assertTrue(broker.feature().status().problems().toString().contains("clock has jumped"));
+        broker.clockStepMs = isCorrected ? 0 : broker.clockStepMs;
+        broker.cluster.time.pass(1, TimeUnit.DAYS);
+        broker.rounds(3);
+        assertEquals(isCorrected ? 4 : 0, store.objects.size());
+        assertEquals(List.of(), broker.feature().status().problems());
     }
 
     @Test

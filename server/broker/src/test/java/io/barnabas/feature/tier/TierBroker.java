@@ -1,5 +1,6 @@
 package io.barnabas.feature.tier;
 
+import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
@@ -70,6 +71,9 @@ final class TierBroker implements AutoCloseable {
     /** The id that the controller sends. */
     Uuid topicId = TOPIC_ID;
 
+    /** The error of the wall clock that tiered storage sees. */
+    long clockStepMs;
+
     private final Path dir;
     private final Map<String, String> settings = new HashMap<>(Map.of(
             "zookeeper.connect", "localhost:1",
@@ -129,11 +133,25 @@ final class TierBroker implements AutoCloseable {
                 cluster.links,
                 id -> id > 0 ? new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "localhost", id) : null,
                 executors,
-                cluster.time,
+                steppedTime(),
                 () -> new Uuid(9, ++ids),
                 metrics);
         feature = new TierFeature(context, store, logs);
         feature.start(cluster.services());
+    }
+
+    private Time steppedTime() {
+        return new Time() {
+            @Override
+            public long milliseconds() {
+                return cluster.time.milliseconds() + clockStepMs;
+            }
+
+            @Override
+            public long nanoseconds() {
+                return cluster.time.nanoseconds();
+            }
+        };
     }
 
     private LogManagerLogs partitionLogs() {
