@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 
 /** Finds the problems of tiered storage in the DescribeTier responses of all brokers. The console and the doctor show them. */
 public final class TierProblems {
+    /** The beginning of a broker's problem if another cluster may use its store. */
+    public static final String DELETIONS_SUSPENDED = "Deletions in the remote store are suspended.";
+
     private static final String GUIDE = "See \"When something goes wrong\" in docs/tiered-storage.md.";
     private static final String STATUS = "bin/kafka-tier.sh --bootstrap-server HOST:PORT --status";
 

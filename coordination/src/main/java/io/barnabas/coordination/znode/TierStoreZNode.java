@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /barnabas/tier_store}: the marker of the cluster's built-in store, its locations, and the brokers that reach it. */
+/** {@code /barnabas/tier_store}: the marker of the cluster's built-in store, its locations, its generation, and the brokers that reach it. */
 public final class TierStoreZNode {
     public static final String PATH = "/barnabas/tier_store";
     public static final List<String> FOLDERS = List.of("/barnabas");
@@ -24,6 +24,7 @@ public final class TierStoreZNode {
         json.put("marker", entry.marker());
         json.put("locations", locations.subList(Math.max(0, locations.size() - MAX_LOCATIONS), locations.size()));
         json.put("brokers", entry.brokers());
+        json.put("generation", entry.generation());
         return Json.bytes(json);
     }
 
@@ -34,6 +35,10 @@ public final class TierStoreZNode {
      */
     public static Entry decode(byte @Nullable [] data) {
         Fields fields = Fields.of(PATH, data);
-        return new Entry(fields.text("marker"), fields.texts("locations"), fields.integers("brokers"));
+        return new Entry(
+                fields.text("marker"),
+                fields.texts("locations"),
+                fields.integers("brokers"),
+                fields.has("generation") ? fields.number("generation") : 0);
     }
 }

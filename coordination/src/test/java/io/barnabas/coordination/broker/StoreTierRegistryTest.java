@@ -37,7 +37,7 @@ class StoreTierRegistryTest {
         join(1, TierRegistry.FEATURE);
         assertRefused("broker 1 cannot use its store");
 
-        registry.update(none -> Optional.of(new Entry("marker", List.of("url"), List.of(1, 2))))
+        registry.update(none -> Optional.of(new Entry("marker", List.of("url"), List.of(1, 2), 0)))
                 .join();
         registry.checkBrokers().join();
 

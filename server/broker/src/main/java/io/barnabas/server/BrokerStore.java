@@ -1,5 +1,6 @@
 package io.barnabas.server;
 
+import static io.barnabas.server.config.keys.RemoteLogConfigs.REMOTE_LOG_MANAGER_TASK_INTERVAL_MS;
 import static io.barnabas.server.config.keys.RemoteLogConfigs.REMOTE_LOG_STORAGE_MANAGER_CLASS_NAME;
 
 import io.barnabas.common.Time;
@@ -60,7 +61,8 @@ public final class BrokerStore {
                 store,
                 host.config().builtInStore().orElseThrow(),
                 claim,
-                loop);
+                loop,
+                host.config().get(REMOTE_LOG_MANAGER_TASK_INTERVAL_MS));
         host.addCloser(loop::close);
         calls.start();
         return calls;

@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 
 /** {@code --status}: the sizes of tiered topics. Our brokers describe them. For Apache's leaders they come from standard requests. */
 final class StatusReport extends Report {
-    private static final CallOptions PER_BROKER = new CallOptions(10_000);
+    static final CallOptions PER_BROKER = new CallOptions(10_000);
     private static final long UNKNOWN = -1;
 
     /** A partition. Each number may be {@link #UNKNOWN}. */

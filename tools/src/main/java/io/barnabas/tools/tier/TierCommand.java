@@ -12,6 +12,7 @@ import io.barnabas.clients.admin.NewTopic;
 import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.TierProblems;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
 import io.barnabas.server.handler.NewTopics;
@@ -99,6 +100,9 @@ public final class TierCommand extends AdminTool {
         if (options.execute) {
             requireStoreOfBrokers(admin, described, location);
         }
+        if (options.execute && options.orphans) {
+            requireDeletionsOfBrokers(admin);
+        }
         var metadata = NewTopics.creation(MetadataRecords.TOPIC, broker);
         NewTopic expected = new NewTopic(metadata.name(), metadata.numPartitions(), metadata.replicationFactor())
                 .configs(metadata.configs());
@@ -162,6 +166,17 @@ public final class TierCommand extends AdminTool {
             throw new TerseException(options.brokerConfig + " names " + location.location() + ", but the brokers use "
                     + used.get(0) + ". Nothing has changed.");
         }
+    }
+
+    /** The garbage of a clone is the data of its original. */
+    private static void requireDeletionsOfBrokers(Admin admin) {
+        await(admin.privateCalls().describeTier(List.of(), StatusReport.PER_BROKER)).received().values().stream()
+                .flatMap(response -> response.problems().stream())
+                .filter(problem -> problem.startsWith(TierProblems.DELETIONS_SUSPENDED))
+                .findFirst()
+                .ifPresent(problem -> {
+                    throw new TerseException(problem + " Nothing has changed.");
+                });
     }
 
     private static Map<String, String> storeSettings(Config config) {

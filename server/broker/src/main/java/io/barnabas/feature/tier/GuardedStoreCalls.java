@@ -4,6 +4,7 @@ import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.feature.tier.StoreGeneration.State;
 import io.barnabas.storage.tier.BuiltInStore;
 import io.barnabas.storage.tier.StoreSettings;
 import java.io.IOException;
@@ -11,13 +12,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps copies and deletions from the built-in store until it is known to be the cluster's, and copies also until it has passed a test.
- * It retries both in the background. Reads need neither: an object proves which segment it is. Thread-safe.
+ * It retries both in the background, and keeps checking the {@link StoreGeneration}. Reads need none of this: an object proves which segment it is. Thread-safe.
  */
 public final class GuardedStoreCalls implements StoreCalls {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedStoreCalls.class);
@@ -29,6 +31,11 @@ public final class GuardedStoreCalls implements StoreCalls {
     private final StoreSettings settings;
     private final StoreClaim claim;
     private final Loop loop;
+    private final long roundMs;
+    private final StoreGeneration generation;
+
+    /** Completes when the broker has had the time to watch the generation. Deletions wait for it instead of failing after each start. */
+    private final CompletableFuture<Void> watched = new CompletableFuture<>();
 
     /** Completes after the first attempt, with its failure or null. */
     private final CompletableFuture<@Nullable Throwable> firstAttempt = new CompletableFuture<>();
@@ -38,15 +45,23 @@ public final class GuardedStoreCalls implements StoreCalls {
 
     private volatile @Nullable String marker;
     private volatile @Nullable String problem;
+    private volatile @Nullable String logged;
 
-    /** @param calls those of {@code store} */
+    /**
+     * Creates the guard.
+     *
+     * @param calls those of {@code store}
+     * @param roundMs the time between two checks of the generation
+     */
     public GuardedStoreCalls(
-            StoreCalls calls, BuiltInStore store, StoreSettings settings, StoreClaim claim, Loop loop) {
+            StoreCalls calls, BuiltInStore store, StoreSettings settings, StoreClaim claim, Loop loop, long roundMs) {
         this.calls = calls;
         this.store = store;
         this.settings = settings;
         this.claim = claim;
         this.loop = loop;
+        this.roundMs = roundMs;
+        this.generation = new StoreGeneration(store, claim);
     }
 
     /**
@@ -66,15 +81,46 @@ public final class GuardedStoreCalls implements StoreCalls {
             loop.close();
             throw refusal;
         }
+        loop.schedule(() -> round(1), roundMs);
+    }
+
+    private void round(long number) {
+        boolean hasMatched = generation.state() == State.MATCHING;
+        var unused = calls.submit(Kind.DELETE, 0, any -> checkGeneration()).whenComplete((done, thrown) -> {
+            loop.schedule(() -> round(number + 1), roundMs);
+            if (number >= StoreGeneration.FIRST_ACTIVE_ROUND) {
+                watched.complete(null);
+            }
+            if (!hasMatched || generation.state() != State.MATCHING) {
+                retest();
+            }
+        });
+    }
+
+    private boolean checkGeneration() {
+        String claimed = marker;
+        try {
+            if (claimed != null) {
+                generation.round(claimed);
+            }
+        } catch (IOException e) {
+            // Copies and deletions report a store that is away.
+            LOG.debug("Could not check the generation of {}", settings.location(), e);
+        }
+        return true;
     }
 
     /** While there is a problem, the attempts go on by themselves. */
     @Override
     public synchronized CompletableFuture<?> test() {
+        retest();
+        return lastAttempt.copy();
+    }
+
+    private synchronized void retest() {
         if (lastAttempt.isDone() && problem == null) {
             attempt(1);
         }
-        return lastAttempt.copy();
     }
 
     private synchronized void attempt(int number) {
@@ -86,12 +132,14 @@ public final class GuardedStoreCalls implements StoreCalls {
 
     private void onAttempt(int number, @Nullable Throwable failure) {
         String now = failure == null ? null : "Copying to the remote store is suspended. " + textOf(failure);
-        boolean isNews = !firstAttempt.isDone() || !Objects.equals(now, problem);
         problem = now;
-        if (isNews && failure == null) {
+        String text = problem().orElse(null);
+        boolean isNews = !firstAttempt.isDone() || !Objects.equals(text, logged);
+        logged = text;
+        if (isNews && text == null) {
             LOG.info("The remote store {} has passed its test", settings.location());
         } else if (isNews) {
-            LOG.error("{} The broker tries again in the background.", now);
+            LOG.error("{} The broker tries again in the background.", text);
         }
         if (failure != null) {
             loop.schedule(() -> attempt(number + 1), BACKOFF.afterFailures(number));
@@ -109,8 +157,13 @@ public final class GuardedStoreCalls implements StoreCalls {
     /** Returns the failure, because the pool would log a thrown one with its stack. */
     private Optional<Throwable> claimAndProbe() throws IOException {
         try {
-            if (marker == null) {
+            // After a mismatch, the operator may have deleted the entry.
+            if (marker == null || generation.state() != State.MATCHING) {
                 marker = claim.claim(store, settings);
+            }
+            generation.compare(marker);
+            if (generation.state() == State.BEHIND) {
+                throw new IOException(State.BEHIND.problem);
             }
             store.probe();
         } catch (IOException | ConfigException e) {
@@ -127,16 +180,29 @@ public final class GuardedStoreCalls implements StoreCalls {
             return calls.submit(kind, bytes, call);
         }
         return firstAttempt.thenCompose(unused -> {
-            String why = problem;
-            // A store that is full fails the test, and needs the deletions.
-            return why == null || (kind == Kind.DELETE && marker != null)
-                    ? calls.submit(kind, bytes, call)
-                    : CompletableFuture.failedFuture(new IOException(why));
+            boolean mustWatch = kind == Kind.DELETE
+                    && marker != null
+                    && generation.state() == State.MATCHING
+                    && !generation.allowsDeletions();
+            return mustWatch ? watched.thenCompose(over -> admit(kind, bytes, call)) : admit(kind, bytes, call);
         });
+    }
+
+    private <T> CompletableFuture<T> admit(Kind kind, long bytes, Call<T> call) {
+        String why = problem;
+        if (kind == Kind.DELETE) {
+            // A store that is full fails the test, and needs the deletions.
+            why = generation.allowsDeletions()
+                    ? null
+                    : problem().orElse("The broker is still watching whether another cluster uses the store.");
+        }
+        return why == null ? calls.submit(kind, bytes, call) : CompletableFuture.failedFuture(new IOException(why));
     }
 
     @Override
     public Optional<String> problem() {
-        return Optional.ofNullable(problem);
+        return Stream.of(generation.state() == State.AHEAD ? State.AHEAD.problem : null, problem)
+                .filter(Objects::nonNull)
+                .reduce((first, second) -> first + " " + second);
     }
 }

@@ -37,7 +37,7 @@ public interface StoreCalls {
         return CompletableFuture.completedFuture(null);
     }
 
-    /** Says in whole sentences why copies fail without reaching the store, if they do. */
+    /** Says in whole sentences why copies or deletions fail without reaching the store, if they do. */
     default Optional<String> problem() {
         return Optional.empty();
     }

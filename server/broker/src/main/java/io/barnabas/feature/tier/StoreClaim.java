@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
  */
 public record StoreClaim(TierRegistry registry, ConfigStore configs, int brokerId, long timeoutMs) {
     private static final int MAX_ATTEMPTS = 3;
-    private static final String ZNODE = "/barnabas/tier_store";
+    static final String ZNODE = "/barnabas/tier_store";
 
     /** Finds a tiered topic. It is called only if the answer matters, because it reads the settings of all topics. */
     @FunctionalInterface
@@ -150,9 +151,12 @@ public record StoreClaim(TierRegistry registry, ConfigStore configs, int brokerI
         }
         if (now.isPresent() && now.get().marker().equals(marker)) {
             return Optional.of(new Entry(
-                    marker, with(now.get().locations(), location), now.get().brokers()));
+                    marker,
+                    with(now.get().locations(), location),
+                    now.get().brokers(),
+                    now.get().generation()));
         }
-        return Optional.of(new Entry(marker, List.of(location), List.of()));
+        return Optional.of(new Entry(marker, List.of(location), List.of(), 0));
     }
 
     /** Records whether this broker can use the store that has this marker. */
@@ -162,7 +166,30 @@ public record StoreClaim(TierRegistry registry, ConfigStore configs, int brokerI
                 entry.locations(),
                 usableMarker.equals(Optional.of(entry.marker()))
                         ? with(entry.brokers(), brokerId)
-                        : entry.brokers().stream().filter(id -> id != brokerId).toList()))));
+                        : entry.brokers().stream().filter(id -> id != brokerId).toList(),
+                entry.generation()))));
+    }
+
+    /** Reads the generation that ZooKeeper has for this marker. */
+    OptionalLong generation(String marker) throws IOException {
+        return generationOf(marker, await(registry.read()));
+    }
+
+    /** Raises that generation to at least this one, and returns the result. */
+    OptionalLong raise(String marker, long generation) throws IOException {
+        return generationOf(
+                marker,
+                await(registry.update(
+                        now -> now.map(entry -> entry.marker().equals(marker) && entry.generation() < generation
+                                ? new Entry(marker, entry.locations(), entry.brokers(), generation)
+                                : entry))));
+    }
+
+    private static OptionalLong generationOf(String marker, Optional<Entry> entry) {
+        return entry.stream()
+                .filter(each -> each.marker().equals(marker))
+                .mapToLong(Entry::generation)
+                .findAny();
     }
 
     private static <T> List<T> with(List<T> list, T element) {

@@ -18,15 +18,22 @@ import io.barnabas.feature.tier.StoreCalls.Kind;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.replica.ManualLoop;
 import io.barnabas.storage.tier.BuiltInStore;
+import io.barnabas.storage.tier.ObjectStore;
 import io.barnabas.storage.tier.StoreSettings;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,9 +41,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starts the stores of brokers on real folders. */
 class GuardedStoreCallsTest {
+    private static final long ROUND_MS = 30_000;
+
     @TempDir
     Path temp;
 
@@ -87,7 +98,7 @@ class GuardedStoreCallsTest {
         assertFalse(reachesStore(calls, Kind.COPY));
         assertTrue(reachesStore(calls, Kind.DELETE));
         assertEquals(List.of(), entry().brokers());
-        assertEquals(1, timer.armed());
+        assertEquals(2, timer.armed(), "one retry, and the next round");
         Files.move(away, mount);
         timer.advance(1_000);
         assertWorks(calls);
@@ -259,6 +270,167 @@ class GuardedStoreCallsTest {
         assertEquals(List.of(entry().marker()), filesIn(mount));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5})
+    void shouldLetTheOriginalDeleteAndNotItsClone(int ageInRounds) throws IOException {
+        // Given
+        List<StoreCalls> original = List.of(start(1, mount), start(2, mount));
+        rounds(5);
+        TierRegistry copied = copyOfZooKeeper();
+        rounds(ageInRounds);
+
+        // When
+        StoreCalls clone = start(new StoreClaim(copied, topics, 1, 60_000), mount);
+        CompletableFuture<Boolean> early = clone.submit(Kind.DELETE, 0, store -> true);
+        rounds(5);
+
+        // Then
+        assertTrue(early.isCompletedExceptionally());
+        assertFalse(reachesStore(clone, Kind.DELETE));
+        assertTrue(clone.problem().orElseThrow().contains("is a clone"));
+        original.forEach(GuardedStoreCallsTest::assertWorks);
+        assertEquals(3, filesIn(mount).size(), "the marker and two generations");
+    }
+
+    @Test
+    void shouldCopyButNotDeleteAfterARestoreOfZooKeeperUntilItIsConfirmed() throws IOException {
+        // Given
+        List<StoreCalls> brokers = List.of(start(1, mount), start(2, mount));
+        topics.tier();
+        rounds(5);
+        Entry backup = entry();
+        rounds(2);
+        registry.update(now -> Optional.of(backup)).join();
+        rounds(5);
+        for (StoreCalls broker : brokers) {
+            assertTrue(reachesStore(broker, Kind.COPY));
+            assertFalse(reachesStore(broker, Kind.DELETE));
+        }
+
+        // When
+        registry.update(deleted -> Optional.empty()).join();
+        rounds(4);
+
+        // Then
+        brokers.forEach(GuardedStoreCallsTest::assertWorks);
+        assertEquals(List.of(1, 2), entry().brokers());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldWriteNothingToABackupInThePlaceOfTheStore(boolean isOriginalLost) throws IOException {
+        // Given
+        StoreCalls running = start(1, mount);
+        topics.tier();
+        rounds(5);
+        Path backup = copyOfStore();
+        BuiltInStore.open(settings(backup), "cluster").putGeneration(entry().generation());
+        rounds(2);
+
+        // When
+        Path original = Files.move(mount, temp.resolve("original"));
+        Files.move(backup, mount);
+        StoreCalls started = start(2, mount);
+
+        // Then
+        assertSuspended(started, "is a backup");
+        rounds(3);
+        assertSuspended(running, "is a backup");
+        if (isOriginalLost) {
+            registry.update(deleted -> Optional.empty()).join();
+        } else {
+            Files.move(mount, backup);
+            Files.move(original, mount);
+        }
+        rounds(4);
+        assertWorks(running);
+        assertWorks(started);
+    }
+
+    @Test
+    void shouldDelayTheDeletionsOfARestartedBrokerInsteadOfFailingThem() throws IOException {
+        start(1, mount);
+        rounds(5);
+
+        CompletableFuture<Boolean> deletion = start(2, mount).submit(Kind.DELETE, 0, store -> true);
+
+        assertFalse(deletion.isDone());
+        rounds(2);
+        assertTrue(deletion.getNow(false));
+    }
+
+    /** Other brokers run whole rounds between any two steps of a round, and any write may fail. */
+    @Test
+    void shouldSeeNoMismatchInAnyRaceOfOneCluster() throws IOException {
+        String marker = claim(1).claim(BuiltInStore.open(settings(mount), "cluster"), settings(mount));
+        Random random = new Random(62);
+        List<StoreGeneration> idle = new ArrayList<>();
+        Runnable others = () -> {
+            while (!idle.isEmpty() && random.nextInt(3) == 0) {
+                StoreGeneration broker = idle.remove(random.nextInt(idle.size()));
+                try {
+                    broker.round(marker);
+                } catch (IOException e) {
+                    assertEquals("played", e.getMessage());
+                }
+                assertEquals(StoreGeneration.State.MATCHING, broker.state());
+                idle.add(broker);
+            }
+        };
+        Set<String> keys = new HashSet<>(Set.of("cluster/markers/" + marker));
+        ObjectStore bucket = new ObjectStore() {
+            @Override
+            public void put(String key, long sizeBytes, Content content) throws IOException {
+                others.run();
+                if (random.nextInt(4) == 0) {
+                    throw new IOException("played");
+                }
+                keys.add(key);
+            }
+
+            @Override
+            public InputStream get(String key, long position, long length) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public void delete(String key) {
+                others.run();
+                keys.remove(key);
+            }
+
+            @Override
+            public void list(String folder, Consumer<ObjectStore.Entry> consumer) {
+                others.run();
+                keys.stream()
+                        .filter(key -> key.startsWith(folder))
+                        .forEach(key -> consumer.accept(new ObjectStore.Entry(key, 0, 0)));
+                others.run();
+            }
+        };
+        for (int id = 1; id <= 3; id++) {
+            idle.add(new StoreGeneration(new BuiltInStore(bucket, "url", "cluster"), claim(id)));
+        }
+
+        for (int i = 0; i < 300; i++) {
+            others.run();
+        }
+
+        assertTrue(entry().generation() > 30, entry().toString());
+    }
+
+    private void rounds(int count) {
+        for (int i = 0; i < count; i++) {
+            timer.advance(ROUND_MS);
+        }
+    }
+
+    private TierRegistry copyOfZooKeeper() {
+        TierRegistry copy = new StoreTierRegistry(new InMemoryMetadataServer(Runnable::run, () -> 0).connect());
+        copy.update(none -> Optional.of(entry())).join();
+        return copy;
+    }
+
     private static void assertWorks(StoreCalls calls) {
         assertEquals(Optional.empty(), calls.problem());
         for (Kind kind : Kind.values()) {
@@ -281,6 +453,10 @@ class GuardedStoreCallsTest {
     }
 
     private StoreCalls start(int brokerId, Path folder) throws IOException {
+        return start(claim(brokerId), folder);
+    }
+
+    private StoreCalls start(StoreClaim claim, Path folder) throws IOException {
         BuiltInStore store = BuiltInStore.open(settings(folder), "cluster");
         StoreCalls direct = new StoreCalls() {
             @Override
@@ -293,7 +469,7 @@ class GuardedStoreCallsTest {
             }
         };
         var calls =
-                new GuardedStoreCalls(direct, store, settings(folder), claim(brokerId), new Loop(timer, Time.SYSTEM));
+                new GuardedStoreCalls(direct, store, settings(folder), claim, new Loop(timer, Time.SYSTEM), ROUND_MS);
         calls.start();
         return calls;
     }

@@ -195,14 +195,14 @@ public final class BuiltInStore implements RemoteStore, Closeable {
     }
 
     /**
-     * Lists the objects of this cluster, without its markers. {@link ObjectKey#parse} reads their keys.
+     * Lists the objects of this cluster, without its markers and generations. {@link ObjectKey#parse} reads their keys.
      *
      * @throws IOException also if the store has no marker
      */
     public void list(Consumer<ObjectStore.Entry> consumer) throws IOException {
         requireMarker();
         objects.list(clusterId + "/", entry -> {
-            if (!entry.key().startsWith(markerKey(""))) {
+            if (!entry.key().startsWith(markerKey("")) && !entry.key().startsWith(generationFolder())) {
                 consumer.accept(entry);
             }
         });
@@ -309,6 +309,36 @@ public final class BuiltInStore implements RemoteStore, Closeable {
 
     public String markerKey(String id) {
         return clusterId + "/markers/" + id;
+    }
+
+    /**
+     * Lists the generations, the empty objects {@code CLUSTER/generations/NUMBER}.
+     *
+     * @throws IOException also if the store has no marker
+     */
+    public SortedSet<Long> generations() throws IOException {
+        SortedSet<Long> numbers = new TreeSet<>();
+        objects.list(generationFolder(), entry -> {
+            String name = entry.key().substring(generationFolder().length());
+            if (name.matches("\\d{1,18}")) {
+                numbers.add(Long.parseLong(name));
+            }
+        });
+        requireMarker();
+        return numbers;
+    }
+
+    public void putGeneration(long number) throws IOException {
+        requireMarker();
+        objects.put(generationFolder() + number, 0, InputStream::nullInputStream);
+    }
+
+    public void deleteGeneration(long number) throws IOException {
+        objects.delete(generationFolder() + number);
+    }
+
+    private String generationFolder() {
+        return clusterId + "/generations/";
     }
 
     private void requireMarker() throws IOException {

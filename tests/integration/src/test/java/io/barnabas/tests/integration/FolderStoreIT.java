@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -58,7 +57,9 @@ class FolderStoreIT {
             // Then
             Events.assertHolds(cluster.brokers.bootstrap(), TOPIC, EVENTS);
             cluster.admin.delete(List.of(TOPIC));
-            cluster.await("only the marker is left", () -> filesIn(mount) == 1);
+            cluster.await(
+                    "only the marker is left",
+                    () -> TieredCluster.filesIn(mount).count() == 1);
             cluster.brokers.assertNoErrorsOfOurs();
         }
     }
@@ -166,11 +167,5 @@ class FolderStoreIT {
 
     private static String url(Path folder) {
         return "barnabas.tier.url=" + folder.toUri();
-    }
-
-    private static long filesIn(Path folder) throws IOException {
-        try (Stream<Path> tree = Files.walk(folder)) {
-            return tree.filter(Files::isRegularFile).count();
-        }
     }
 }

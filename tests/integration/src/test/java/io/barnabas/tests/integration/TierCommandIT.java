@@ -182,6 +182,25 @@ class TierCommandIT {
         assertEquals(1, ageObjects().size());
     }
 
+    @Test
+    void shouldDeleteNothingInAStoreThatIsAheadOfZooKeeper() throws Exception {
+        // Given
+        String clusterId = cluster.admin.admin().describeCluster().clusterId().get();
+        Path generations = mount.resolve(clusterId).resolve("generations");
+        cluster.await("the store has a generation", () -> Files.exists(generations));
+        List<Path> objects = ageObjects();
+
+        // When
+        Files.createFile(generations.resolve("1000000"));
+        broker.process().awaitLine("Deletions in the remote store are suspended", LIMIT);
+        cluster.admin.delete(List.of(TOPIC));
+
+        // Then
+        broker.process().awaitLine("Could not delete a remote segment of the deleted partition", LIMIT);
+        expect(1, tier("--orphans", "--execute"), "If this cluster is a clone");
+        assertTrue(objects.stream().allMatch(Files::exists));
+    }
+
     private void write(int from) {
         cluster.admin.awaitServed(TOPIC);
         Events.write(broker.address(), TOPIC, from, from + EVENTS, "none");
@@ -221,15 +240,13 @@ class TierCommandIT {
 
     /** Returns the finished files of the store. */
     private List<Path> ageObjects() throws IOException {
-        try (Stream<Path> tree = Files.walk(mount)) {
-            List<Path> files = tree.filter(file ->
-                            Files.isRegularFile(file) && !file.toString().endsWith(".tmp"))
-                    .toList();
-            for (Path file : files) {
-                Files.setLastModifiedTime(file, FileTime.fromMillis(0));
-            }
-            return files;
+        List<Path> files = TieredCluster.filesIn(mount)
+                .filter(file -> !file.toString().endsWith(".tmp"))
+                .toList();
+        for (Path file : files) {
+            Files.setLastModifiedTime(file, FileTime.fromMillis(0));
         }
+        return files;
     }
 
     private RunningProcess tier(String... options) {

@@ -1,6 +1,7 @@
 package io.barnabas.tests.integration;
 
 import io.barnabas.tests.integration.plugins.PluginJars;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,6 +99,15 @@ final class TieredCluster implements AutoCloseable {
                     .filter(name -> name.startsWith(partition + "."))
                     .toList();
         }
+    }
+
+    /** The files of a built-in store, without its generations, which come and go. */
+    static Stream<Path> filesIn(Path folder) {
+        File[] children =
+                folder.endsWith("generations") ? null : folder.toFile().listFiles();
+        return children == null
+                ? Stream.of(folder).filter(Files::isRegularFile)
+                : Stream.of(children).flatMap(child -> filesIn(child.toPath()));
     }
 
     /** Begins a fault of the store, such as {@code hang-copy} or {@code fail-read}. Closing the result ends it. */
