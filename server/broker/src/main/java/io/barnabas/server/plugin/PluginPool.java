@@ -134,6 +134,8 @@ public final class PluginPool {
         if (wanted > threads.getCorePoolSize()) {
             threads.setMaximumPoolSize(wanted);
             threads.setCorePoolSize(wanted);
+            // That starts threads only for queued tasks. One that is just being queued would get none.
+            threads.prestartCoreThread();
         } else if (wanted < threads.getCorePoolSize()) {
             threads.setCorePoolSize(wanted);
             threads.setMaximumPoolSize(wanted);
