@@ -71,7 +71,11 @@ final class GroupCluster implements AutoCloseable {
     }
 
     void createTopic(String topic, int partitions) {
-        admin.create(topic, partitions, SIZE, Map.of());
+        createTopic(topic, partitions, Map.of());
+    }
+
+    void createTopic(String topic, int partitions, Map<String, String> settings) {
+        admin.create(topic, partitions, SIZE, settings);
     }
 
     Members members(String group, Consumer<Journal.Entry> judge) {

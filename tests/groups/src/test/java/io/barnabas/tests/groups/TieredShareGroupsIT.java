@@ -16,7 +16,6 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
@@ -52,7 +51,6 @@ class TieredShareGroupsIT {
                 "share.coordinator.state.topic.num.partitions=1")) {
             // Given
             cluster.start("share.version");
-            fill(cluster);
             Map<String, String> settings =
                     Map.of("share.auto.offset.reset", "by_duration:PT1H", "share.isolation.level", "read_committed");
             List<AlterConfigOp> changes = new ArrayList<>();
@@ -61,6 +59,7 @@ class TieredShareGroupsIT {
             get(cluster.admin()
                     .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "workers"), changes))
                     .all());
+            fill(cluster);
 
             // When
             TreeSet<Integer> delivered = new TreeSet<>();
@@ -92,9 +91,9 @@ class TieredShareGroupsIT {
                 "segment.bytes", "2000",
                 "retention.ms", "-1",
                 "local.retention.bytes", "1");
-        get(cluster.admin()
-                .createTopics(List.of(new NewTopic(JOBS.topic(), 1, (short) 3).configs(settings)))
-                .all());
+        // A broker does not wait for that test if another one has recorded the store.
+        cluster.brokers().brokers().forEach(broker -> broker.process().awaitLine("has passed its test", LIMIT));
+        cluster.createTopic(JOBS.topic(), 1, settings);
         String value = "x".repeat(1900);
         long oldMs = System.currentTimeMillis() - Duration.ofHours(2).toMillis();
         // A marker has the present time, so the old records are in no transaction.
@@ -118,7 +117,8 @@ class TieredShareGroupsIT {
         }
         Await.until(
                 "all but the last transactions are only in the tier",
-                LIMIT,
+                // More than fifty segments are copied one after the other, each with several fsyncs.
+                LIMIT.multipliedBy(3),
                 () -> get(cluster.admin()
                                         .listOffsets(Map.of(JOBS, OffsetSpec.earliestLocal()))
                                         .partitionResult(JOBS))

@@ -222,9 +222,11 @@ class KRaftExportIT {
             get(admin.alterConsumerGroupOffsets("billing", Map.of(ORDERS, new OffsetAndMetadata(1)))
                     .all());
         }
-        try (Admin alice = Admin.create(asAlice())) {
-            get(alice.createDelegationToken().delegationToken());
-        }
+        Await.until("alice can log in, and has a token", LIMIT, () -> {
+            try (Admin alice = Admin.create(asAlice())) {
+                return get(alice.createDelegationToken().delegationToken()) != null;
+            }
+        });
         send(ORDERS.topic(), "first");
         send(ORDERS.topic(), "second");
     }
