@@ -74,30 +74,30 @@
     <google-common-protos.version>2.63.1</google-common-protos.version>
     <gson.version>2.13.2</gson.version>
     <!-- config/components/plugins.xml must have the same version. -->
-    <jackson.version>2.23.0</jackson.version>
-    <jose4j.version>0.9.6</jose4j.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <htmx.version>2.0.10</htmx.version>
     <jte.version>3.2.5</jte.version>
     <re2j.version>1.8</re2j.version>
-    <jline.version>3.30.6</jline.version>
+    <jline.version>3.30.17</jline.version>
     <!-- Version 3 needs Jackson 3. -->
-    <json-schema-validator.version>2.0.4</json-schema-validator.version>
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <junit.version>5.13.4</junit.version>
     <kerby.version>2.1.2</kerby.version>
     <log4j.version>2.25.4</log4j.version>
-    <lz4.version>1.14.1</lz4.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <lz4.version>1.16.0</lz4.version>
+    <netty.version>4.2.22.Final</netty.version>
     <!-- The last release that runs on JDK 17. -->
     <opensearch.version>2.19.6</opensearch.version>
     <pico.version>2.1.1</pico.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.33.2</protobuf.version>
+    <protobuf.version>4.33.6</protobuf.version>
     <reload4j.version>1.2.27</reload4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snappy.version>1.1.10.12</snappy.version>
     <uplot.version>1.6.30</uplot.version>
-    <zookeeper.version>3.9.6</zookeeper.version>
-    <zstd.version>1.5.7-28</zstd.version>
+    <zookeeper.version>3.9.7</zookeeper.version>
+    <zstd.version>1.5.7-29</zstd.version>
   </properties>
 
   <dependencyManagement>
