@@ -157,8 +157,8 @@ public final class GuardedStoreCalls implements StoreCalls {
     /** Returns the failure, because the pool would log a thrown one with its stack. */
     private Optional<Throwable> claimAndProbe() throws IOException {
         try {
-            // After a mismatch, the operator may have deleted the entry.
-            if (marker == null || generation.state() != State.MATCHING) {
+            // The operator may have deleted the entry, usually after a mismatch.
+            if (marker == null || generation.state() != State.MATCHING || claim.isMissing()) {
                 marker = claim.claim(store, settings);
             }
             generation.compare(marker);

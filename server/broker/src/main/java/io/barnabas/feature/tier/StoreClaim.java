@@ -122,6 +122,11 @@ public record StoreClaim(TierRegistry registry, ConfigStore configs, int brokerI
         return isKnown(settings, await(registry.read()));
     }
 
+    /** Whether ZooKeeper has no entry for any store. */
+    boolean isMissing() throws IOException {
+        return await(registry.read()).isEmpty();
+    }
+
     /** Lets the store write, after marking and recording it if it is new. Returns its marker, and throws as {@link #choose}. */
     String claim(BuiltInStore store, StoreSettings settings) throws IOException {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {

@@ -348,6 +348,22 @@ class GuardedStoreCallsTest {
     }
 
     @Test
+    void shouldRecordTheStoreAgainOnRequestIfItsEntryWasDeletedWithoutAMismatch() throws IOException {
+        // Given
+        List<StoreCalls> brokers = List.of(start(1, mount), start(2, mount));
+        topics.tier();
+        rounds(5);
+        registry.update(deleted -> Optional.empty()).join();
+
+        // When
+        brokers.forEach(broker -> broker.test().join());
+
+        // Then
+        assertEquals(List.of(1, 2), entry().brokers());
+        brokers.forEach(GuardedStoreCallsTest::assertWorks);
+    }
+
+    @Test
     void shouldDelayTheDeletionsOfARestartedBrokerInsteadOfFailingThem() throws IOException {
         start(1, mount);
         rounds(5);
