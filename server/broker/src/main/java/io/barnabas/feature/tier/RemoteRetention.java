@@ -123,9 +123,14 @@ final class RemoteRetention {
         }
         UnifiedLog log = replica.log();
         Expiry expiry = expiry(log, view, Inventory.of(view));
+        replica.updateCopiedEnd(view);
+        Runnable move = () -> {
+            if (log.tier().copyCheck().passesBelow(expiry.logStartOffset())) {
+                log.maybeIncrementLogStartOffset(expiry.logStartOffset());
+            }
+        };
         // First, so that no consumer is sent to a segment that is gone (KAFKA-15352). It needs no store.
-        return change(replica, view, () -> log.maybeIncrementLogStartOffset(expiry.logStartOffset()))
-                .thenRun(() -> delete(replica, expiry.deletions(), expiry.logStartOffset()));
+        return change(replica, view, move).thenRun(() -> delete(replica, expiry.deletions(), expiry.logStartOffset()));
     }
 
     private void delete(TieredReplica replica, List<RemoteSegment> segments, long logStartOffset) {

@@ -172,6 +172,7 @@ final class TieredReplica {
     /** Lets local retention delete the copied segments. Returns the first offset that is not copied. */
     long updateCopiedEnd(TierView view) {
         long end = view.copiedEnd();
+        log.tier().copyCheck().setLimits(view::timestampLimit);
         log.tier().setCopiedEnd(end > view.logStartOffset() ? end : 0, view.truncations());
         return end;
     }
@@ -255,7 +256,13 @@ final class TieredReplica {
         Failure stall = copying.failure;
         long copiedEnd = tier.copiedEnd();
         long uncopied = Math.max(copiedEnd, tier.localStartOffset());
-        String problem = Stream.of(last.problem(), copying.problem(), moving.problem(), deleting.problem(), readProblem)
+        String problem = Stream.of(
+                        tier.copyCheck().problem(),
+                        last.problem(),
+                        copying.problem(),
+                        moving.problem(),
+                        deleting.problem(),
+                        readProblem)
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining(" "));
         return new TierStatus.Partition(

@@ -142,7 +142,9 @@ final class LogRetention {
             return 0;
         }
         LogSegment active = local.segments().last();
-        List<LogSegment> copied = due.stream().takeWhile(this::isCopied).toList();
+        List<LogSegment> copied = due.stream()
+                .takeWhile(segment -> isCopied(segment) && tier.copyCheck().passes(segment))
+                .toList();
         if (!copied.isEmpty()) {
             long end = local.endOf(copied.get(copied.size() - 1));
             tier.keepProducersAt(end);

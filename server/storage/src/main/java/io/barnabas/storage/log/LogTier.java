@@ -45,6 +45,7 @@ public final class LogTier {
     private final LogTruncation truncation;
     private final LogRepair repair;
     private final Runnable readListener;
+    private final CopyCheck copyCheck;
 
     private volatile Copied copied = new Copied(0, 0);
 
@@ -74,6 +75,7 @@ public final class LogTier {
         this.truncation = truncation;
         this.repair = repair;
         this.readListener = readListener;
+        this.copyCheck = new CopyCheck(log);
     }
 
     /** Whether the log's segments should be copied. Those of internal topics never are. */
@@ -126,6 +128,10 @@ public final class LogTier {
      */
     public void setCopiedEnd(long offset, int truncations) {
         copied = new Copied(offset, truncations);
+    }
+
+    public CopyCheck copyCheck() {
+        return copyCheck;
     }
 
     /** The result of ListOffsets for {@link OffsetQuery#LATEST_TIERED}. */

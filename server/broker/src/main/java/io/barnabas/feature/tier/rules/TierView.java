@@ -37,6 +37,18 @@ public record TierView(
         return lineage.copiedEnd(segments, localStartOffset);
     }
 
+    /**
+     * Returns the latest timestamp that the log's record at an offset can have, if its remote segments are copies of it. The time of a copy
+     * counts too, because compaction may have removed the record on the broker that made it.
+     */
+    public long timestampLimit(long offset) {
+        return segments.finishedAt(offset).stream()
+                .filter(lineage::contains)
+                .mapToLong(each -> Math.max(each.maxTimestampMs(), each.eventTimestampMs()))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
     /** Returns the first offset from this one on that the log can read, locally or from the tier. */
     public long nextReadable(long offset) {
         for (RemoteSegment segment : segments.all()) {
