@@ -6,7 +6,6 @@ import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.ReplicaAssignment;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -99,11 +98,17 @@ public record ClusterCounts(
     private static Deletions blockedDeletions(ControllerContext context) {
         Set<String> topics = new HashSet<>();
         int replicas = 0;
-        for (Map.Entry<PartitionAndReplica, ReplicaState> deletion :
-                context.deletions().entrySet()) {
-            if (deletion.getValue() == ReplicaState.DELETION_INELIGIBLE) {
-                topics.add(deletion.getKey().partition().topic());
-                replicas++;
+        for (String topic : context.topicsToDelete()) {
+            for (TopicPartition partition : context.partitionsOf(topic)) {
+                for (int broker : context.replicas(partition)) {
+                    // The deletion of a replica does not even start while its broker is down.
+                    if (context.deletion(new PartitionAndReplica(partition, broker))
+                            .map(state -> state == ReplicaState.DELETION_INELIGIBLE)
+                            .orElse(!context.isLiveOrShuttingDown(broker))) {
+                        topics.add(topic);
+                        replicas++;
+                    }
+                }
             }
         }
         return new Deletions(topics.size(), replicas);

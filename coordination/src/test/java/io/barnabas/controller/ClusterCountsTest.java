@@ -55,6 +55,18 @@ class ClusterCountsTest {
     }
 
     @Test
+    void shouldCountADeletionAsBlockedIfABrokerWasDownBeforeItBegan() {
+        start();
+        transcript.on(new BrokerChange(brokers(1)));
+
+        transcript.on(new TopicDeletion(Set.of("t")));
+        assertEquals(new Deletions(1, 1), counts().blockedDeletions());
+
+        transcript.on(new BrokerChange(brokers(1, 2)));
+        assertEquals(NONE, counts().blockedDeletions());
+    }
+
+    @Test
     void shouldFollowDeletions() {
         // Given
         start();
