@@ -27,6 +27,9 @@ public final class Hints {
         if (message.contains("No resolvable bootstrap urls")) {
             return ofUnknownHost(String.join(" ", commandLine));
         }
+        if (message.endsWith("is marked for deletion.")) {
+            return "a deletion waits for every replica: try again in a moment, and start the brokers that are down.";
+        }
         if (failure instanceof SslAuthenticationException refusal) {
             return SecurityHints.ofTls(refusal);
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,15 @@ class HintsTest {
         assertEquals("did you mean the topic 'orders'?", Hints.ofMissingTopic("ordrs", List.of("orders", "bills")));
         assertEquals(
                 "kafka-topics.sh --list shows the topics there are.", Hints.ofMissingTopic("cats", List.of("orders")));
+    }
+
+    @Test
+    void shouldNotCallATopicPresentWhileItIsBeingDeleted() {
+        var deleting = new ApiException(Errors.TOPIC_ALREADY_EXISTS, "Topic 'old' is marked for deletion.");
+        var existing = new ApiException(Errors.TOPIC_ALREADY_EXISTS, "Topic 'old' already exists.");
+
+        assertTrue(Hints.of(deleting, List.of()).contains("start the brokers that are down"));
+        assertTrue(Hints.of(existing, List.of()).contains("--if-not-exists"));
     }
 
     @Test
