@@ -217,6 +217,7 @@ public final class DoctorCommand extends Tool {
         steps.add(new BrokersStep(commandConfig));
         steps.add(new LeadersStep(topic));
         steps.add(new ToleranceStep(topic));
+        steps.add(new GroupsStep());
         steps.add(new TierStep(commandConfig));
         steps.add(new AuditStep());
         return steps;

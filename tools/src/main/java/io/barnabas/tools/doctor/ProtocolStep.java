@@ -52,7 +52,7 @@ final class ProtocolStep implements Step {
                 server + " " + behaviour,
                 known != null
                         ? known
-                        : "Another service may have this port, or the listener wants SSL or SASL, or the broker hangs:"
-                                + " look into its log (logs/server.log).");
+                        : "Another service may have this port, or the listener wants SSL or SASL, or the broker hangs"
+                                + " or has reached its limit of connections or open files: look into its log (logs/server.log).");
     }
 }

@@ -47,6 +47,11 @@ final class ToleranceStep implements Step {
     }
 
     @Override
+    public boolean isPrerequisite() {
+        return false;
+    }
+
+    @Override
     public Finding examine(Examination examination) {
         List<MetadataResponseTopic> topics = examination.metadata().topics().stream()
                 .filter(each -> !each.partitions().isEmpty())

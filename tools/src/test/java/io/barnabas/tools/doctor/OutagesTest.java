@@ -193,6 +193,33 @@ class OutagesTest {
     }
 
     @Test
+    void shouldWarnIfTooFewBrokersRunToCreateTheOffsetsTopic() {
+        // The scripted broker gives every setting the value 2.
+        cluster.setTopics(List.of(topic("t", own)));
+        assertDoctor(0, "warn consumer groups cannot work: offsets.topic.replication.factor is 2");
+
+        MetadataResponseBroker first = cluster.brokers().get(0);
+        cluster.setBrokers(List.of(
+                first,
+                new MetadataResponseBroker().setNodeId(2).setHost(first.host()).setPort(first.port())));
+        assertDoctor(0, "All checks passed");
+    }
+
+    @Test
+    void shouldGoOnAfterATopicThatToleratesNoFailure() {
+        own.setLeaderId(-1);
+
+        assertDoctor(1, "no broker reports an audit log");
+    }
+
+    @Test
+    void shouldNameTheLimitsOfABrokerThatClosesNewConnections() {
+        broker.serve(ApiKeys.API_VERSIONS, request -> null);
+
+        assertDoctor(1, "limit of connections or open files");
+    }
+
+    @Test
     void shouldAskAgainAfterAnElection() {
         broker.serve(ApiKeys.LIST_OFFSETS, request -> {
             boolean outdated = own.leaderEpoch() < 1;

@@ -1,0 +1,63 @@
+package io.barnabas.tools.doctor;
+
+import io.barnabas.clients.DirectConnection;
+import io.barnabas.clients.admin.ConfigResource;
+import io.barnabas.common.InternalTopics;
+import io.barnabas.common.message.DescribeConfigsRequestData;
+import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import io.barnabas.common.message.DescribeConfigsResponseData;
+import io.barnabas.common.message.MetadataResponseData;
+import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.SchemaException;
+import java.io.IOException;
+import java.util.List;
+
+/** Checks whether the offsets topic exists or can be created. Without it, consumers in a group wait without an error. */
+final class GroupsStep implements Step {
+    private static final String TOPIC = InternalTopics.GROUP_METADATA;
+    private static final String FACTOR = "offsets.topic.replication.factor";
+
+    @Override
+    public String name() {
+        return "groups";
+    }
+
+    @Override
+    public Finding examine(Examination examination) {
+        MetadataResponseData cluster = examination.metadata();
+        if (cluster.topics().stream().anyMatch(each -> TOPIC.equals(each.name()))) {
+            return Finding.ok("the topic " + TOPIC + " exists");
+        }
+        MetadataResponseBroker broker = cluster.brokers().get(0);
+        DescribeConfigsRequestData request = new DescribeConfigsRequestData()
+                .setResources(List.of(new DescribeConfigsResource()
+                        .setResourceType(ConfigResource.Type.BROKER.id())
+                        .setResourceName(Integer.toString(broker.nodeId()))
+                        .setConfigurationKeys(List.of(FACTOR))));
+        try (DirectConnection connection = examination.connect(broker)) {
+            return connection
+                    .sendRequest(ApiKeys.DESCRIBE_CONFIGS, request, new DescribeConfigsResponseData())
+                    .results()
+                    .stream()
+                    .flatMap(result -> result.configs().stream())
+                    .findFirst()
+                    .map(only -> judge(
+                            Integer.parseInt(only.value()), cluster.brokers().size()))
+                    .orElse(Finding.skipped("not looked at: it needs the permission DescribeConfigs on the cluster"));
+        } catch (IOException | SchemaException | ApiException | NumberFormatException e) {
+            return Finding.skipped("not looked at: broker " + broker.nodeId() + " did not report " + FACTOR);
+        }
+    }
+
+    private static Finding judge(int factor, int brokers) {
+        return brokers >= factor
+                ? Finding.ok("enough brokers run to create " + TOPIC + " for the first group")
+                : Finding.warn(
+                        "consumer groups cannot work: " + FACTOR + " is " + factor + ", but the cluster has "
+                                + MetadataStep.counted(brokers, "running broker"),
+                        "So " + TOPIC + " cannot be created. Start more brokers, or lower that setting in"
+                                + " server.properties and restart the brokers.");
+    }
+}
