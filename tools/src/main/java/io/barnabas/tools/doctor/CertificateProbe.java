@@ -24,8 +24,8 @@ final class CertificateProbe {
 
     private CertificateProbe() {}
 
-    /** @param host the name that the certificate should be for */
-    static CertificateProbe of(InetSocketAddress address, String host, int timeoutMs) {
+    /** @param host the name that the certificate should be for, if {@code checksName} */
+    static CertificateProbe of(InetSocketAddress address, String host, boolean checksName, int timeoutMs) {
         CertificateProbe probe = new CertificateProbe();
         try (Socket plain = new Socket()) {
             plain.connect(address, timeoutMs);
@@ -35,7 +35,7 @@ final class CertificateProbe {
             SSLSocket socket =
                     (SSLSocket) context.getSocketFactory().createSocket(plain, host, address.getPort(), true);
             SSLParameters parameters = socket.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            parameters.setEndpointIdentificationAlgorithm(checksName ? "HTTPS" : null);
             socket.setSSLParameters(parameters);
             socket.startHandshake();
         } catch (IOException e) {

@@ -36,7 +36,8 @@ record TlsProblem(String text, String advice) {
         } catch (IOException e) {
             return new TlsProblem("cannot be resolved", "Check the name.");
         }
-        CertificateProbe probe = CertificateProbe.of(address, server.host(), examination.timeoutMs());
+        boolean checksName = !"".equals(examination.settings().get("ssl.endpoint.identification.algorithm"));
+        CertificateProbe probe = CertificateProbe.of(address, server.host(), checksName, examination.timeoutMs());
         X509Certificate certificate = probe.certificate();
         if (certificate == null) {
             return withoutTls(server, address, examination.timeoutMs(), failure);

@@ -104,6 +104,13 @@ class SecurityStepsTest {
     }
 
     @Test
+    void shouldNotBlameTheNameIfTheClientDoesNotCheckIt() throws Exception {
+        broker = new ScriptedBroker(tls("elsewhere.p12", false), Map.of());
+
+        assertContains(examine("security.protocol=SSL\nssl.endpoint.identification.algorithm="), "does not trust");
+    }
+
+    @Test
     void shouldNoticeThatTheBrokerRequiresACertificate() throws Exception {
         broker = new ScriptedBroker(tls("localhost.p12", true), Map.of());
         String trusting = "security.protocol=SSL\nssl.truststore.password=secret\nssl.truststore.location="
