@@ -11,6 +11,7 @@ import io.barnabas.tools.LogDirLock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,14 +78,14 @@ final class BrokerDirectories {
      *
      * @throws TerseException if it is refused
      */
-    void convert(StoppedCluster cluster, ServerProperties file, boolean execute) throws IOException {
+    void convert(StoppedCluster cluster, ServerProperties file, ExportOptions options) throws IOException {
         KRaftExport export = fence.mark().filter(KRaftExport::isFinished).orElse(null);
         if (export != null && metas.stream().allMatch(meta -> meta.isForKRaft() && meta.wasOpenedByKRaft())) {
             plan.line("KRaft already uses these directories. Nothing was changed.");
             return;
         }
         Obstacles.addIfRunning(plan, fence);
-        checkOrder(export, execute);
+        checkOrder(export, options.execute);
         // The remaining checks say nothing about directories that are in use or are KRaft's.
         plan.throwIfRefused();
         Set<Integer> lost = fence.mark().map(KRaftExport::lost).orElse(Set.of());
@@ -97,6 +98,14 @@ final class BrokerDirectories {
         Map<ConfigEntity, Map<String, String>> configs = cluster.topicAndBrokerConfigs();
         LogCheck logs = new LogCheck(plan, brokerId, topics, configs, lost);
         logs.check(metas.stream().map(MetaFile::dir).toList());
+        Map<String, String> dynamic = new HashMap<>(configs.getOrDefault(ConfigEntity.defaultBroker(), Map.of()));
+        dynamic.putAll(configs.getOrDefault(ConfigEntity.broker(brokerId), Map.of()));
+        for (MetaFile meta : metas) {
+            // The others are refused, and their segments cannot be judged.
+            if (new CleanShutdownFile(meta.dir()).exists() && !new BrokerMetadataCheckpoint(meta.dir()).isMarked()) {
+                logs.checkSegments(meta.dir(), file.cleanupPolicy(dynamic), options.acceptGaps);
+            }
+        }
         plan.line("Logs:        " + logs.summary());
         file.addChanges(plan, brokerId, fence, configs.getOrDefault(ConfigEntity.broker(brokerId), Map.of()));
         if (!file.hasAuthorizer() && !cluster.acls().bindings().isEmpty()) {
@@ -106,7 +115,7 @@ final class BrokerDirectories {
                             + " for settings that the broker gets elsewhere.");
         }
         plan.print();
-        if (!execute) {
+        if (!options.execute) {
             plan.line("Nothing was changed. " + (export == null ? "After the export with --output, " : "")
                     + "--execute converts these directories.");
             return;

@@ -78,6 +78,11 @@ final class ExportOptions {
             description = "A setting that the broker gets on its command line. Repeatable.")
     List<String> overrides = new ArrayList<>();
 
+    @Option(
+            names = "--accept-gaps",
+            description = "Accept in-sync replicas whose segments are missing. KRaft may make them leaders.")
+    boolean acceptGaps;
+
     @Heading("Connection")
     @Option(
             names = "--zookeeper",
@@ -104,8 +109,8 @@ final class ExportOptions {
                 "lost",
                 "controllers-deleted",
                 "zk-tls-config-file");
-        given.exclude("zookeeper", "override");
-        given.exclude("undo", "output", "controller-ids", "broker-config");
+        given.exclude("zookeeper", "override", "accept-gaps");
+        given.exclude("undo", "output", "controller-ids", "broker-config", "accept-gaps");
         given.exclude("output", "controllers-deleted");
         if (broker == null && !undo) {
             given.require("output", "controller-ids");

@@ -123,7 +123,7 @@ public final class KRaftExportCommand extends OfflineTool {
             if (options.undo) {
                 broker.undo(options.execute);
             } else {
-                broker.convert(new StoppedCluster(store), new ServerProperties(file, config), options.execute);
+                broker.convert(new StoppedCluster(store), new ServerProperties(file, config), options);
             }
         }
     }

@@ -77,7 +77,6 @@ final class LogCheck {
                     checkFolder(dir.resolve(name), name, starts);
                 }
             }
-            checkSegments(dir);
         }
         replicas.forEach((partition, replica) -> {
             if (replica.isTrusted() && !found.contains(partition)) {
@@ -93,21 +92,33 @@ final class LogCheck {
         });
     }
 
-    /** Finds the folders that were emptied, for example to free a disk. As a leader, such a replica would truncate the others. */
-    private void checkSegments(Path dir) throws IOException {
-        var highWatermarks = new OffsetCheckpointFile(dir, OffsetCheckpointFile.HIGH_WATERMARK).read();
-        for (Map.Entry<TopicPartition, Long> committed : highWatermarks.entrySet()) {
-            Replica replica = replicas.get(committed.getKey());
-            Path folder = dir.resolve(LogFileNames.directoryName(committed.getKey()));
-            if (committed.getValue() > 0
-                    && replica != null
-                    && replica.isTrusted()
-                    && Files.isDirectory(folder)
-                    && offsets(folder, LogFileNames.LOG).findAny().isEmpty()) {
+    /**
+     * Finds the in-sync replicas that lack segments. As a leader, such a replica would truncate the others or hide their records.
+     *
+     * @param defaultPolicy the broker's {@code log.cleanup.policy}
+     * @param areAccepted whether the operator has accepted the loss
+     */
+    void checkSegments(Path dir, String defaultPolicy, boolean areAccepted) throws IOException {
+        SegmentCheck segments = new SegmentCheck(dir);
+        for (Map.Entry<TopicPartition, Replica> replica : replicas.entrySet()) {
+            TopicPartition partition = replica.getKey();
+            Path folder = dir.resolve(LogFileNames.directoryName(partition));
+            if (!replica.getValue().isTrusted() || !Files.isDirectory(folder)) {
+                continue;
+            }
+            Map<String, String> settings = configs.getOrDefault(ConfigEntity.topic(partition.topic()), Map.of());
+            boolean isCompacted =
+                    settings.getOrDefault("cleanup.policy", defaultPolicy).contains("compact");
+            Optional<String> gap = segments.firstGap(folder, partition, Tiering.isOn(settings), isCompacted)
+                    .map(offset -> folder + " (from offset " + offset + ")");
+            if (gap.isPresent() && areAccepted) {
+                plan.lose("The records that in-sync replicas lack", gap.get());
+            } else if (gap.isPresent()) {
                 plan.refuse(
-                        "Logs of in-sync replicas have no segments, but had records",
-                        folder,
-                        "Put the files back, or name this broker in --lost when you export the metadata.");
+                        "Logs of in-sync replicas lack records, because segments are missing or damaged",
+                        gap.get(),
+                        "Put the files back, or name this broker in --lost when you export the metadata. If no replica"
+                                + " has these records, add --accept-gaps.");
             }
         }
     }

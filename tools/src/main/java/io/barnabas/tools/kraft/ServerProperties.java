@@ -23,6 +23,7 @@ final class ServerProperties {
     private static final String PROTOCOLS = "listener.security.protocol.map";
     private static final String TOKEN_KEY = "delegation.token.secret.key";
     private static final String OLD_TOKEN_KEY = "delegation.token.master.key";
+    private static final String CLEANUP_POLICY = "log.cleanup.policy";
     private static final String TIER = "barnabas.tier.";
     private static final String NOTES = "Note";
     private static final String ON_CONTROLLERS = "Set on each controller";
@@ -75,6 +76,11 @@ final class ServerProperties {
             plan.add(heading, "# If --broker prints another authorizer or none, follow that.");
             plan.add(heading, AUTHORIZER + "=" + KRAFT_AUTHORIZER);
         }
+    }
+
+    /** Returns the {@code cleanup.policy} of topics that have none of their own. */
+    String cleanupPolicy(Map<String, String> dynamic) {
+        return dynamic.getOrDefault(CLEANUP_POLICY, String.valueOf(config.value(CLEANUP_POLICY)));
     }
 
     private static String voters(Set<Integer> controllers) {

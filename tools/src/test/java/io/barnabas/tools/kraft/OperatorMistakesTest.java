@@ -29,8 +29,8 @@ class OperatorMistakesTest extends FixtureTest {
     void shouldRefuseAnInSyncReplicaWhoseSegmentsWereDeleted() throws Exception {
         new OffsetCheckpointFile(cluster.logDir(1, 0), OffsetCheckpointFile.HIGH_WATERMARK)
                 .write(Map.of(StoppedFixture.T0, 5L));
-        cluster.broker(1).refused("have no segments");
-        Files.createFile(cluster.logDir(1, 0).resolve("t-0/00000000000000000000.log"));
+        cluster.broker(1).refused("lack records");
+        Files.createFile(cluster.logDir(1, 0).resolve("t-0/00000000000000000005.log"));
         cluster.broker(1).succeeded();
     }
 

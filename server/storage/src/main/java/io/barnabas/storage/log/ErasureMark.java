@@ -21,7 +21,7 @@ public record ErasureMark(long finished, Set<Uuid> further) {
     /** The mark of a log without the file. */
     static final ErasureMark NONE = new ErasureMark(0, Set.of());
 
-    static final String NAME = "erasure.mark";
+    public static final String NAME = "erasure.mark";
 
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
     private static final String VERSION = "0";
