@@ -5,6 +5,8 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.coordination.znode.ClusterIdZNode;
 import io.barnabas.coordination.znode.ConfigZNode;
+import io.barnabas.coordination.znode.ControllerEpochZNode;
+import io.barnabas.coordination.znode.ExportCheckZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.ConfigEntity;
@@ -20,7 +22,10 @@ import java.util.Optional;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Writes the znodes of a stopped cluster with 200 brokers, and topics of 10 partitions with 3 replicas. Arguments: ZooKeeper, partitions. */
+/**
+ * Writes the znodes of a stopped cluster with 200 brokers, and topics of 10 partitions with 3 replicas. Arguments: ZooKeeper, partitions.
+ * With "checks" for the second, it writes what the check of each machine leaves for an export.
+ */
 public class StoppedZnodes {
     private static final int BROKERS = 200;
     private static final int TOPIC_PARTITIONS = 10;
@@ -28,6 +33,16 @@ public class StoppedZnodes {
 
     public static void main(String[] args) throws Exception {
         try (ZooKeeper zooKeeper = new ZooKeeper(args[0], 30_000, event -> {})) {
+            if (args[1].equals("checks")) {
+                for (int broker = 0; broker < BROKERS; broker++) {
+                    create(
+                            ExportCheckZNode.path(broker),
+                            ControllerEpochZNode.encode(ControllerEpochZNode.INITIAL_EPOCH));
+                }
+                zooKeeper.multi(WRITES);
+                return;
+            }
+            ExportCheckZNode.FOLDERS.forEach(path -> create(path, null));
             List.of("/cluster", "/brokers", "/brokers/ids", TopicZNode.PARENT, "/config", "/config/topics")
                     .forEach(path -> create(path, null));
             create(ClusterIdZNode.PATH, ClusterIdZNode.encode(Uuid.randomUuid().toString()));

@@ -23,13 +23,17 @@ def run(bench):
         if done.returncode != 0:
             raise RuntimeError(f"the export failed: {(done.stdout + done.stderr)[-400:]}")
 
+    def write(what):
+        subprocess.run(["java", "-cp", f"{REPO}/scripts/distribution/target/libs/*",
+                        f"-Dlog4j.configuration=file:{REPO}/config/tools-log4j.properties", loads.HERE / "StoppedZnodes.java",
+                        address, what], check=True, timeout=600)
+
     try:
         zookeeper.await_answer()
         bench.note(f"writing the znodes of {partitions:,} partitions")
-        subprocess.run(["java", "-cp", f"{REPO}/scripts/distribution/target/libs/*",
-                        f"-Dlog4j.configuration=file:{REPO}/config/tools-log4j.properties", loads.HERE / "StoppedZnodes.java",
-                        address, str(partitions)], check=True, timeout=600)
+        write(str(partitions))
         for _ in range(bench.options.rounds):
+            write("checks")
             started = time.monotonic()
             command("--output", work / "kraft", "--controller-ids", "3000,3001,3002")
             bench.record(SimpleNamespace(name="barnabas"), {f"{partitions:,} partitions: export to KRaft, s": time.monotonic() - started})

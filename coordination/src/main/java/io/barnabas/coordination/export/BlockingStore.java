@@ -72,6 +72,11 @@ final class BlockingStore {
         }
     }
 
+    /** Creates those of these empty znodes that do not exist. */
+    void createMissing(List<String> paths) {
+        await(StoreFutures.createMissing(store, paths));
+    }
+
     /** Applies a transaction. Returns false, without a change, if another client has changed one of its znodes. */
     boolean tryWrite(List<Write> writes) {
         CompletableFuture<Boolean> done = store.multi(writes).thenApply(results -> true);

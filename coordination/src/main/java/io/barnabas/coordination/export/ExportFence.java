@@ -11,8 +11,10 @@ import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.ClusterIdZNode;
 import io.barnabas.coordination.znode.ControllerEpochZNode;
+import io.barnabas.coordination.znode.ExportCheckZNode;
 import io.barnabas.metadata.KRaftExport;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -81,8 +83,30 @@ public final class ExportFence {
         return epoch.map(node -> ControllerEpochZNode.decode(node.data())).orElse(ControllerEpochZNode.INITIAL_EPOCH);
     }
 
+    /** Records that a broker's directories have passed their checks. That counts until a broker runs, or an export begins. */
+    public void recordCheck(int broker) {
+        String path = ExportCheckZNode.path(broker);
+        store.createMissing(ExportCheckZNode.FOLDERS);
+        byte[] data = ControllerEpochZNode.encode(controllerEpoch());
+        if (!store.tryWrite(List.of(Write.create(path, data)))) {
+            store.tryWrite(List.of(Write.setData(path, data, MetadataStore.ANY_VERSION)));
+        }
+    }
+
+    /** Reads which brokers have passed their checks since the last controller was elected. */
+    public Set<Integer> checkedBrokers() {
+        byte[] current = ControllerEpochZNode.encode(controllerEpoch());
+        List<String> names = new ArrayList<>();
+        store.forEachChild(ExportCheckZNode.PARENT, (name, node) -> {
+            if (Arrays.equals(node.data(), current)) {
+                names.add(name);
+            }
+        });
+        return ClusterView.brokerIds(names);
+    }
+
     /**
-     * Marks the znodes with an unfinished export.
+     * Marks the znodes with an unfinished export. It deletes the recorded checks, because an export is often undone for a lost disk.
      *
      * @throws CoordinationException if a broker or another export has started since this object was created
      */
@@ -99,6 +123,9 @@ public final class ExportFence {
             // Any version: only its children matter.
             writes.add(Write.delete(BrokerIdZNode.PARENT, MetadataStore.ANY_VERSION));
         }
+        store.children(ExportCheckZNode.PARENT)
+                .forEach(name ->
+                        writes.add(Write.delete(ExportCheckZNode.PARENT + "/" + name, MetadataStore.ANY_VERSION)));
         if (!store.tryWrite(writes)) {
             throw new CoordinationException(
                     "A broker or another export has started in the meantime. Nothing was changed."

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The steps on a broker's machine: the conversion of its log directories, and the way back. The mark in ZooKeeper names the broker before
- * the first directory changes, and until the last one is undone.
+ * The steps on a broker's machine: the check of its log directories, their conversion, and the way back. The mark in ZooKeeper names the
+ * broker before the first directory changes, and until the last one is undone.
  */
 final class BrokerDirectories {
 
@@ -74,7 +74,7 @@ final class BrokerDirectories {
     }
 
     /**
-     * Prints the plan of the conversion, and carries it out if that is wanted.
+     * Prints the plan of the conversion. If that is wanted, it records that the checks have passed, or converts.
      *
      * @throws TerseException if it is refused
      */
@@ -85,7 +85,7 @@ final class BrokerDirectories {
             return;
         }
         Obstacles.addIfRunning(plan, fence);
-        checkOrder(export, options.execute);
+        checkOrder(export, options.execute && !options.check);
         // The remaining checks say nothing about directories that are in use or are KRaft's.
         plan.throwIfRefused();
         Set<Integer> lost = fence.mark().map(KRaftExport::lost).orElse(Set.of());
@@ -115,11 +115,21 @@ final class BrokerDirectories {
                             + " for settings that the broker gets elsewhere.");
         }
         plan.print();
-        if (!options.execute) {
-            plan.line("Nothing was changed. " + (export == null ? "After the export with --output, " : "")
-                    + "--execute converts these directories.");
-            return;
+        if (export == null && options.execute) {
+            fence.recordCheck(brokerId);
+            plan.line("Recorded that broker " + brokerId + " has passed its checks. After the last broker, export the"
+                    + " metadata with --zookeeper and --output.");
+        } else if (export == null) {
+            plan.line("Nothing was changed. --check --execute records that this broker has passed its checks.");
+        } else if (options.check || !options.execute) {
+            plan.line(
+                    "Nothing was changed. The metadata is exported, and --execute without --check converts these directories.");
+        } else {
+            write(export, logs);
         }
+    }
+
+    private void write(KRaftExport export, LogCheck logs) throws IOException {
         fence.update(export, present -> present.with(brokerId, true));
         logs.writeTopicIds();
         for (MetaFile meta : metas) {
@@ -129,7 +139,7 @@ final class BrokerDirectories {
                 + " --undo works only until then.");
     }
 
-    private void checkOrder(KRaftExport export, boolean execute) {
+    private void checkOrder(KRaftExport export, boolean converts) {
         for (MetaFile meta : metas) {
             if (meta.wasOpenedByKRaft()) {
                 plan.refuse(
@@ -147,11 +157,11 @@ final class BrokerDirectories {
                         "ZooKeeper may be an old copy. Go on with the controllers of that export, or run --undo for this broker.");
             }
         }
-        if (export == null && execute) {
+        if (export == null && converts) {
             plan.refuse(
                     "The metadata of the cluster is not exported yet",
                     fence.clusterId(),
-                    "Run the command with --zookeeper and --output first, until it succeeds.");
+                    "Add --check on each machine first. Then run the command with --zookeeper and --output, until it succeeds.");
         }
         if (export != null && export.controllers().contains(brokerId)) {
             plan.refuse(

@@ -29,6 +29,13 @@ final class ExportOptions {
     String broker;
 
     @Option(
+            names = "--check",
+            description =
+                    "With --broker: convert nothing, but record in ZooKeeper that the directories are fit. --output"
+                            + " needs this of every broker.")
+    boolean check;
+
+    @Option(
             names = "--undo",
             description = "Return to ZooKeeper: first with --broker on each machine, then once with --zookeeper.")
     boolean undo;
@@ -109,8 +116,8 @@ final class ExportOptions {
                 "lost",
                 "controllers-deleted",
                 "zk-tls-config-file");
-        given.exclude("zookeeper", "override", "accept-gaps");
-        given.exclude("undo", "output", "controller-ids", "broker-config", "accept-gaps");
+        given.exclude("zookeeper", "check", "override", "accept-gaps");
+        given.exclude("undo", "check", "output", "controller-ids", "broker-config", "accept-gaps");
         given.exclude("output", "controllers-deleted");
         if (broker == null && !undo) {
             given.require("output", "controller-ids");

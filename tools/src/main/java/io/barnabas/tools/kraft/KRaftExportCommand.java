@@ -30,7 +30,7 @@ import picocli.CommandLine.Mixin;
                         + " docs/kraft-export.md has the steps.",
         footer = {
             "# 1. Check each broker's machine",
-            "kafka-kraft-export.sh --broker server.properties",
+            "kafka-kraft-export.sh --check --broker server.properties --execute",
             "# 2. Export the metadata",
             "kafka-kraft-export.sh --zookeeper localhost:2181 --output kraft --controller-ids 3000 --execute",
             "# 3. Convert each broker",

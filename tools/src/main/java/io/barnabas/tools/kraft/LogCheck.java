@@ -58,8 +58,12 @@ final class LogCheck {
             for (Partition partition : topic.partitions()) {
                 if (partition.assignment().replicas().contains(brokerId)) {
                     LeaderAndIsr state = partition.state();
-                    boolean isTrusted =
-                            state != null && Obstacles.isr(partition, lost).contains(brokerId);
+                    // An eligible replica takes the place of a leader that the export may yet declare lost.
+                    boolean isEligible = partition.eligible() != null
+                            && partition.eligible().eligible().contains(brokerId);
+                    boolean isTrusted = state != null
+                            && !lost.contains(brokerId)
+                            && (isEligible || state.isr().contains(brokerId));
                     int epoch = state == null ? LeaderAndIsr.INITIAL_LEADER_EPOCH : state.leaderEpoch();
                     replicas.put(partition.name(), new Replica(topic.id().orElse(Uuid.ZERO_UUID), epoch, isTrusted));
                 }

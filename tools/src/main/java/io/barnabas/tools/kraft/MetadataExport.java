@@ -81,8 +81,7 @@ final class MetadataExport {
         plan.print();
         if (!execute) {
             plan.line(
-                    "Nothing was changed. Check each machine with --broker first. Then --execute writes the directories,"
-                            + " and keeps all brokers from starting with ZooKeeper.");
+                    "Nothing was changed. --execute writes the directories, and keeps all brokers from starting with ZooKeeper.");
             return;
         }
         // A wrong --output fails here, while the brokers can still start.
@@ -145,6 +144,9 @@ final class MetadataExport {
         tokens.forEach(token -> records.add(MetadataRecords.token(token)));
         cluster.producerIds().ifPresent(block -> records.add(MetadataRecords.producerIds(block)));
         checkIds(configs.keySet());
+        if (fence.mark().isEmpty()) {
+            requireChecks();
+        }
 
         long partitions =
                 topics.stream().mapToLong(topic -> topic.partitions().size()).sum();
@@ -155,11 +157,6 @@ final class MetadataExport {
                 + Quantities.count(acls, "ACL") + ", " + Quantities.count(tokens.size(), "token"));
         directories.forEach(directory -> plan.line("Controller:  " + directory.dir()));
         ServerProperties.addOfController(plan, controllers, acls > 0);
-        plan.add(
-                NOTES,
-                "KRaft will trust the disks of the brokers "
-                        + brokers.stream().filter(id -> !lost.contains(id)).toList()
-                        + ". Each must pass --broker. Name one that is gone in --lost, or its empty disk could become a leader.");
         plan.add(NOTES, "Kafka 4 refuses clients older than 2.1, and needs Java 17.");
         if (topics.stream().anyMatch(topic -> topic.name().equals(LogCheck.REMOTE_METADATA))) {
             plan.add(
@@ -228,6 +225,18 @@ final class MetadataExport {
             records.add(MetadataRecords.acl(new Uuid(exportId.mostSignificantBits(), next++), acl));
         }
         return acls.bindings().size();
+    }
+
+    /** Only the command on a broker's machine sees whether its disks still have the logs. */
+    private void requireChecks() {
+        Set<Integer> checked = fence.checkedBrokers();
+        brokers.stream()
+                .filter(id -> !checked.contains(id) && !lost.contains(id))
+                .forEach(
+                        id -> plan.refuse(
+                                "Brokers were not checked since the cluster stopped, and KRaft could elect an empty disk",
+                                id,
+                                "Run --check --broker server.properties --execute on their machines. Name a broker that is gone in --lost."));
     }
 
     private void checkIds(Set<ConfigEntity> configured) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.coordination.znode.ClusterIdZNode;
+import io.barnabas.coordination.znode.ControllerEpochZNode;
 import io.barnabas.metadata.KRaftExport;
 import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
 import java.nio.file.Files;
@@ -50,6 +51,19 @@ class KilledExportTest extends FixtureTest {
 
     private Optional<KRaftExport> mark() throws Exception {
         return ClusterIdZNode.decodeExport(cluster.get(ClusterIdZNode.PATH));
+    }
+
+    @Test
+    void shouldRepeatTheCheckOfABroker() throws Exception {
+        atEachWrite(4, killAt -> {
+            cluster.put(ControllerEpochZNode.PATH, "4");
+            boolean isKilled = kill(killAt, () -> cluster.broker(1, "--check", EXECUTE));
+
+            cluster.broker(1, "--check", EXECUTE).succeeded();
+
+            cluster.export("--lost", "2").succeeded();
+            return isKilled;
+        });
     }
 
     @Test

@@ -1,10 +1,14 @@
 package io.barnabas.tools.kraft;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.coordination.znode.ControllerEpochZNode;
+import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -75,8 +79,34 @@ class OperatorMistakesTest extends FixtureTest {
     }
 
     @Test
-    void shouldNameTheBrokersWhoseDisksKRaftWillTrust() {
-        assertSays(cluster.export().succeeded(), "KRaft will trust the disks of the brokers [1, 2]");
-        assertSays(cluster.export("--lost", "2").succeeded(), "KRaft will trust the disks of the brokers [1].");
+    void shouldExportOnlyIfEachBrokerIsLostOrWasCheckedAfterTheLastRun() throws Exception {
+        cluster.put(ControllerEpochZNode.PATH, "4");
+        cluster.export(EXECUTE).refused("empty disk: 1, 2");
+        Map<String, String> files = cluster.files("broker1");
+        cluster.broker(1, "--check", EXECUTE).succeeded();
+        cluster.broker(2, "--check").succeeded();
+        PlatformFiles.deleteTree(cluster.logDir(2, 0).resolve("t-0"));
+        cluster.broker(2, "--check", EXECUTE).refused("none of its log directories");
+
+        cluster.export(EXECUTE).refused("empty disk: 2");
+        cluster.export("--lost", "2", EXECUTE).succeeded();
+
+        cluster.broker(1, "--check", EXECUTE).succeeded();
+        assertEquals(files, cluster.files("broker1"));
+    }
+
+    @Test
+    void shouldNeedNewChecksAfterAnUndo() {
+        cluster.export(EXECUTE).succeeded();
+        cluster.release("--lost", "1,2", "--controllers-deleted", EXECUTE).succeeded();
+        cluster.broker(1, "--check", EXECUTE).succeeded();
+        cluster.export().refused("empty disk: 2");
+    }
+
+    @Test
+    void shouldCheckAnEligibleReplicaBecauseItsLeaderMayBeLost() throws Exception {
+        cluster.eligible(List.of(2), List.of(1), List.of());
+        PlatformFiles.deleteTree(cluster.logDir(1, 0).resolve("t-0"));
+        cluster.broker(1).refused("none of its log directories: t-0");
     }
 }

@@ -16,6 +16,7 @@ import io.barnabas.coordination.znode.ClusterIdZNode;
 import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.coordination.znode.ControllerEpochZNode;
 import io.barnabas.coordination.znode.EligibleReplicasZNode;
+import io.barnabas.coordination.znode.ExportCheckZNode;
 import io.barnabas.coordination.znode.ProducerIdBlockZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
@@ -47,7 +48,10 @@ import java.util.stream.Stream;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.CreateMode;
 
-/** The znodes and directories of a stopped cluster: the brokers 1 and 2 have the topic t, with one partition in each of two directories. */
+/**
+ * The znodes and directories of a stopped cluster: the brokers 1 and 2 have the topic t, with one partition in each of two directories.
+ * Both have passed their checks.
+ */
 final class StoppedFixture {
 
     static final String CLUSTER = "c1uster-c1uster-c1usteA";
@@ -86,6 +90,7 @@ final class StoppedFixture {
                 new PartitionMetadataFile(logDir.resolve("t-" + i)).write(TOPIC_ID);
             }
             settings(broker);
+            put(ExportCheckZNode.path(broker), "3");
         }
     }
 

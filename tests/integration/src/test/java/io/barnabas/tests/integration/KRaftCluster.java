@@ -26,8 +26,12 @@ final class KRaftCluster implements AutoCloseable {
         this.source = source;
     }
 
-    /** Exports the metadata, and returns the plan. */
+    /** Checks the brokers, exports the metadata, and returns its plan. */
     PrintedPlan export() {
+        source.brokers
+                .brokers()
+                .forEach(broker ->
+                        execute("--check", "--broker", broker.properties().toString()));
         String output = work.resolve("kraft").toString();
         String ids = String.join(",", controllers.keySet());
         return execute("--zookeeper", source.zooKeeper.connect(), "--output", output, "--controller-ids", ids);

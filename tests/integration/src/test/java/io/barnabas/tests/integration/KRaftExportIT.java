@@ -181,6 +181,7 @@ class KRaftExportIT {
     }
 
     private PrintedPlan export() {
+        command("--check", "--broker", file, "--execute");
         String output = work.resolve("kraft").toString();
         return command(
                 "--zookeeper", cluster.zooKeeperAddress(), "--output", output, "--controller-ids", "3000", "--execute");
