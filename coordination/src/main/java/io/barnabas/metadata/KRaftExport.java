@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * @param controllerEpoch of the last controller. A higher one shows that a broker has run since
  * @param controllers the ids of the KRaft controllers
  * @param lost the brokers that the operator has declared lost
- * @param isFinished whether the directories of all controllers are written
+ * @param digest of the znodes that were exported; empty until the directories of all controllers are written
  * @param toUndo the brokers whose directories KRaft may use, because they are not undone
  */
 public record KRaftExport(
@@ -24,7 +24,7 @@ public record KRaftExport(
         int controllerEpoch,
         Set<Integer> controllers,
         Set<Integer> lost,
-        boolean isFinished,
+        String digest,
         Set<Integer> toUndo) {
 
     public KRaftExport {
@@ -33,9 +33,13 @@ public record KRaftExport(
         toUndo = Collections.unmodifiableSet(new TreeSet<>(toUndo));
     }
 
+    public boolean isFinished() {
+        return !digest.isEmpty();
+    }
+
     /** Returns the mark of the finished export, with these brokers to undo. */
-    public KRaftExport finished(Set<Integer> brokers) {
-        return new KRaftExport(id, timeMs, original, controllerEpoch, controllers, lost, true, brokers);
+    public KRaftExport finished(String ofZnodes, Set<Integer> brokers) {
+        return new KRaftExport(id, timeMs, original, controllerEpoch, controllers, lost, ofZnodes, brokers);
     }
 
     /** Returns the mark after a broker's directories are converted, or undone. */
@@ -46,6 +50,6 @@ public record KRaftExport(
         } else {
             brokers.remove(broker);
         }
-        return new KRaftExport(id, timeMs, original, controllerEpoch, controllers, lost, isFinished, brokers);
+        return new KRaftExport(id, timeMs, original, controllerEpoch, controllers, lost, digest, brokers);
     }
 }

@@ -113,7 +113,7 @@ public final class ExportFence {
     public KRaftExport begin(Uuid exportId, long nowMs, Set<Integer> controllers, Set<Integer> lost) {
         String original = Base64.getEncoder().encodeToString(requireNonNull(id.data()));
         KRaftExport export =
-                new KRaftExport(exportId, nowMs, original, controllerEpoch(), controllers, lost, false, Set.of());
+                new KRaftExport(exportId, nowMs, original, controllerEpoch(), controllers, lost, "", Set.of());
         List<Write> writes = new ArrayList<>();
         writes.add(Write.setData(
                 ClusterIdZNode.PATH, ClusterIdZNode.encode(export), id.stat().version()));

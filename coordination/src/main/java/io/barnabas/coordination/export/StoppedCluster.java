@@ -1,5 +1,6 @@
 package io.barnabas.coordination.export;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.balancer.BalancerState;
@@ -35,9 +36,12 @@ import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.ProducerIdBlock;
 import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.metadata.TopicAssignment;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +50,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -222,6 +227,37 @@ public final class StoppedCluster {
                 folder,
                 names,
                 (name, children) -> children.forEach(child -> paths.add(folder + "/" + name + "/" + child)));
+    }
+
+    /** Hashes the znodes that tools can change without a broker: topics, requests for the controller, settings, ACLs and tokens. */
+    public String digest() {
+        MessageDigest digest;
+        try {
+            digest = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every JDK has SHA-256", e);
+        }
+        List<String> folders =
+                new ArrayList<>(List.of(TopicZNode.PARENT, ExtraTopicConfigZNode.PARENT, DelegationTokenZNode.PARENT));
+        for (String parent : List.of(ConfigZNode.PARENT, ConfigZNode.OUR_PARENT)) {
+            store.children(parent).stream()
+                    .filter(type -> !type.equals(CHANGES))
+                    .forEach(type -> folders.add(parent + "/" + type));
+        }
+        String users = ConfigZNode.typePath("users");
+        store.forEachParent(users, store.children(users), (user, any) -> folders.add(users + "/" + user + "/clients"));
+        for (ResourceType type : AclZNode.RESOURCE_TYPES) {
+            folders.add(AclZNode.folder(type, PatternType.LITERAL));
+            folders.add(AclZNode.folder(type, PatternType.PREFIXED));
+        }
+        for (String folder : folders) {
+            store.forEachChild(folder, (name, node) -> {
+                digest.update((folder + "/" + name + "\0").getBytes(UTF_8));
+                digest.update(Objects.requireNonNullElse(node.data(), new byte[0]));
+            });
+        }
+        digest.update((topicsToDelete() + " " + new TreeSet<>(requestedReassignments())).getBytes(UTF_8));
+        return HexFormat.of().formatHex(digest.digest());
     }
 
     public List<DelegationToken> tokens() {

@@ -51,7 +51,7 @@ public final class ClusterIdZNode {
         json.put("controller_epoch", export.controllerEpoch());
         json.put("controllers", List.copyOf(export.controllers()));
         json.put("lost", List.copyOf(export.lost()));
-        json.put("finished", export.isFinished());
+        json.put("digest", export.digest());
         json.put("to_undo", List.copyOf(export.toUndo()));
         return Json.bytes(json);
     }
@@ -73,7 +73,7 @@ public final class ClusterIdZNode {
                 fields.integer("controller_epoch"),
                 Set.copyOf(fields.integers("controllers")),
                 Set.copyOf(fields.integers("lost")),
-                fields.flag("finished"),
+                fields.text("digest"),
                 Set.copyOf(fields.integers("to_undo"))));
     }
 

@@ -88,6 +88,12 @@ final class BrokerDirectories {
         checkOrder(export, options.execute && !options.check);
         // The remaining checks say nothing about directories that are in use or are KRaft's.
         plan.throwIfRefused();
+        if (export != null && !options.ignoreChanges && !export.digest().equals(cluster.digest())) {
+            plan.refuse(
+                    "Topics, settings, users, ACLs or tokens have changed since the export, and KRaft would not see that",
+                    fence.clusterId(),
+                    "Undo the export, and begin again. Or add --ignore-changes, and repeat the change in the new cluster.");
+        }
         Set<Integer> lost = fence.mark().map(KRaftExport::lost).orElse(Set.of());
         Long epoch = cluster.brokerEpochs().get(brokerId);
         for (MetaFile meta : metas) {

@@ -90,6 +90,11 @@ final class ExportOptions {
             description = "Accept in-sync replicas whose segments are missing. KRaft may make them leaders.")
     boolean acceptGaps;
 
+    @Option(
+            names = "--ignore-changes",
+            description = "Convert although znodes were changed after the export. The changes do not reach KRaft.")
+    boolean ignoreChanges;
+
     @Heading("Connection")
     @Option(
             names = "--zookeeper",
@@ -116,8 +121,8 @@ final class ExportOptions {
                 "lost",
                 "controllers-deleted",
                 "zk-tls-config-file");
-        given.exclude("zookeeper", "check", "override", "accept-gaps");
-        given.exclude("undo", "check", "output", "controller-ids", "broker-config", "accept-gaps");
+        given.exclude("zookeeper", "check", "override", "accept-gaps", "ignore-changes");
+        given.exclude("undo", "check", "output", "controller-ids", "broker-config", "accept-gaps", "ignore-changes");
         given.exclude("output", "controllers-deleted");
         if (broker == null && !undo) {
             given.require("output", "controller-ids");

@@ -77,6 +77,8 @@ final class MetadataExport {
             return;
         }
         Uuid exportId = fence.mark().map(KRaftExport::id).orElseGet(Uuid::randomUuid);
+        // Before the read, so that a change during it counts as a later one.
+        String digest = cluster.digest();
         read(brokerFiles, exportId);
         plan.print();
         if (!execute) {
@@ -94,7 +96,7 @@ final class MetadataExport {
             directory.write(fence.clusterId(), export, records);
         }
         brokers.removeAll(lost);
-        fence.update(export, present -> present.isFinished() ? present : present.finished(brokers));
+        fence.update(export, present -> present.isFinished() ? present : present.finished(digest, brokers));
         plan.line("Exported the metadata. No broker starts with ZooKeeper any more. Next steps:");
         plan.line("  1. On each broker's machine: kafka-kraft-export.sh --broker server.properties --execute");
         plan.line(

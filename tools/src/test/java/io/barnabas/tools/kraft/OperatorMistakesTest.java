@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The plan must not lead an operator into a loss, also with a wrong or an old file. */
 class OperatorMistakesTest extends FixtureTest {
@@ -93,6 +95,27 @@ class OperatorMistakesTest extends FixtureTest {
 
         cluster.broker(1, "--check", EXECUTE).succeeded();
         assertEquals(files, cluster.files("broker1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/kafka-acl/Topic/t",
+                "/kafka-acl-extended/prefixed/Group/g",
+                "/config/topics/t",
+                "/config/users/alice/clients/c",
+                "/admin/delete_topics/t"
+            })
+    void shouldNoticeAChangeOfZnodesAfterTheExport(String path) throws Exception {
+        cluster.export(EXECUTE).succeeded();
+        // A broker of Apache Kafka creates such folders before it fails on the mark.
+        cluster.put("/config/clients", "");
+        cluster.broker(1).succeeded();
+
+        cluster.put(path, "{\"version\":1,\"config\":{},\"acls\":[]}");
+
+        cluster.broker(1, EXECUTE).refused("have changed since the export");
+        cluster.broker(1, "--ignore-changes", EXECUTE).succeeded();
     }
 
     @Test

@@ -143,7 +143,7 @@ class SnapshotContractTest {
         List<byte[]> records = Collections.nCopies(5_000, MetadataRecords.topic("t".repeat(249), ID));
         ControllerDirectory directory = ControllerDirectory.in(output, 9);
 
-        directory.write("cluster", new KRaftExport(ID, 77, "", 1, Set.of(9), Set.of(), false, Set.of()), records);
+        directory.write("cluster", new KRaftExport(ID, 77, "", 1, Set.of(9), Set.of(), "", Set.of()), records);
 
         Path file = directory.dir().resolve("__cluster_metadata-0/00000000000000000001-0000000001.checkpoint");
         List<Record> read = new ArrayList<>();
