@@ -42,6 +42,7 @@ public final class BuiltInStorageManager implements RemoteStorageManager {
                 throw new ConfigException(
                         StoreSettings.CLUSTER_ID + " is missing. Copy it from meta.properties in a log directory.");
             }
+            StoreSettings.throwIfUnknown(settings, "");
             store = BuiltInStore.open(StoreSettings.parse(settings, ""), clusterId);
         } catch (ConfigException | IOException e) {
             throw new ConfigException("The settings rsm.config.* cannot be used: " + e.getMessage());

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
@@ -31,6 +32,7 @@ public record StoreSettings(String url, String endpoint, String region, boolean 
     private static final String ENDPOINT = "s3.endpoint";
     private static final String REGION = "s3.region";
     private static final String PATH_STYLE = "s3.path.style";
+    private static final List<String> ADDED_BY_APACHE = List.of("broker.id", "node.id");
     private static final String AT = " at ";
     private static final Pattern S3_URL = Pattern.compile("s3://\\w[\\w.-]*(/(?!\\.\\.?(/|$))[\\w.=-]+)*");
     private static final Pattern FILE_URL = Pattern.compile("file:///[^?#]+");
@@ -54,12 +56,33 @@ public record StoreSettings(String url, String endpoint, String region, boolean 
                 throw new ConfigException(OWN_PREFIX + URL + " and " + CLASS_KEY
                         + " name two stores, but a cluster has only one. Remove one of these settings.");
             }
+            throwIfUnknown(broker, managerPrefix(broker));
             return Optional.of(own);
         }
         boolean isOn = text(broker, "remote.log.storage.system.enable").equalsIgnoreCase("true");
-        return isOn && manager.equals(MANAGER_CLASS)
-                ? Optional.of(parse(broker, managerPrefix(broker)))
-                : Optional.empty();
+        if (!isOn || !manager.equals(MANAGER_CLASS)) {
+            return Optional.empty();
+        }
+        throwIfUnknown(broker, managerPrefix(broker));
+        return Optional.of(parse(broker, managerPrefix(broker)));
+    }
+
+    /**
+     * Refuses the settings for {@link #MANAGER_CLASS} that would have no effect.
+     *
+     * @throws ConfigException if one with this prefix is unknown
+     */
+    public static void throwIfUnknown(Map<String, ?> settings, String prefix) {
+        List<String> known = List.of(URL, ENDPOINT, REGION, PATH_STYLE, CLUSTER_ID);
+        for (String name : new TreeSet<>(settings.keySet())) {
+            if (name.startsWith(prefix)) {
+                String key = name.substring(prefix.length());
+                require(
+                        known.contains(key) || ADDED_BY_APACHE.contains(key),
+                        "The built-in store has no setting " + name + ". Remove it, or use one of "
+                                + String.join(", ", known) + ".");
+            }
+        }
     }
 
     /** Returns the prefix of the settings that Apache's broker passes to its {@code RemoteStorageManager}. */

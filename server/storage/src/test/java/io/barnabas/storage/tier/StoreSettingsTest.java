@@ -30,6 +30,13 @@ class StoreSettingsTest {
     }
 
     @Test
+    void shouldKnowTheSettingsThatApacheAddsForThePlugin() {
+        StoreSettings.throwIfUnknown(Map.of("url", "s3://b", "cluster.id", "c", "broker.id", 1), "");
+
+        assertThrows(ConfigException.class, () -> StoreSettings.throwIfUnknown(Map.of("endpoint", "http://host"), ""));
+    }
+
+    @Test
     void shouldFindAnotherStoreByItsLocation() {
         StoreSettings own = new StoreSettings("s3://own", "", "eu", false);
 
@@ -75,7 +82,9 @@ class StoreSettingsTest {
                 "barnabas.tier.url=s3://b barnabas.tier.s3.endpoint=host:9000",
                 "barnabas.tier.url=s3://b barnabas.tier.s3.path.style=yes",
                 "barnabas.tier.url=s3://b remote.log.storage.manager.class.name=Other",
-                "barnabas.tier.url=s3://b " + APACHE
+                "barnabas.tier.url=s3://b " + APACHE,
+                APACHE + " rsm.config.s3.secret.key=SECRET",
+                "barnabas.tier.url=s3://b rsm.config.region=SECRET"
             })
     void shouldRefuseWithoutShowingASecret(String settings) {
         String message = assertThrows(ConfigException.class, () -> of(settings)).getMessage();
