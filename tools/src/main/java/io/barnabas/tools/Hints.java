@@ -33,7 +33,12 @@ public final class Hints {
         if (failure instanceof SslAuthenticationException refusal) {
             return SecurityHints.ofTls(refusal);
         }
-        return failure instanceof ApiException api ? of(api.error()) : ofSettings(message);
+        if (!(failure instanceof ApiException api)) {
+            return ofSettings(message);
+        }
+        // A list of names and values does not help if valid settings conflict, or the cluster lacks a feature.
+        boolean isWrongNameOrValue = message.contains("Unknown topic config") || message.contains("Invalid ");
+        return api.error() == Errors.INVALID_CONFIG && !isWrongNameOrValue ? null : of(api.error());
     }
 
     private static String ofSettings(String message) {

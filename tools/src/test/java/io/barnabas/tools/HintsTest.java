@@ -37,6 +37,17 @@ class HintsTest {
     }
 
     @Test
+    void shouldPointToTheSettingsOfATopicOnlyForAWrongNameOrValue() {
+        for (String message : List.of("Unknown topic config name: x", "Invalid value y for configuration x")) {
+            assertTrue(Hints.of(new ApiException(Errors.INVALID_CONFIG, message), List.of())
+                    .contains("names and values"));
+        }
+        assertNull(Hints.of(
+                new ApiException(Errors.INVALID_CONFIG, "Tiered Storage functionality is disabled in the broker."),
+                List.of()));
+    }
+
+    @Test
     void shouldKnowTheUsualCures() {
         assertEquals(
                 "write host:port, for example --bootstrap-server localhost:9092.",
