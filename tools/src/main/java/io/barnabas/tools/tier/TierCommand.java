@@ -23,6 +23,8 @@ import io.barnabas.tools.TerseException;
 import io.barnabas.tools.admin.AdminTool;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,13 +73,29 @@ public final class TierCommand extends AdminTool {
             boolean areNamed = !options.topics.isEmpty();
             List<TopicDescription> topics = areNamed ? describeTopics(admin, options.topics) : tieredTopics(admin);
             if (options.status) {
-                new StatusReport(out, admin, settings).print(topics, areNamed);
+                printStatus(admin, settings, topics, areNamed);
                 return SUCCESS;
             }
             Set<Uuid> ids = namedId != null
                     ? Set.of(namedId)
                     : areNamed ? topics.stream().map(TopicDescription::topicId).collect(Collectors.toSet()) : null;
             return survey(admin, settings, broker, topics, ids);
+        }
+    }
+
+    private void printStatus(
+            Admin admin, Map<String, String> settings, List<TopicDescription> topics, boolean areNamed) {
+        List<TopicDescription> shown = new ArrayList<>(topics);
+        if (areNamed) {
+            Set<String> tiered = Set.copyOf(tieredAmong(admin, options.topics));
+            shown.removeIf(topic -> !tiered.contains(topic.name()));
+            options.topics.stream()
+                    .filter(name -> !tiered.contains(name))
+                    .forEach(name ->
+                            out.println("The topic " + name + " is not tiered: it lacks remote.storage.enable=true."));
+        }
+        if (!areNamed || !shown.isEmpty()) {
+            new StatusReport(out, admin, settings).print(shown, areNamed);
         }
     }
 
@@ -189,18 +207,22 @@ public final class TierCommand extends AdminTool {
 
     /** Leaves out the topics that are deleted meanwhile. */
     private static List<TopicDescription> tieredTopics(Admin admin) {
-        List<ConfigResource> all = await(admin.listTopics(false)).keySet().stream()
+        List<String> tiered = tieredAmong(admin, await(admin.listTopics(false)).keySet());
+        return admin.describeTopics(tiered).values().stream()
+                .flatMap(topic -> unless(Errors.UNKNOWN_TOPIC_OR_PARTITION, topic).stream())
+                .toList();
+    }
+
+    private static List<String> tieredAmong(Admin admin, Collection<String> names) {
+        List<ConfigResource> all = names.stream()
                 .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
                 .toList();
-        List<String> tiered = admin.describeConfigs(all).entrySet().stream()
+        return admin.describeConfigs(all).entrySet().stream()
                 .filter(topic -> unless(Errors.UNKNOWN_TOPIC_OR_PARTITION, topic.getValue())
                         .map(config -> config.get("remote.storage.enable"))
                         .filter(entry -> Boolean.parseBoolean(entry.value()))
                         .isPresent())
                 .map(topic -> topic.getKey().name())
-                .toList();
-        return admin.describeTopics(tiered).values().stream()
-                .flatMap(topic -> unless(Errors.UNKNOWN_TOPIC_OR_PARTITION, topic).stream())
                 .toList();
     }
 

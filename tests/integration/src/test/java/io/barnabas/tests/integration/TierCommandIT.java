@@ -67,6 +67,7 @@ class TierCommandIT {
     void shouldRebuildLostMetadataBesideARunningBroker() throws Exception {
         // Given
         expect(0, tier("--status"), TOPIC);
+        expect(0, tier("--status", "--topic", METADATA), METADATA + " is not tiered");
         expect(0, tier("--verify", "--checksums"), "Intact by checksums");
         List<Path> objects = ageObjects();
 
