@@ -63,7 +63,7 @@ final class S3Failures {
             return "the region is unknown. Set barnabas.tier.s3.region.";
         }
         Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-        return cause
+        return cause.toString().replaceFirst("\\.$", "")
                 + (cause instanceof SSLException
                         ? ". Check the scheme of barnabas.tier.s3.endpoint, and that Java trusts the store's certificate."
                         : ". Check the network, that the store runs, and barnabas.tier.s3.endpoint.");

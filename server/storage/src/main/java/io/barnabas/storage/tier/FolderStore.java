@@ -153,7 +153,9 @@ final class FolderStore implements ObjectStore {
 
     private void requireRoot() throws IOException {
         if (!Files.isDirectory(root)) {
-            throw new IOException("The folder " + root + " does not exist. Mount it, or create it for the first use.");
+            throw new IOException(
+                    "The folder " + root
+                            + " does not exist. Mount its volume. If the cluster has no remote segments yet, create the folder.");
         }
     }
 
