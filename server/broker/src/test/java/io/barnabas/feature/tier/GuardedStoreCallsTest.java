@@ -57,6 +57,8 @@ class GuardedStoreCallsTest {
     private final Topics topics = new Topics();
     private Path mount;
 
+    private CompletableFuture<Boolean> storeIsReady = CompletableFuture.completedFuture(true);
+
     @BeforeEach
     void createMount() throws IOException {
         mount = folder("mount");
@@ -102,6 +104,19 @@ class GuardedStoreCallsTest {
         Files.move(away, mount);
         timer.advance(1_000);
         assertWorks(calls);
+    }
+
+    @Test
+    void shouldRunOneTestAtATime() throws IOException {
+        StoreCalls calls = start(1, mount);
+        storeIsReady = new CompletableFuture<>();
+
+        List<CompletableFuture<?>> tests = List.of(calls.test(), calls.test(), calls.test());
+
+        assertEquals(1, storeIsReady.getNumberOfDependents());
+        assertFalse(tests.stream().anyMatch(CompletableFuture::isDone));
+        storeIsReady.complete(true);
+        assertTrue(tests.stream().allMatch(CompletableFuture::isDone));
     }
 
     @Test
@@ -477,11 +492,13 @@ class GuardedStoreCallsTest {
         StoreCalls direct = new StoreCalls() {
             @Override
             public <T> CompletableFuture<T> submit(Kind kind, long bytes, Call<T> call) {
-                try {
-                    return CompletableFuture.completedFuture(call.run(store));
-                } catch (IOException e) {
-                    return CompletableFuture.failedFuture(e);
-                }
+                return storeIsReady.thenCompose(ready -> {
+                    try {
+                        return CompletableFuture.completedFuture(call.run(store));
+                    } catch (IOException e) {
+                        return CompletableFuture.failedFuture(e);
+                    }
+                });
             }
         };
         var calls =
