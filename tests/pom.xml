@@ -61,7 +61,7 @@
 
   <profiles>
     <profile>
-      <!-- Faults by the hour: mvn verify -Psoak -Dsoak.minutes=60 -Dsoak.seed=random -Deos.seed=random -->
+      <!-- Faults by the hour. CONTRIBUTING.md has the commands. -->
       <id>soak</id>
       <properties>
         <tests.only>soak</tests.only>

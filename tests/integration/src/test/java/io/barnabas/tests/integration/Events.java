@@ -62,7 +62,7 @@ public final class Events {
     }
 
     /** All records of the topic now, by partition, in offset order. */
-    static Map<Integer, List<ConsumerRecord<String, String>>> read(String bootstrap, String topic) {
+    public static Map<Integer, List<ConsumerRecord<String, String>>> read(String bootstrap, String topic) {
         return read(bootstrap, topic, Map.of());
     }
 

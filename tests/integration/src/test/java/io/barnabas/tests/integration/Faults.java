@@ -12,24 +12,61 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Injects faults into a cluster under load. After each fault, waits until the load continues and all replicas are in sync. */
-final class Faults {
+public final class Faults {
+    /** Sessions expire after two seconds, and followers leave the in-sync set after three. A short pause exceeds both. */
+    public static final List<String> SETTINGS = List.of(
+            "zookeeper.session.timeout.ms=2000",
+            "replica.lag.time.max.ms=3000",
+            // When packets are dropped, a connection is replaced after this time.
+            "replica.socket.timeout.ms=3000",
+            "controller.socket.timeout.ms=3000");
+
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int PROGRESS = 400;
+    private static final int REPLICAS = 3;
 
     private final BrokerCluster cluster;
     private final ClusterAdmin admin;
     private final SteadyProducer producer;
     private final SteadyGroup group;
+    private final Consumer<String> listener;
 
-    Faults(BrokerCluster cluster, ClusterAdmin admin, SteadyProducer producer, SteadyGroup group) {
+    /**
+     * @param producer writes the topic "orders"
+     * @param group reads it as the group "readers"
+     * @param listener gets the description of each fault before it begins
+     */
+    public Faults(
+            BrokerCluster cluster,
+            ClusterAdmin admin,
+            SteadyProducer producer,
+            SteadyGroup group,
+            Consumer<String> listener) {
         this.cluster = cluster;
         this.admin = admin;
         this.producer = producer;
         this.group = group;
+        this.listener = listener;
+    }
+
+    /** The faults that need no network namespaces. */
+    public List<Runnable> ofProcesses(ZooKeeperEnsemble zooKeeper) {
+        return List.of(
+                this::killLeader,
+                this::killController,
+                this::pauseLeader,
+                this::pauseController,
+                this::killCoordinator,
+                () -> killZooKeeperLeader(zooKeeper),
+                this::restartInTurns,
+                this::killEverybody,
+                this::replaceDiskOfLastReplica,
+                this::cutPower);
     }
 
     void killLeader() {
@@ -94,7 +131,7 @@ final class Faults {
                 broker.terminate();
             }
             restart(broker);
-            admin.awaitInSync("orders", cluster.brokers().size());
+            admin.awaitInSync("orders", REPLICAS);
         }
         awaitWhole();
     }
@@ -126,14 +163,22 @@ final class Faults {
     void cutPower() {
         ClusterBroker leader = cluster.broker(admin.leader("orders", 0));
         say("power cut, in which " + leader.id() + " loses its page cache");
-        Map<File, Long> flushed = files(leader.dataDir()).stream()
-                .filter(file -> file.getName().endsWith(".log"))
-                .collect(Collectors.toMap(file -> file, File::length));
+        Map<File, Long> flushed = activeSegments(leader).stream().collect(Collectors.toMap(file -> file, File::length));
         awaitProgress();
         cluster.brokers().forEach(ClusterBroker::kill);
+        // A segment that has rolled in the meantime may have been flushed or deleted.
+        flushed.keySet().retainAll(activeSegments(leader));
         flushed.forEach(Faults::truncate);
         cluster.brokers().forEach(this::restart);
         awaitWhole();
+    }
+
+    /** The newest segment of each log. A running broker may delete files meanwhile. */
+    private static List<File> activeSegments(ClusterBroker broker) {
+        return Stream.of(broker.dataDir().toFile().listFiles())
+                .flatMap(log -> Stream.ofNullable(log.listFiles((parent, name) -> name.endsWith(".log"))))
+                .flatMap(segments -> Stream.of(segments).max(Comparator.naturalOrder()).stream())
+                .toList();
     }
 
     /** Everything in a directory, children first. */
@@ -212,13 +257,17 @@ final class Faults {
 
     private void awaitWhole() {
         for (String topic : Set.of("orders", "__consumer_offsets")) {
-            admin.awaitInSync(topic, cluster.brokers().size());
-            admin.electPreferred(topic);
+            admin.awaitInSync(topic, REPLICAS);
+            // With a spare broker, the preferred leader may be a new replica that is still copying.
+            if (cluster.brokers().size() == REPLICAS) {
+                admin.electPreferred(topic);
+            }
         }
         awaitProgress();
     }
 
     private void say(String what) {
+        listener.accept(what);
         System.out.printf(
                 "%tT %s; so far %s, longest pause %d ms%n",
                 System.currentTimeMillis(),

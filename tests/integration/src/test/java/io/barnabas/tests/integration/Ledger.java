@@ -24,6 +24,7 @@ public final class Ledger {
     private static final class Page {
         long[] offsets = new long[1024];
         int sent;
+        int acknowledged;
     }
 
     public Ledger(int partitions) {
@@ -47,6 +48,7 @@ public final class Ledger {
 
     synchronized void acknowledged(int partition, int number, long offset) {
         pages[partition].offsets[number] = offset;
+        pages[partition].acknowledged++;
         acknowledged++;
     }
 
@@ -57,6 +59,10 @@ public final class Ledger {
 
     public synchronized int acknowledged() {
         return acknowledged;
+    }
+
+    public synchronized int acknowledged(int partition) {
+        return pages[partition].acknowledged;
     }
 
     public synchronized int sent() {

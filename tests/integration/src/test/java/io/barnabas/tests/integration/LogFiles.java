@@ -86,10 +86,11 @@ public final class LogFiles {
         return text.toString();
     }
 
-    /** Skips deleted partitions, because their indexes were not closed. */
+    /** Skips deleted partitions, because their indexes were not closed, and encrypted ones, which Apache cannot read. */
     private static List<Path> filesOf(ClusterBroker broker, String endings) {
         try (Stream<Path> files = Files.walk(broker.dataDir())) {
             return files.filter(path -> path.toString().matches(".*-\\d+/\\d+\\.(" + endings + ")"))
+                    .filter(path -> !Files.exists(path.resolveSibling("encryption.key")))
                     .sorted()
                     .toList();
         } catch (IOException e) {

@@ -4,10 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -21,15 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RealFaultsIT {
     private static final int PARTITIONS = 6;
     private static final int PER_SECOND = 400;
-    private static final Duration SOAK = Duration.ofMinutes(Long.getLong("soak.minutes", 15));
-    /** Sessions expire after two seconds, and followers leave the in-sync set after three. A short pause exceeds both. */
-    private static final String[] SETTINGS = {
-        "zookeeper.session.timeout.ms=2000",
-        "replica.lag.time.max.ms=3000",
-        // When packets are dropped, a connection is replaced after this time.
-        "replica.socket.timeout.ms=3000",
-        "controller.socket.timeout.ms=3000"
-    };
+    private static final String[] SETTINGS = Faults.SETTINGS.toArray(String[]::new);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path work;
@@ -94,32 +83,6 @@ class RealFaultsIT {
         }
     }
 
-    @Test
-    @Tag("soak")
-    void shouldLoseNothingInALongSoak() {
-        Random random = new Random(Seeds.of("soak.seed"));
-        long end = System.nanoTime() + SOAK.toNanos();
-        try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 3);
-                BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, 3, SETTINGS))) {
-            play(cluster, faults -> {
-                List<Runnable> all = List.of(
-                        faults::killLeader,
-                        faults::killController,
-                        faults::pauseLeader,
-                        faults::pauseController,
-                        faults::killCoordinator,
-                        () -> faults.killZooKeeperLeader(zooKeeper),
-                        faults::restartInTurns,
-                        faults::killEverybody,
-                        faults::replaceDiskOfLastReplica,
-                        faults::cutPower);
-                while (System.nanoTime() < end) {
-                    all.get(random.nextInt(all.size())).run();
-                }
-            });
-        }
-    }
-
     /** The faults to inject under load. */
     @FunctionalInterface
     private interface Story {
@@ -144,7 +107,7 @@ class RealFaultsIT {
                     SteadyGroup group = new SteadyGroup(cluster.bootstrap(), "readers", "orders", 2)) {
                 group.awaitMore(PER_SECOND, cluster);
                 admin.awaitInSync("__consumer_offsets", 3);
-                story.tell(new Faults(cluster, admin, orders, group));
+                story.tell(new Faults(cluster, admin, orders, group, what -> {}));
                 Ledger ledger = orders.finish();
                 int uncertain = ledger.failures().size();
                 System.out.println("without an outcome: " + uncertain + " records of " + ledger.sent());

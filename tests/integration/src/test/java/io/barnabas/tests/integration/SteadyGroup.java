@@ -155,6 +155,13 @@ public final class SteadyGroup implements AutoCloseable {
         }
     }
 
+    /** The offset after the highest one that was processed. */
+    public int end(int partition) {
+        synchronized (processed) {
+            return processed.getOrDefault(partition, new BitSet()).length();
+        }
+    }
+
     /** Waits until the members together have processed {@code records} more records. */
     public void awaitMore(int records, BrokerCluster cluster) {
         int goal = processedCount() + records;

@@ -1,6 +1,7 @@
 package io.barnabas.tests.integration;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
 /** Sends numbered records to all partitions of a topic round-robin, at a steady rate. Tracks them in a {@link Ledger}. */
@@ -36,6 +37,12 @@ public final class SteadyProducer implements AutoCloseable {
     /** With kafka-clients. */
     public static SteadyProducer apache(String bootstrap, String topic, int partitions, int perSecond) {
         return new SteadyProducer(RecordSink.apache(bootstrap), topic, partitions, perSecond);
+    }
+
+    /** With kafka-clients, and further settings. */
+    public static SteadyProducer apache(
+            String bootstrap, Map<String, String> further, String topic, int partitions, int perSecond) {
+        return new SteadyProducer(RecordSink.apache(bootstrap, further), topic, partitions, perSecond);
     }
 
     private void run() {
