@@ -6,6 +6,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.ControllerRecord.AssignmentChanged;
+import io.barnabas.metadata.EligibleReplicas;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.ReplicaAssignment;
@@ -102,12 +103,32 @@ final class Reassignment {
         if (now.isEmpty() || context.isQueuedForDeletion(partition.topic())) {
             return Optional.of(new ApiException(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The partition does not exist."));
         }
-        return losesEverything(partition, now.get(), next(now.get(), target))
+        ReplicaAssignment next = next(now.get(), target);
+        return losesEverything(partition, now.get(), next)
                 ? Optional.of(new ApiException(
                         Errors.INVALID_REPLICA_ASSIGNMENT,
                         "Cannot go to this assignment: none of its replicas is in sync, and the in-sync ones would be"
                                 + " deleted."))
-                : Optional.empty();
+                : lossOfCandidates(partition, dropped(now.get(), next));
+    }
+
+    /**
+     * Returns an error if replicas would be deleted that the next election may need. A new replica that has left the in-sync set can have
+     * the only other copy of committed records, and the balancer cannot see that.
+     */
+    private Optional<ApiException> lossOfCandidates(TopicPartition partition, List<Integer> dropped) {
+        EligibleReplicas known = context.trust().eligible(partition);
+        return context.registration(partition)
+                .map(state -> known == null
+                        ? List.<Integer>of()
+                        : known.candidates(dropped, state.leaderAndIsr().isr()))
+                .filter(needed -> !needed.isEmpty())
+                .map(needed -> new ApiException(
+                        Errors.INVALID_REPLICA_ASSIGNMENT,
+                        "The replicas on brokers " + needed
+                                + " would be deleted, but may have acknowledged records that"
+                                + " the others lack. Try again when the partition has a leader and min.insync.replicas"
+                                + " replicas in sync, or keep them in the target."));
     }
 
     private static ReplicaAssignment next(ReplicaAssignment now, Optional<List<Integer>> target) {

@@ -524,6 +524,48 @@ class EligibleReplicasTest {
         assertEquals("leader=1 isr=[1] eligible=[] unverified=[2]", state());
     }
 
+    /** Brokers 2 and 3 stop during a move to 1, 2 and 4. Then only 1 and the new replica commit records. */
+    private void beginMoveThatOnlyTheNewReplicaFollows() {
+        begin();
+        transcript.on(new ControllerEvent.ReassignmentsRequested(Map.of(T0, Optional.of(List.of(1, 2, 4)))));
+        stop(3, 2);
+        transcript.alter(T0, 1, now().leaderEpoch(), now().partitionEpoch(), List.of(1, 4));
+        stop(4);
+        assertEquals("leader=1 isr=[1] eligible=[4] unverified=[]", state());
+    }
+
+    private List<Integer> replicasAfterCancel() {
+        transcript.on(new ControllerEvent.ReassignmentsRequested(Map.of(T0, Optional.empty())));
+        return transcript.controller().context().replicas(T0);
+    }
+
+    @Test
+    void shouldNotCancelAReassignmentWhoseNewReplicaMayHaveTheOnlyCompleteLog() {
+        // Given
+        beginMoveThatOnlyTheNewReplicaFollows();
+
+        // When: a request comes before the leader loses its disk, and one after that
+        assertTrue(replicasAfterCancel().contains(4));
+        stop(1);
+        startEmpty(1);
+        assertTrue(replicasAfterCancel().contains(4));
+        assertFalse(now().hasLeader());
+        startClean(4);
+
+        // Then
+        assertEquals(4, now().leader());
+    }
+
+    @Test
+    void shouldCancelAReassignmentWhenEnoughOldReplicasAreInSyncAgain() {
+        beginMoveThatOnlyTheNewReplicaFollows();
+        startClean(3);
+
+        transcript.alter(T0, 1, now().leaderEpoch(), now().partitionEpoch(), List.of(1, 3));
+
+        assertEquals(Set.copyOf(ALL), Set.copyOf(replicasAfterCancel()));
+    }
+
     @Test
     void shouldElectAsApacheDoesIfACandidateIsOneOfItsBrokers() {
         defaults.remove(2);
