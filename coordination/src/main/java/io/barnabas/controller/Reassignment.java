@@ -104,6 +104,10 @@ final class Reassignment {
             return Optional.of(new ApiException(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The partition does not exist."));
         }
         ReplicaAssignment next = next(now.get(), target);
+        if (isReady(partition, next)) {
+            // The whole target has all records. It may be smaller than min.insync.replicas, so a wait might never end.
+            return Optional.empty();
+        }
         return losesEverything(partition, now.get(), next)
                 ? Optional.of(new ApiException(
                         Errors.INVALID_REPLICA_ASSIGNMENT,

@@ -567,6 +567,22 @@ class EligibleReplicasTest {
     }
 
     @Test
+    void shouldCancelAReassignmentWhenAllOldReplicasAreInSyncButFewerThanTheMinimum() {
+        // Given: one new replica is gone for good, and the other one never catches up
+        live.put(5, Transcript.broker(5, nextEpoch++));
+        setOnTopic(4, 0);
+        begin();
+        transcript.on(new ControllerEvent.ReassignmentsRequested(Map.of(T0, Optional.of(List.of(1, 4, 5)))));
+        transcript.alter(T0, 1, now().leaderEpoch(), now().partitionEpoch(), List.of(1, 2, 3, 4));
+        stop(4);
+        assertEquals("leader=1 isr=[1, 2, 3] eligible=[4] unverified=[]", state());
+
+        // When, then
+        assertEquals(Set.copyOf(ALL), Set.copyOf(replicasAfterCancel()));
+        assertEquals("leader=1 isr=[1, 2, 3]", state());
+    }
+
+    @Test
     void shouldElectAsApacheDoesIfACandidateIsOneOfItsBrokers() {
         defaults.remove(2);
         begin();
