@@ -121,7 +121,10 @@ final class BrokerDirectories {
                             + " for settings that the broker gets elsewhere.");
         }
         plan.print();
-        if (export == null && options.execute) {
+        if (export == null && fence.mark().isPresent()) {
+            // A record would outlast an undo, although a lost broker has skipped checks.
+            plan.line("Nothing was changed. The export of the metadata is unfinished. Run it again, or undo it.");
+        } else if (export == null && options.execute) {
             fence.recordCheck(brokerId);
             plan.line("Recorded that broker " + brokerId + " has passed its checks. After the last broker, export the"
                     + " metadata with --zookeeper and --output.");

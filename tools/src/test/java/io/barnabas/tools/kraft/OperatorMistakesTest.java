@@ -4,12 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Uuid;
+import io.barnabas.coordination.znode.ClusterIdZNode;
 import io.barnabas.coordination.znode.ControllerEpochZNode;
+import io.barnabas.coordination.znode.ExportCheckZNode;
+import io.barnabas.metadata.KRaftExport;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
 import java.nio.file.Files;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -123,6 +129,23 @@ class OperatorMistakesTest extends FixtureTest {
         cluster.export(EXECUTE).succeeded();
         cluster.release("--lost", "1,2", "--controllers-deleted", EXECUTE).succeeded();
         cluster.broker(1, "--check", EXECUTE).succeeded();
+        cluster.export().refused("empty disk: 2");
+    }
+
+    @Test
+    void shouldNotRecordTheCheckOfABrokerThatAnUnfinishedExportCallsLost() throws Exception {
+        // Given: the export was killed after its mark
+        String id = Base64.getEncoder().encodeToString(cluster.get(ClusterIdZNode.PATH));
+        KRaftExport unfinished = new KRaftExport(Uuid.randomUuid(), 0, id, 3, Set.of(7, 8), Set.of(2), "", Set.of());
+        cluster.put(ExportCheckZNode.path(2), "2");
+        cluster.put(ClusterIdZNode.PATH, ClusterIdZNode.encode(unfinished));
+        PlatformFiles.deleteTree(cluster.logDir(2, 0).resolve("t-0"));
+
+        // When
+        cluster.broker(2, "--check", EXECUTE).succeeded();
+        cluster.release("--controllers-deleted", EXECUTE).succeeded();
+
+        // Then
         cluster.export().refused("empty disk: 2");
     }
 
