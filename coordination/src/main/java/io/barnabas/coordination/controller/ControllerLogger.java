@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -69,6 +70,32 @@ final class ControllerLogger {
             LOG.info("{}Requested reassignments: {}", prefix, new TreeMap<>(e.targets()));
         } else if (event instanceof ControllerEvent.LegacyReassignments e) {
             LOG.info("{}Reassignments in ZooKeeper: {}", prefix, new TreeMap<>(e.targets()));
+        }
+    }
+
+    /** Logs the reassignments that leave Kafka's old znode without effect. Their author gets no response. */
+    static void onRefusedReassignments(int brokerId, ControllerEvent event, List<ControllerRecord> records) {
+        if (!(event instanceof ControllerEvent.LegacyReassignments)) {
+            return;
+        }
+        Set<TopicPartition> refused = new TreeSet<>();
+        Set<TopicPartition> accepted = new TreeSet<>();
+        for (ControllerRecord record : records) {
+            if (record instanceof ControllerRecord.LegacyReassignmentsDropped dropped) {
+                refused.addAll(dropped.partitions());
+            } else if (record instanceof ControllerRecord.AssignmentChanged changed) {
+                changed.partitions()
+                        .keySet()
+                        .forEach(index -> accepted.add(new TopicPartition(changed.topic(), index)));
+            }
+        }
+        refused.removeAll(accepted);
+        if (!refused.isEmpty()) {
+            LOG.warn(
+                    "[Controller id={}] Refused the reassignments of {} in ZooKeeper. Request them with"
+                            + " kafka-reassign-partitions.sh to see the reasons",
+                    brokerId,
+                    refused);
         }
     }
 

@@ -446,6 +446,7 @@ final class ControllerTerm {
     }
 
     private void apply(Decision decision, Supplier<?> answer, Task task) {
+        ControllerLogger.onRefusedReassignments(config.brokerId(), task.event(), decision.records());
         ControllerLogger.onElections(config.brokerId(), task.event(), decision.records(), kafka.context());
         decision.records().forEach(dependencies.metrics()::onRecord);
         decision.records().forEach(this::replay);
