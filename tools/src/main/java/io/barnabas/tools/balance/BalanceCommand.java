@@ -171,6 +171,9 @@ public final class BalanceCommand extends AdminTool {
         } else if (plan.plannedMoves() > 0) {
             out.println(
                     "The balancer has stopped. A new plan has " + count(plan.plannedMoves(), "move") + ": see --plan.");
+        } else if (plan.brokers().stream().anyMatch(broker -> broker.state().equals("restarting"))) {
+            out.println("The balancer has made all moves that it can for now."
+                    + " Run --execute again when --plan shows no broker as restarting.");
         } else {
             out.println(notes.isEmpty() ? "The cluster is balanced." : "The balancer has made all moves that it can.");
         }

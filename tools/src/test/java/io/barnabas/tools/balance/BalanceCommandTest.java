@@ -293,6 +293,15 @@ class BalanceCommandTest {
     }
 
     @Test
+    void shouldNotCallAClusterBalancedWhileItLeavesABrokerAlone() {
+        plan.setBrokers(List.of(new BalancerBroker().setState("restarting")));
+
+        assertEquals(0, run("--execute"));
+
+        assertTrue(out().endsWith("Run --execute again when --plan shows no broker as restarting.\n"), out());
+    }
+
+    @Test
     void shouldRedrawOneLineOnATerminal() {
         terminal = true;
         states.addAll(List.of(busy(0), busy(4), busy(2)));
