@@ -5,7 +5,7 @@
 
   <groupId>io.barnabas</groupId>
   <artifactId>barnabas</artifactId>
-  <version>1.0.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>Barnabas</name>
   <description>An event-streaming broker cluster, coordinated by Apache ZooKeeper, that speaks Apache Kafka's protocol.</description>

@@ -6,7 +6,7 @@
   <!-- No parent on purpose: the versions we manage must not replace those Apache published with its release. -->
   <groupId>io.barnabas</groupId>
   <artifactId>barnabas-tests-apache-kafka</artifactId>
-  <version>1.0.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>Barnabas :: Tests :: Apache Kafka</name>
   <description>Apache Kafka as published, gathered into target/libs to be run as a process beside ours.</description>

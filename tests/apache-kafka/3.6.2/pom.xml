@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.barnabas</groupId>
     <artifactId>barnabas-tests-apache-kafka</artifactId>
-    <version>1.0.0-SNAPSHOT</version>
+    <version>1.0.0</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
 
