@@ -1,6 +1,7 @@
 package io.barnabas.server.network;
 
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.config.ConfigDef;
@@ -84,6 +85,10 @@ class TlsConnectionTest {
             for (int i = 1; i <= requests; i++) {
                 RequestContext next = begun.poll(10, TimeUnit.SECONDS);
                 assertNotNull(next, "request " + i);
+                if (i == 1) {
+                    // Meanwhile the broker sees the end of the connection, while the other requests are still waiting.
+                    assertNull(begun.poll(200, TimeUnit.MILLISECONDS), "the second request waits for the first");
+                }
                 next.noResponse();
             }
         }
