@@ -91,7 +91,8 @@ def tables(results, parts):
 
 
 def mark(result, name):
-    return " (*)" if name in result["disturbed"] else ""
+    """Other processes take CPU time, but do not change how much memory a broker uses."""
+    return " (*)" if name in result["disturbed"] and "MiB" not in name else ""
 
 
 def problems(results, parts):
@@ -118,8 +119,10 @@ def with_footnote(text):
 
 
 def summary(results):
+    """The README's chart. Its alternative text has the figures, for screen readers and terminals."""
     title, rows = selected(results, SUMMARY)
-    return with_footnote(table(("lower is better", "Barnabas", title), [(label, ours[1], theirs[1]) for label, ours, theirs in rows]))
+    figures = ";\n".join(f"{label}: {ours[1]} against {theirs[1]}" for label, ours, theirs in rows)
+    return f"![Barnabas against {title}, lower is better:\n{figures}](docs/images/bench-summary.svg)"
 
 
 def run(results):

@@ -30,7 +30,7 @@ class ReportTest(unittest.TestCase):
             self.assertEqual(expected, report.ahead(name, ours, theirs, "Apache"))
 
     def test_tables_show_every_figure_and_every_missing_part(self):
-        figures = {"TLS: new, s": {"barnabas": [1, 2, 6], "apache": [8]}, "alone, s": {"barnabas": [5]}}
+        figures = {"TLS: new, s": {"barnabas": [1, 2, 6], "apache": [8]}, "alone, s": {"barnabas": [5]}, "heap, MiB": {"barnabas": [7]}}
         self.assertEqual("""**Figures are missing.** The part `a` failed: `why`
 
 **Figures are missing.** The part `b` was not measured.
@@ -42,7 +42,8 @@ class ReportTest(unittest.TestCase):
 
 | figure | Barnabas |
 |---|---|
-| alone, s (*) | 5 |""", report.tables({"a": result(figures, "failed: `why`", ["alone, s"])}, ["a", "b"]))
+| alone, s (*) | 5 |
+| heap, MiB | 7 |""", report.tables({"a": result(figures, "failed: `why`", ["alone, s", "heap, MiB"])}, ["a", "b"]))
 
     def test_only_regions_are_replaced(self):
         text = "1\n<!-- bench:a -->\n{}<!-- /bench:a -->\n2\n<!-- bench:b,c -->\n{}<!-- /bench:b,c -->\n3\n"
@@ -65,7 +66,7 @@ class ReportTest(unittest.TestCase):
             self.assertEqual(["new"], report.write(results, top))
 
             self.assertEqual(results, json.loads((top / report.RAW).read_text()))
-            self.assertIn("| start of a broker | 0.6 s | 3 s |\n| memory of an idle broker | not measured |",
+            self.assertIn("start of a broker: 0.6 s against 3 s;\nmemory of an idle broker: not measured",
                           (top / "README.md").read_text())
             self.assertIn("A separate run measured `new` on day 2", (top / report.DETAILS).read_text(encoding="utf-8"))
             self.assertIn('width="118.0"', (top / "docs/images/bench-summary.svg").read_text())
