@@ -155,6 +155,26 @@ class BalancerTest {
                 dryRun(cluster, new DescribeBalancerRequestData().setDrain(1)).errorMessage());
     }
 
+    @Test
+    void shouldNameTheAbsentBrokerThatPreventsADrain() {
+        // Given
+        SimulatedCluster cluster = new SimulatedCluster(1, 3, Map.of(), Hooks.NONE);
+        cluster.brokers().forEach(SimBroker::start);
+        assertTrue(cluster.runUntil(() -> cluster.brokers().stream().allMatch(SimBroker::isServing), 60_000));
+        new SimAdmin(cluster.network(), 10, List.of(0, 1, 2)).create("orders", List.of(List.of(0, 1), List.of(0, 2)));
+        cluster.run(2_000);
+
+        // When
+        cluster.brokers().get(2).kill();
+        cluster.run(20_000);
+
+        // Then
+        assertEquals(
+                "Broker 1 cannot be drained. A partition cannot leave broker 1: it has 2 replicas, and 1 of the brokers"
+                        + " can take one. Broker 2 is down or does not answer.",
+                dryRun(cluster, new DescribeBalancerRequestData().setDrain(1)).errorMessage());
+    }
+
     /** Returns the response of the broker that runs the balancer. */
     private static DescribeBalancerResponseData dryRun(SimulatedCluster cluster, DescribeBalancerRequestData request) {
         SimProcess operator = new SimProcess("operator", 11);

@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -294,7 +295,12 @@ final class ActiveBalancer {
             throw OrderChanges.unknownBroker(broker);
         }
         Planner.whyUndrainable(snapshot, subject).ifPresent(why -> {
-            throw OrderChanges.refusal("Broker " + broker + " cannot be drained. " + why);
+            // Their room is unknown, so the same drain may succeed when they are back.
+            String absent = snapshot.brokers().stream()
+                    .filter(each -> !each.alive() && !each.drained())
+                    .map(each -> " Broker " + each.id() + " is down or does not answer.")
+                    .collect(Collectors.joining());
+            throw OrderChanges.refusal("Broker " + broker + " cannot be drained. " + why + absent);
         });
     }
 
