@@ -114,7 +114,7 @@ class SoakIT {
                         LOGS.resolve("clients.log").toString(),
                         false));
         Path key = work.resolve("master.key");
-        run("kafka-encryption.sh", "--create-key-file", key.toString());
+        assertSucceeds(Installation.run(work, "kafka-encryption.sh", "--create-key-file", key.toString()));
         List<String> settings = new ArrayList<>(Faults.SETTINGS);
         settings.addAll(SETTINGS);
         settings.add("barnabas.encryption.key.file=" + key);
@@ -211,7 +211,7 @@ class SoakIT {
         long end = System.nanoTime() + SOAK.toNanos();
         while (System.nanoTime() < end) {
             String drained = Integer.toString(1 + random.nextInt(BROKERS));
-            balance("--drain", drained, "--no-wait");
+            drain(drained);
             for (int i = 1; i <= FAULTS_PER_DRAIN; i++) {
                 if (System.nanoTime() < end) {
                     faults.get(random.nextInt(faults.size())).run();
@@ -226,6 +226,8 @@ class SoakIT {
 
     /** The next fault may destroy a replica, so all topics need their other ones. */
     private void awaitWhole() {
+        // A drained broker is in no in-sync set.
+        admin.awaitBrokers(1, 2, 3, 4);
         for (Load load : loads) {
             load.producer.awaitMore(1, cluster);
             load.group.awaitMore(1, cluster);
@@ -293,18 +295,32 @@ class SoakIT {
         return readable;
     }
 
+    /** A drain needs all other brokers. After a time-out, the balancer does not ask a broker for ten seconds. */
+    private void drain(String broker) {
+        Await.until("the drain of broker " + broker + " is accepted", LIMIT, () -> {
+            RunningProcess tool = startBalance("--drain", broker, "--no-wait");
+            int status = tool.awaitExit(LIMIT);
+            assertTrue(status == 0 || tool.transcript().contains("does not answer"), tool::transcript);
+            return status == 0;
+        });
+    }
+
     private void balance(String... arguments) {
+        assertSucceeds(startBalance(arguments));
+    }
+
+    private RunningProcess startBalance(String... arguments) {
         String command = "kafka-balance.sh " + String.join(" ", arguments);
         System.out.printf("%tT %s%n", System.currentTimeMillis(), command);
         stalls.note(command);
-        run(
+        return Installation.run(
+                work,
                 "kafka-balance.sh",
                 Stream.concat(Stream.of("--bootstrap-server", cluster.bootstrap()), Stream.of(arguments))
                         .toArray(String[]::new));
     }
 
-    private void run(String script, String... arguments) {
-        RunningProcess tool = Installation.run(work, script, arguments);
+    private static void assertSucceeds(RunningProcess tool) {
         assertEquals(0, tool.awaitExit(LIMIT), tool::transcript);
     }
 }
