@@ -42,7 +42,7 @@ wait_until() {
 }
 
 if [ ! -d libs ] && ! ls scripts/distribution/target/libs/cds/tool.classlist > /dev/null 2>&1; then
-  say "Building Barnabas (once; about a minute, while Maven fetches what it needs)"
+  say "Building Barnabas (once; one to three minutes, while Maven fetches what it needs)"
   command -v mvn > /dev/null || die "Maven is not installed (or not in PATH); it is needed once, to build. Java 17 and Maven 3.8 or newer are all it takes."
   mvn -B -ntp package -Dquickstart -pl scripts/distribution -am 2>&1 \
     | sed -un 's/^\[INFO\] Building \(Barnabas[^ ].*\) .*\(\[[0-9/]*\]\)$/    \2 \1/p; s/^\[INFO\] Building \(Barnabas .*\) [0-9].*\(\[[0-9/]*\]\)$/    \2 \1/p; /^\[ERROR\]/p; /BUILD/p'
