@@ -52,8 +52,8 @@ class BalancerIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String TOPIC = "orders";
     private static final String CANCELLED = "the balancer has cancelled it";
-    private static final Pattern FOR_COUNTS = Pattern.compile(
-            "Moving " + TOPIC + "-(\\d+) .* (replicas than the mean|broker [123] has too few replicas)");
+    private static final Pattern CORRECTION =
+            Pattern.compile("Moving " + TOPIC + "-(\\d+) .* (than the mean|broker [123] has too few replicas)");
     private static final int PARTITIONS = 60;
     private static final int PER_SECOND = 60;
     private static final List<Integer> BROKERS = List.of(1, 2, 3, 4);
@@ -227,14 +227,15 @@ class BalancerIT {
                 copies.size(), moved / necessary, bytes);
         assertTrue(moved <= 1.3 * necessary, () -> moved + " bytes moved: " + copies);
 
-        // To even out the counts, a later plan also takes replicas that an interrupted plan has moved.
-        Set<Integer> forCounts = FOR_COUNTS
+        // The plans during the restarts cannot use every broker and partition. A later one evens out what they leave,
+        // also with replicas that have moved before. Only the limit above holds for those.
+        Set<Integer> corrected = CORRECTION
                 .matcher(output)
                 .results()
                 .map(match -> Integer.valueOf(match.group(1)))
                 .collect(Collectors.toSet());
-        copies.removeIf(copy -> forCounts.contains(copy.partition()));
-        added.removeIf(replica -> forCounts.contains(replica.partition()));
+        copies.removeIf(copy -> corrected.contains(copy.partition()));
+        added.removeIf(replica -> corrected.contains(replica.partition()));
         assertEquals(Set.copyOf(added), Set.copyOf(copies), "each copy stays where it was made");
         assertEquals(added.size(), copies.size(), () -> "each copy is made once: " + copies);
     }

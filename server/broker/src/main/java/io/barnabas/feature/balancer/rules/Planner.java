@@ -209,9 +209,10 @@ public final class Planner {
                     double size = bytes.deficit(to) / Math.max(1, counts.deficit(to));
                     Part part = pickReplica(
                             from, to, (size > 0 ? amount.aimingAt(size) : amount).atMost((double) to.room(ceiling)));
+                    // A swap costs two copies, where one may do once the restarting broker can give or take again.
                     return part != null
                             ? move(part, from, to.diskFor(part, ceiling), Goal.BYTES, reason)
-                            : swapReplicas(from, to, amount, ceiling, reason);
+                            : nobodyRestarts && swapReplicas(from, to, amount, ceiling, reason);
                 });
     }
 

@@ -130,6 +130,18 @@ class PlannerTest {
     }
 
     @Test
+    void shouldNotSwapReplicasWhileABrokerRestarts() {
+        cluster.brokers("a", "a", "a").topic("large");
+        cluster.add(4, 10 * MB, 0, 1).add(4, 2 * MB, 0, 2).add(4, 6 * MB, 0, 3);
+
+        Plan during = cluster.state(3, true, true, false).plan();
+        Plan after = cluster.state(3, true, false, false).plan();
+
+        assertEquals(List.of(), during.moves());
+        assertEquals(List.of(24L, 24L, 24L), megabytes(after));
+    }
+
+    @Test
     void shouldEvenOutTheCountsOfEmptyPartitions() {
         cluster.brokers("a", "a").add(1, 100 * MB, 0, 1).add(1, 100 * MB, 0, 2).add(50, 0, 0, 1);
 
