@@ -33,6 +33,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- Each further JVM loads and compiles the same code again. Only modules for which all others wait have two. -->
     <tests.forks>1</tests.forks>
+    <!-- Tests are short: the optimizing compiler costs more time than it saves. -->
+    <tests.unit.options>-XX:TieredStopAtLevel=1</tests.unit.options>
     <!-- Servers of tests live for seconds: the optimizing compiler costs more than it saves. The long tests run with it. -->
     <tests.server.options>-XX:TieredStopAtLevel=1</tests.server.options>
     <!-- JUnit tags. "thorough" and each profile of tests/pom.xml run only the tests with their own tag. -->
@@ -425,8 +427,7 @@
             <trimStackTrace>false</trimStackTrace>
             <groups>${tests.only}</groups>
             <excludedGroups>${tests.without}</excludedGroups>
-            <!-- Tests are short: the optimizing compiler costs more time than it saves. -->
-            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC @{coverage.agent}</argLine>
+            <argLine>${tests.unit.options} -XX:+UseSerialGC @{coverage.agent}</argLine>
             <environmentVariables>
               <!-- As in the start script: a broker recognises a full disk by the English text of the error. -->
               <LANGUAGE>C</LANGUAGE>
@@ -682,6 +683,8 @@
       <id>thorough</id>
       <properties>
         <tests.only>thorough</tests.only>
+        <!-- These tests are long enough for the optimizing compiler, if it inlines less. -->
+        <tests.unit.options>-XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=8</tests.unit.options>
         <tests.without>${tests.optional}</tests.without>
         <errorprone.main>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</errorprone.main>
         <!-- Tests share the packages of the code, but they pass null on purpose. -->

@@ -52,8 +52,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Long enough for the optimizing compiler. -->
-          <argLine>-XX:+UseSerialGC</argLine>
           <systemPropertyVariables>
             <simulation.seeds>${simulation.seeds}</simulation.seeds>
           </systemPropertyVariables>

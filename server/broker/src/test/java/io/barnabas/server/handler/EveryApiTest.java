@@ -44,6 +44,7 @@ import io.barnabas.server.security.KafkaPrincipal;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -347,7 +348,7 @@ class EveryApiTest {
         return writer.buffer().readableBytes();
     }
 
-    /** The heap of a message with compressed references, rounded up. */
+    /** The heap of a message with compressed references, rounded up. It visits millions of objects, so it uses no streams. */
     private static long heapOf(Object value, Set<Object> seen) {
         if (value == null || !seen.add(value)) {
             return 0;
@@ -355,16 +356,18 @@ class EveryApiTest {
             return 48L + text.length();
         } else if (value instanceof byte[] bytes) {
             return 24L + bytes.length;
-        } else if (value instanceof List<?> list) {
-            return 40
-                    + list.stream()
-                            .mapToLong(element -> 6 + heapOf(element, seen))
-                            .sum();
         } else if (value instanceof Message) {
-            return 16
-                    + FilledRequests.slots(value)
-                            .mapToLong(slot -> slot.field().getType().isPrimitive() ? 8 : 4 + heapOf(slot.get(), seen))
-                            .sum();
+            long bytes = 16;
+            for (Field field : FilledRequests.FIELDS.get(value.getClass())) {
+                bytes += field.getType().isPrimitive() ? 8 : 4 + heapOf(new Slot(value, field).get(), seen);
+            }
+            return bytes;
+        } else if (value instanceof List<?> list) {
+            long bytes = 40;
+            for (Object element : list) {
+                bytes += 6 + heapOf(element, seen);
+            }
+            return bytes;
         }
         return 32;
     }

@@ -32,7 +32,7 @@ final class FilledRequests {
 
     private static final List<String> PARTITION_FIELDS = List.of("partition", "partitionIndex", "index");
 
-    private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
+    static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
         @Override
         protected List<Field> computeValue(Class<?> type) {
             List<Field> fields = Stream.of(type.getDeclaredFields())
