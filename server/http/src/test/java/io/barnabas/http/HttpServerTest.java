@@ -2,6 +2,7 @@ package io.barnabas.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -167,6 +168,8 @@ class HttpServerTest {
         for (int i = 0; i < 4; i++) {
             slow.add(connect());
             send(slow.get(i), part);
+            // The server reads the sockets of one round in any order. After this response, it has read that upload.
+            exchange("GET /one HTTP/1.0\r\n\r\n");
         }
 
         // When
@@ -333,7 +336,9 @@ class HttpServerTest {
     private static String readBody(Socket client) throws IOException {
         StringBuilder headers = new StringBuilder();
         while (headers.indexOf("\r\n\r\n") < 0) {
-            headers.append((char) client.getInputStream().read());
+            int next = client.getInputStream().read();
+            assertNotEquals(-1, next, () -> "the server has closed the connection after: " + headers);
+            headers.append((char) next);
         }
         String length = headers.substring(headers.indexOf("content-length: ") + "content-length: ".length());
         int bytes = Integer.parseInt(length.substring(0, length.indexOf("\r\n")));
