@@ -26,6 +26,9 @@ public final class Scenario {
     /** In real time. An event takes microseconds. */
     private static final long EVENT_LIMIT_MS = 120_000;
 
+    /** In real time. A seed takes about a second. */
+    private static final long SEED_LIMIT_MS = 240_000;
+
     /** Of each thousand seeds, those from this one on have a balancer that moves replicas. */
     static final long FIRST_BALANCER_SEED = 800;
 
@@ -124,7 +127,7 @@ public final class Scenario {
 
     Outcome play(Focus focus) {
         try {
-            Watchdog.run(() -> run(focus), queue::happened, EVENT_LIMIT_MS);
+            Watchdog.run(() -> run(focus), queue::happened, EVENT_LIMIT_MS, SEED_LIMIT_MS);
         } catch (RuntimeException e) {
             throw new SimulationFailure(seed, cluster, e);
         }

@@ -7,7 +7,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
-/** Ends a run whose only thread is stuck in one event, as when it waits for the work of another simulated thread. */
+/**
+ * Ends a run that would never end. Its only thread may be stuck in one event, as when it waits for the work of another simulated
+ * thread. Or events may cause each other while the simulated time stands still.
+ */
 final class Watchdog {
     private Watchdog() {}
 
@@ -15,23 +18,30 @@ final class Watchdog {
      * Runs the work on a thread of its own, and passes on what it throws. A stuck thread is abandoned.
      *
      * @param progress changes with each event
-     * @throws InvariantViolation with the stack of the thread, if it makes no progress for {@code limitMs} of real time
+     * @throws InvariantViolation with the stack of the thread, if it makes no progress for {@code eventLimitMs} of real time, or has
+     *     not ended after {@code runLimitMs}
      */
-    static void run(Runnable work, LongSupplier progress, long limitMs) {
+    static void run(Runnable work, LongSupplier progress, long eventLimitMs, long runLimitMs) {
         FutureTask<Void> task = new FutureTask<>(work, null);
         Thread thread = new Thread(task, "simulation");
         thread.setDaemon(true);
         thread.start();
-        long seen;
-        do {
-            seen = progress.getAsLong();
-            if (await(task, limitMs)) {
+        for (long waitedMs = 0; waitedMs < runLimitMs; waitedMs += eventLimitMs) {
+            long seen = progress.getAsLong();
+            if (await(task, eventLimitMs)) {
                 return;
             }
-        } while (seen != progress.getAsLong());
-        InvariantViolation stuck = new InvariantViolation("EventsEnd", "one event has run for " + limitMs + " ms");
-        stuck.setStackTrace(thread.getStackTrace());
-        throw stuck;
+            if (seen == progress.getAsLong()) {
+                throw violation("EventsEnd", "one event has run for " + eventLimitMs + " ms", thread);
+            }
+        }
+        throw violation("RunsEnd", "the run has not ended after " + runLimitMs + " ms", thread);
+    }
+
+    private static InvariantViolation violation(String invariant, String message, Thread thread) {
+        InvariantViolation violation = new InvariantViolation(invariant, message);
+        violation.setStackTrace(thread.getStackTrace());
+        return violation;
     }
 
     private static boolean await(FutureTask<Void> task, long limitMs) {

@@ -14,7 +14,7 @@ class WatchdogTest {
     @Test
     void shouldFailARunThatIsStuck() {
         // When
-        InvariantViolation stuck = assertThrows(InvariantViolation.class, () -> Watchdog.run(end::join, () -> 7, 1));
+        InvariantViolation stuck = assertThrows(InvariantViolation.class, () -> Watchdog.run(end::join, () -> 7, 1, 10));
         end.complete(null);
 
         // Then
@@ -32,6 +32,18 @@ class WatchdogTest {
                     }
                     return events.incrementAndGet();
                 },
-                1);
+                1,
+                Long.MAX_VALUE);
+    }
+
+    @Test
+    void shouldFailARunWhoseEventsNeverEnd() {
+        // When
+        InvariantViolation endless = assertThrows(
+                InvariantViolation.class, () -> Watchdog.run(end::join, new AtomicLong()::incrementAndGet, 1, 10));
+        end.complete(null);
+
+        // Then
+        assertEquals("RunsEnd", endless.invariant());
     }
 }
