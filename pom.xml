@@ -37,6 +37,9 @@
     <tests.unit.options>-XX:TieredStopAtLevel=1</tests.unit.options>
     <!-- Servers of tests live for seconds: the optimizing compiler costs more than it saves. The long tests run with it. -->
     <tests.server.options>-XX:TieredStopAtLevel=1</tests.server.options>
+    <!-- The default time limits of one test. TimeLimits, in the protocol's test jar, covers the cases that JUnit leaves out. -->
+    <tests.unit.minutes>5</tests.unit.minutes>
+    <tests.integration.minutes>15</tests.integration.minutes>
     <!-- JUnit tags. "thorough" and each profile of tests/pom.xml run only the tests with their own tag. -->
     <tests.only />
     <tests.optional>soak,rolls,comparison,plugins,vault</tests.optional>
@@ -428,6 +431,11 @@
             <groups>${tests.only}</groups>
             <excludedGroups>${tests.without}</excludedGroups>
             <argLine>${tests.unit.options} -XX:+UseSerialGC @{coverage.agent}</argLine>
+            <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${tests.unit.minutes} m</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
+              <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+            </systemPropertyVariables>
             <environmentVariables>
               <!-- As in the start script: a broker recognises a full disk by the English text of the error. -->
               <LANGUAGE>C</LANGUAGE>
@@ -442,6 +450,11 @@
             <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
             <groups>${tests.only}</groups>
             <excludedGroups>${tests.without}</excludedGroups>
+            <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${tests.integration.minutes} m</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
+              <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+            </systemPropertyVariables>
             <environmentVariables>
               <KAFKA_OPTS>${tests.server.options}</KAFKA_OPTS>
             </environmentVariables>
@@ -683,6 +696,7 @@
       <id>thorough</id>
       <properties>
         <tests.only>thorough</tests.only>
+        <tests.unit.minutes>10</tests.unit.minutes>
         <!-- These tests are long enough for the optimizing compiler, if it inlines less. -->
         <tests.unit.options>-XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=8</tests.unit.options>
         <tests.without>${tests.optional}</tests.without>

@@ -49,10 +49,6 @@
               <BUILD_SETTINGS>${session.request.userSettingsFile.path}</BUILD_SETTINGS>
               <BUILD_GLOBAL_SETTINGS>${session.request.globalSettingsFile.path}</BUILD_GLOBAL_SETTINGS>
             </environmentVariables>
-            <properties>
-              <!-- For ProcessLogs. -->
-              <configurationParameters>junit.jupiter.extensions.autodetection.enabled = true</configurationParameters>
-            </properties>
           </configuration>
         </plugin>
       </plugins>
@@ -65,6 +61,8 @@
       <id>soak</id>
       <properties>
         <tests.only>soak</tests.only>
+        <!-- A week, because soak.minutes has no limit. -->
+        <tests.integration.minutes>10080</tests.integration.minutes>
         <tests.server.options>-XX:TieredStopAtLevel=4</tests.server.options>
         <tests.without />
       </properties>
@@ -77,6 +75,7 @@
       <id>comparison</id>
       <properties>
         <tests.only>comparison</tests.only>
+        <tests.integration.minutes>60</tests.integration.minutes>
         <tests.without>plugins</tests.without>
       </properties>
     </profile>
@@ -85,6 +84,7 @@
       <id>rolls</id>
       <properties>
         <tests.only>rolls</tests.only>
+        <tests.integration.minutes>60</tests.integration.minutes>
         <tests.server.options>-XX:TieredStopAtLevel=4</tests.server.options>
         <tests.without>plugins</tests.without>
       </properties>

@@ -98,7 +98,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- TestCertificates, for the tests of other modules. -->
+            <!-- The fixtures that the tests of all modules share. -->
             <phase>${test-jar.phase}</phase>
             <goals>
               <goal>test-jar</goal>

@@ -71,6 +71,14 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Shared fixtures and TimeLimits. -->
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-protocol</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

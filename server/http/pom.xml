@@ -29,5 +29,13 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
     </dependency>
+    <!-- Shared fixtures and TimeLimits. -->
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-protocol</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

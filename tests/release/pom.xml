@@ -35,6 +35,14 @@
       <artifactId>barnabas-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Shared fixtures and TimeLimits. -->
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-protocol</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -47,6 +55,8 @@
             <barnabas.version>${project.version}</barnabas.version>
             <maven.home>${maven.home}</maven.home>
             <maven.downloads>${settings.localRepository}</maven.downloads>
+            <!-- On the disk, because these tests run scripts there, which a mount in memory may forbid. -->
+            <junit.jupiter.tempdir.factory.default>org.junit.jupiter.api.io.TempDirFactory$Standard</junit.jupiter.tempdir.factory.default>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -62,6 +62,14 @@
       <artifactId>netty-codec-compression</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Shared fixtures and TimeLimits. -->
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-protocol</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
