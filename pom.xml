@@ -48,6 +48,10 @@
     <!-- The slow checks, which the profile "thorough" switches on. -->
     <errorprone.main />
     <errorprone.tests />
+    <errorprone.with-nullaway>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</errorprone.with-nullaway>
+    <!-- Tests share the packages of the code, but they pass null on purpose. -->
+    <errorprone.without-nullaway>${errorprone} -Xep:NullAway:OFF</errorprone.without-nullaway>
+    <recompile.phase>none</recompile.phase>
     <format.phase>none</format.phase>
     <sbom.phase>none</sbom.phase>
 
@@ -579,6 +583,26 @@
               </filesets>
             </configuration>
           </execution>
+          <execution>
+            <!-- Otherwise the compiler takes the classes of an earlier build as up to date, and Error Prone sees nothing. -->
+            <id>compile-again</id>
+            <phase>${recompile.phase}</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>classes/**/*.class</include>
+                    <include>test-classes/**/*.class</include>
+                  </includes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -700,39 +724,38 @@
         <!-- These tests are long enough for the optimizing compiler, if it inlines less. -->
         <tests.unit.options>-XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=8</tests.unit.options>
         <tests.without>${tests.optional}</tests.without>
-        <errorprone.main>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</errorprone.main>
-        <!-- Tests share the packages of the code, but they pass null on purpose. -->
-        <errorprone.tests>${errorprone} -Xep:NullAway:OFF</errorprone.tests>
+        <errorprone.main>${errorprone.with-nullaway}</errorprone.main>
+        <errorprone.tests>${errorprone.without-nullaway}</errorprone.tests>
+        <recompile.phase>initialize</recompile.phase>
         <format.phase>verify</format.phase>
         <sbom.phase>package</sbom.phase>
+      </properties>
+    </profile>
+    <!-- For .ci/run: the first stage with those slow checks that are part of compiling and packaging. -->
+    <profile>
+      <id>slow-checks</id>
+      <properties>
+        <errorprone.main>${errorprone.with-nullaway}</errorprone.main>
+        <errorprone.tests>${errorprone.without-nullaway}</errorprone.tests>
+        <recompile.phase>initialize</recompile.phase>
+        <sbom.phase>package</sbom.phase>
+      </properties>
+    </profile>
+    <!-- For .ci/run: the second stage on the classes and the distribution that "slow-checks" has built. It compiles nothing. -->
+    <profile>
+      <id>prebuilt</id>
+      <properties>
+        <recompile.phase>none</recompile.phase>
       </properties>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-clean-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- Otherwise the compiler takes the classes of the first stage as up to date, and Error Prone sees nothing. -->
-                <id>compile-again</id>
-                <phase>initialize</phase>
-                <goals>
-                  <goal>clean</goal>
-                </goals>
-                <configuration>
-                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                  <filesets>
-                    <fileset>
-                      <directory>${project.build.directory}</directory>
-                      <includes>
-                        <include>classes/**/*.class</include>
-                        <include>test-classes/**/*.class</include>
-                      </includes>
-                    </fileset>
-                  </filesets>
-                </configuration>
-              </execution>
-            </executions>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <skipMain>true</skipMain>
+              <skip>true</skip>
+            </configuration>
           </plugin>
         </plugins>
       </build>
@@ -846,7 +869,7 @@
     </profile>
     <!--
       Checks of the code. They run on one JDK only, because other releases of javac have other warnings, which must not break a
-      user's build. Error Prone and the check of the format also need the profile "thorough".
+      user's build. Error Prone and the check of the format also need the profile "thorough" or "slow-checks".
     -->
     <profile>
       <id>checks</id>

@@ -336,6 +336,17 @@
   </build>
 
   <profiles>
+    <!-- Keeps the jars, the class-data archives and the tarball of the previous build. See the root pom. -->
+    <profile>
+      <id>prebuilt</id>
+      <properties>
+        <maven.clean.skip>true</maven.clean.skip>
+        <mdep.skip>true</mdep.skip>
+        <exec.skip>true</exec.skip>
+        <sbom.phase>none</sbom.phase>
+        <tarball.phase>none</tarball.phase>
+      </properties>
+    </profile>
     <!-- After the quickstart, bin/install-component.sh builds these on first use. -->
     <profile>
       <id>components</id>

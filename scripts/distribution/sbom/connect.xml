@@ -70,6 +70,18 @@
       </properties>
     </profile>
     <profile>
+      <id>slow-checks</id>
+      <properties>
+        <sbom.phase>package</sbom.phase>
+      </properties>
+    </profile>
+    <profile>
+      <id>prebuilt</id>
+      <properties>
+        <sbom.phase>none</sbom.phase>
+      </properties>
+    </profile>
+    <profile>
       <id>release</id>
       <properties>
         <sbom.phase>package</sbom.phase>
