@@ -22,12 +22,15 @@ import javax.xml.stream.XMLStreamReader;
  */
 public final class Summary {
     private static final int MAX_REASON_LENGTH = 200;
+    private static final int SLOWEST_CLASSES = 10;
 
     private final Path top;
     /** The first reason of each failed test, by {@code CLASS#METHOD}, or by {@code CLASS} if its set-up failed. */
     private final Map<String, String> failed = new TreeMap<>();
     /** The number of skipped tests for each {@code CLASS: REASON}. */
     private final Map<String, Integer> skipped = new TreeMap<>();
+    /** The seconds of each test class, with its set-up. */
+    private final Map<String, Double> seconds = new TreeMap<>();
 
     private int tests;
 
@@ -91,6 +94,11 @@ public final class Summary {
             String method = "";
             while (xml.hasNext()) {
                 switch (xml.next() == XMLStreamConstants.START_ELEMENT ? xml.getLocalName() : "") {
+                    case "testsuite" ->
+                        seconds.merge(
+                                xml.getAttributeValue(null, "name").replaceFirst("\\$.*", ""),
+                                Double.parseDouble(xml.getAttributeValue(null, "time").replace(",", "")),
+                                Double::sum);
                     case "testcase" -> {
                         tests++;
                         String[] nesting =
@@ -138,8 +146,12 @@ public final class Summary {
             return "";
         }
         int skips = skipped.values().stream().mapToInt(Integer::intValue).sum();
-        StringBuilder text =
-                new StringBuilder("\n" + tests + " tests, " + skips + " skipped, " + failed.size() + " failed\n");
+        StringBuilder text = new StringBuilder("\nThe slowest classes:\n");
+        seconds.entrySet().stream()
+                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                .limit(SLOWEST_CLASSES)
+                .forEach(slow -> text.append("%6s s  %s\n".formatted(Math.round(slow.getValue()), slow.getKey())));
+        text.append("\n" + tests + " tests, " + skips + " skipped, " + failed.size() + " failed\n");
         if (!skipped.isEmpty()) {
             text.append("\nSkipped:\n");
             skipped.forEach((skip, count) -> text.append("  " + count + " of " + skip + "\n"));

@@ -33,6 +33,9 @@ class SummaryTest {
         assertEquals(
                 """
 
+                The slowest classes:
+                     2 s  p.AIT
+
                 5 tests, 1 skipped, 3 failed
 
                 Skipped:
@@ -47,6 +50,29 @@ class SummaryTest {
                       late
                 """,
                 summary.text(" -Prolls", List.of()));
+    }
+
+    @Test
+    void shouldNameTheTenSlowestClasses() throws Exception {
+        // Given
+        of("<testcase name='a' classname='p.AIT'/>");
+        for (int i = 1; i <= 12; i++) {
+            Files.writeString(
+                    top.resolve("tests/target/failsafe-reports/TEST-" + i + ".xml"),
+                    "<testsuite name='p.Slow" + i + "' time='" + i * 100 + ".2'/>");
+        }
+
+        // When
+        List<String> slowest = new Summary(top)
+                .text("", List.of())
+                .lines()
+                .filter(line -> line.contains(" s  "))
+                .toList();
+
+        // Then
+        assertEquals(10, slowest.size());
+        assertEquals("  1200 s  p.Slow12", slowest.get(0));
+        assertEquals("   300 s  p.Slow3", slowest.get(9));
     }
 
     @Test
@@ -92,7 +118,7 @@ class SummaryTest {
         Path reports = Files.createDirectories(top.resolve("tests/target/failsafe-reports"));
         Files.writeString(top.resolve("pom.xml"), "<module>tests</module>");
         Files.writeString(top.resolve("tests/pom.xml"), "");
-        Files.writeString(reports.resolve("TEST-p.AIT.xml"), "<testsuite>" + testCases + "</testsuite>");
+        Files.writeString(reports.resolve("TEST-p.AIT.xml"), "<testsuite name='p.AIT' time='1.5'>" + testCases + "</testsuite>");
         return new Summary(top);
     }
 }
