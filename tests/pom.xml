@@ -20,6 +20,7 @@
     <module>architecture</module>
     <module>contract</module>
     <module>fuzz</module>
+    <module>mutation</module>
     <module>simulation</module>
     <module>plugins</module>
     <module>integration</module>
