@@ -3,6 +3,7 @@ package io.barnabas.coordination.acl;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.Time;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AccessControlEntryFilter;
@@ -20,7 +21,6 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.AclStore;
 import io.barnabas.coordination.AclStore.Deletion;
-import io.barnabas.coordination.Await;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;

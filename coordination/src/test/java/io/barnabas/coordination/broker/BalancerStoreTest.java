@@ -1,6 +1,6 @@
 package io.barnabas.coordination.broker;
 
-import static io.barnabas.coordination.Await.value;
+import static io.barnabas.common.Await.value;
 import static io.barnabas.coordination.broker.ClusterCoordinationContract.CLEAN;
 import static io.barnabas.coordination.broker.ClusterCoordinationContract.broker;
 import static io.barnabas.coordination.broker.ClusterCoordinationContract.only;
@@ -19,11 +19,11 @@ import io.barnabas.balancer.BalancerState.ThrottledReplica;
 import io.barnabas.balancer.Demotions;
 import io.barnabas.balancer.Goal;
 import io.barnabas.balancer.Move;
+import io.barnabas.common.Await;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.metrics.Metrics;
-import io.barnabas.coordination.Await;
 import io.barnabas.coordination.BalancerStore;
 import io.barnabas.coordination.BalancerStore.Election;
 import io.barnabas.coordination.BalancerStore.Term;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.ControlledShutdownRequestData;
@@ -14,7 +15,6 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.security.SecurityProtocol;
-import io.barnabas.coordination.Await;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.ConfigStore;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.AllocateProducerIdsRequestData;
 import io.barnabas.common.message.AlterPartitionRequestData;
@@ -13,7 +14,6 @@ import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.PartitionAndReplica;
-import io.barnabas.coordination.Await;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;

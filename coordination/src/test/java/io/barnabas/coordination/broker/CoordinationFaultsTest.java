@@ -2,13 +2,13 @@ package io.barnabas.coordination.broker;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.security.SecurityProtocol;
-import io.barnabas.coordination.Await;
 import io.barnabas.coordination.BrokerChannel;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.ClusterCoordination;

@@ -3,9 +3,9 @@ package io.barnabas.coordination.broker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordination.Await;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.EncryptionRules;

@@ -2,7 +2,7 @@ package io.barnabas.coordination.broker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.barnabas.coordination.Await;
+import io.barnabas.common.Await;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.SessionListener;

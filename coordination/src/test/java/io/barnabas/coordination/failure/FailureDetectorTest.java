@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.coordination.Await;
+import io.barnabas.common.Await;
 import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import java.util.Set;

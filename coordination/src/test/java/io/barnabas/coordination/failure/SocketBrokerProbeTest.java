@@ -3,8 +3,8 @@ package io.barnabas.coordination.failure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.security.SecurityProtocol;
-import io.barnabas.coordination.Await;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.metadata.EndPoint;

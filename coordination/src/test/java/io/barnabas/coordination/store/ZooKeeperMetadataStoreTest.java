@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordination.Await;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.zookeeper.SessionEvents;

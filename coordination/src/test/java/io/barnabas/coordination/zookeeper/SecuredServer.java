@@ -1,8 +1,8 @@
 package io.barnabas.coordination.zookeeper;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.security.tls.TestCertificates;
 import io.barnabas.common.security.tls.TestCertificates.Format;
-import io.barnabas.coordination.Await;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.security.SecurityProtocol;
-import io.barnabas.coordination.Await;
 import io.barnabas.coordination.BrokerChannel;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.ControllerConfigs;

@@ -3,7 +3,7 @@ package io.barnabas.coordination.zookeeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.barnabas.coordination.Await;
+import io.barnabas.common.Await;
 import io.barnabas.coordination.zookeeper.ZooKeeperRoles.Server;
 import java.io.IOException;
 import java.net.ServerSocket;

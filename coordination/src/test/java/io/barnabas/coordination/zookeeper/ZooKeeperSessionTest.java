@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
-import io.barnabas.coordination.Await;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.security.tls.TestCertificates;
 import io.barnabas.common.security.tls.TestCertificates.Format;
-import io.barnabas.coordination.Await;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;

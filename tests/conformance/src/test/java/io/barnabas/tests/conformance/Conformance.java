@@ -1,7 +1,7 @@
 package io.barnabas.tests.conformance;
 
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.ApacheKafka;
-import io.barnabas.tests.integration.Await;
 import io.barnabas.tests.integration.RunningProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;

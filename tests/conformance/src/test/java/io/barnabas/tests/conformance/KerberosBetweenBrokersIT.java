@@ -1,6 +1,6 @@
 package io.barnabas.tests.conformance;
 
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.BrokerCluster;
 import io.barnabas.tests.integration.ClusterBroker;
 import io.barnabas.tests.integration.ClusterLogs;

@@ -2,7 +2,7 @@ package io.barnabas.tests.groups;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.BrokerCluster;
 import io.barnabas.tests.integration.ClusterAdmin;
 import io.barnabas.tests.integration.Installation;

@@ -1,7 +1,7 @@
 package io.barnabas.tests.groups;
 
+import io.barnabas.common.Await;
 import io.barnabas.tests.groups.Journal.Entry;
-import io.barnabas.tests.integration.Await;
 import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.RunningProcess;
 import java.nio.file.Path;

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Await;
 import io.barnabas.tests.groups.ShareHistory.Position;
-import io.barnabas.tests.integration.Await;
 import io.barnabas.tests.integration.Ledger;
 import io.barnabas.tests.integration.SteadyProducer;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.barnabas.tests.groups;
 import static io.barnabas.tests.integration.ClusterAdmin.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.Ledger;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import static io.barnabas.tests.groups.GroupCluster.LIMIT;
 import static io.barnabas.tests.integration.ClusterAdmin.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -32,6 +32,7 @@ import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.clients.admin.TopicPartitionReplica;
 import io.barnabas.clients.producer.Producer;
 import io.barnabas.clients.producer.ProducerRecord;
+import io.barnabas.common.Await;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;

@@ -2,6 +2,7 @@ package io.barnabas.tests.integration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.common.Await;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

@@ -7,6 +7,7 @@ import io.barnabas.clients.consumer.ConsumerRecord;
 import io.barnabas.clients.producer.Producer;
 import io.barnabas.clients.serialization.Deserializers;
 import io.barnabas.clients.serialization.Serializers;
+import io.barnabas.common.Await;
 import io.barnabas.common.TopicPartition;
 import java.nio.file.Path;
 import java.time.Duration;

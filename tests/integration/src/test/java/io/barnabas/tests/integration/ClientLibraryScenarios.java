@@ -13,6 +13,7 @@ import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.clients.producer.RecordMetadata;
 import io.barnabas.clients.producer.RoundRobinPartitioner;
 import io.barnabas.clients.serialization.Serializers;
+import io.barnabas.common.Await;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;

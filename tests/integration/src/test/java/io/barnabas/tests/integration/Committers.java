@@ -1,5 +1,6 @@
 package io.barnabas.tests.integration;
 
+import io.barnabas.common.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.barnabas.common.Await;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;

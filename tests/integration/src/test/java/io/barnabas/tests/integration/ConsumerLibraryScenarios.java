@@ -14,6 +14,7 @@ import io.barnabas.clients.consumer.OffsetAndMetadata;
 import io.barnabas.clients.consumer.WakeupException;
 import io.barnabas.clients.producer.Producer;
 import io.barnabas.clients.producer.ProducerRecord;
+import io.barnabas.common.Await;
 import io.barnabas.common.TopicPartition;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.clients.admin.Admin;
+import io.barnabas.common.Await;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.EraseRecordsRequestData;
 import io.barnabas.common.protocol.ApiException;

@@ -2,6 +2,7 @@ package io.barnabas.tests.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.message.AlterShareGroupOffsetsRequestData;
 import io.barnabas.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition;
 import io.barnabas.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic;

@@ -2,6 +2,7 @@ package io.barnabas.tests.integration;
 
 import io.barnabas.clients.consumer.Consumer;
 import io.barnabas.clients.consumer.ConsumerRebalanceListener;
+import io.barnabas.common.Await;
 import io.barnabas.common.TopicPartition;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package io.barnabas.tests.integration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.exactlyonce.Library;
 import io.barnabas.tests.integration.exactlyonce.Pipeline;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.barnabas.tests.integration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.Json;
 import java.io.IOException;
 import java.net.URI;

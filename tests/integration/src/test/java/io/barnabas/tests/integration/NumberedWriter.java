@@ -2,6 +2,7 @@ package io.barnabas.tests.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.barnabas.common.Await;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -2,6 +2,7 @@ package io.barnabas.tests.integration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.Json;
 import java.io.File;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.barnabas.tests.integration;
 
 import io.barnabas.clients.producer.Producer;
 import io.barnabas.clients.producer.ProducerRecord;
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.KafkasClients.Neutral;
 import java.time.Duration;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.barnabas.tests.integration;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.barnabas.common.Await;
 import java.io.File;
 import java.io.IOException;
 import java.net.HttpURLConnection;

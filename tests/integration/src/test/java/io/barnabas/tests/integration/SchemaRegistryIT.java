@@ -2,6 +2,7 @@ package io.barnabas.tests.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.barnabas.common.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

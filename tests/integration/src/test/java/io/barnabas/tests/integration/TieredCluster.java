@@ -1,5 +1,6 @@
 package io.barnabas.tests.integration;
 
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.plugins.PluginJars;
 import java.io.File;
 import java.io.IOException;

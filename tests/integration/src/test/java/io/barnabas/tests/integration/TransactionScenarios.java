@@ -22,6 +22,7 @@ import io.barnabas.clients.errors.TransactionAbortedException;
 import io.barnabas.clients.producer.Producer;
 import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.clients.producer.RecordMetadata;
+import io.barnabas.common.Await;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;

@@ -1,5 +1,6 @@
 package io.barnabas.tests.integration;
 
+import io.barnabas.common.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

@@ -3,7 +3,7 @@ package io.barnabas.tests.stack;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.RunningProcess;
 import java.io.IOException;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.common.Await;
 import io.barnabas.connect.elasticsearch.OpenSearchNode;
-import io.barnabas.tests.integration.Await;
 import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.Ports;
 import io.barnabas.tests.integration.RunningProcess;

@@ -2,7 +2,7 @@ package io.barnabas.tests.stack;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.BrokerOfProduct;
 import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.Product;

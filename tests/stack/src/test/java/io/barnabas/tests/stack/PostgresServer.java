@@ -1,6 +1,6 @@
 package io.barnabas.tests.stack;
 
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.Ports;
 import io.barnabas.tests.integration.RunningProcess;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.barnabas.tests.integration.accident;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.ClusterAdmin;
 import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.Place;

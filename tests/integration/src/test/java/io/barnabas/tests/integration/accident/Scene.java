@@ -2,7 +2,7 @@ package io.barnabas.tests.integration.accident;
 
 import static io.barnabas.tests.integration.accident.Partitions.TOPIC;
 
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.BrokerCluster;
 import io.barnabas.tests.integration.ClusterAdmin;
 import io.barnabas.tests.integration.ClusterBroker;

@@ -1,5 +1,6 @@
 package io.barnabas.tests.integration.comparison;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.ConsumerProtocolAssignment;
 import io.barnabas.common.message.ConsumerProtocolSubscription;
@@ -17,7 +18,6 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.protocol.Message;
 import io.barnabas.common.protocol.MessageReader;
 import io.barnabas.common.protocol.MessageWriter;
-import io.barnabas.tests.integration.Await;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;

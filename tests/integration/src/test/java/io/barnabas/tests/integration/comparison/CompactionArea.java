@@ -1,6 +1,6 @@
 package io.barnabas.tests.integration.comparison;
 
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.barnabas.tests.integration.comparison;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.ConsumerGroupDescribeRequestData;
 import io.barnabas.common.message.ConsumerGroupDescribeResponseData;
@@ -11,7 +12,6 @@ import io.barnabas.common.message.JoinGroupResponseData;
 import io.barnabas.common.message.LeaveGroupResponseData;
 import io.barnabas.common.message.SyncGroupResponseData;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.tests.integration.Await;
 import io.barnabas.tests.integration.Unordered;
 import java.util.ArrayList;
 import java.util.List;

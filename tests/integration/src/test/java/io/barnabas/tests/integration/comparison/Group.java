@@ -1,6 +1,6 @@
 package io.barnabas.tests.integration.comparison;
 
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.WireClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

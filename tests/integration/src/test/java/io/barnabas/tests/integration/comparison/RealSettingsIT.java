@@ -2,10 +2,10 @@ package io.barnabas.tests.integration.comparison;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.security.tls.TestCertificates;
 import io.barnabas.common.security.tls.TestCertificates.Format;
 import io.barnabas.tests.integration.ApacheKafka;
-import io.barnabas.tests.integration.Await;
 import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.LocalCluster;
 import io.barnabas.tests.integration.Product;

@@ -1,8 +1,8 @@
 package io.barnabas.tests.integration.comparison;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.Uuid;
 import io.barnabas.server.handler.PermissionMatrix;
-import io.barnabas.tests.integration.Await;
 import io.barnabas.tests.integration.BrokerOfProduct;
 import io.barnabas.tests.integration.Product;
 import io.barnabas.tests.integration.WireClient;

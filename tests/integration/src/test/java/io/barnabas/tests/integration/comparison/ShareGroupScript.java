@@ -1,5 +1,6 @@
 package io.barnabas.tests.integration.comparison;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.AlterShareGroupOffsetsRequestData;
 import io.barnabas.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition;
@@ -25,7 +26,6 @@ import io.barnabas.common.message.ShareGroupDescribeRequestData;
 import io.barnabas.common.message.ShareGroupDescribeResponseData;
 import io.barnabas.common.message.ShareGroupDescribeResponseData.DescribedGroup;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.tests.integration.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package io.barnabas.tests.integration.comparison;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.message.DescribeShareGroupOffsetsRequestData;
 import io.barnabas.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
 import io.barnabas.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestTopic;
@@ -16,7 +17,6 @@ import io.barnabas.common.message.ShareFetchResponseData;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.RecordBatchBuilder;
-import io.barnabas.tests.integration.Await;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

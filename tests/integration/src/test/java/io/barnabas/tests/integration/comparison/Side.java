@@ -1,6 +1,6 @@
 package io.barnabas.tests.integration.comparison;
 
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.BrokerOfProduct;
 import io.barnabas.tests.integration.Product;
 import io.barnabas.tests.integration.WireClient;

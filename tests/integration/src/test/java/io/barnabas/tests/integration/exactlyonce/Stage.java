@@ -1,6 +1,6 @@
 package io.barnabas.tests.integration.exactlyonce;
 
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.BrokerCluster;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.barnabas.tests.integration.exactlyonce;
 
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

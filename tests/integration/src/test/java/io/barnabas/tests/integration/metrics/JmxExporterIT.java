@@ -1,6 +1,6 @@
 package io.barnabas.tests.integration.metrics;
 
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.BrokerOfProduct;
 import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.Ports;

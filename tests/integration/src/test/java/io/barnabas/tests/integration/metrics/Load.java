@@ -2,7 +2,7 @@ package io.barnabas.tests.integration.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -4,8 +4,8 @@ import static io.barnabas.tests.integration.SecuredRoll.TOPIC;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.security.SaslLogins;
-import io.barnabas.tests.integration.Await;
 import io.barnabas.tests.integration.BrokerCluster;
 import io.barnabas.tests.integration.ClusterAdmin;
 import io.barnabas.tests.integration.ClusterLogs;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.clients.DirectConnection;
+import io.barnabas.common.Await;
 import io.barnabas.common.message.SaslAuthenticateRequestData;
 import io.barnabas.common.message.SaslAuthenticateResponseData;
 import io.barnabas.common.message.SaslHandshakeRequestData;
@@ -14,7 +15,6 @@ import io.barnabas.common.message.SaslHandshakeResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.security.SaslLogins;
-import io.barnabas.tests.integration.Await;
 import io.barnabas.tests.integration.BrokerCluster;
 import io.barnabas.tests.integration.ClusterAdmin;
 import io.barnabas.tests.integration.ClusterBroker;

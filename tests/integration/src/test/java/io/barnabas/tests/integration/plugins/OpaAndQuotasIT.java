@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.BrokerOfProduct;
 import io.barnabas.tests.integration.Ports;
 import io.barnabas.tests.integration.Product;

@@ -3,7 +3,7 @@ package io.barnabas.tests.integration.plugins;
 import static io.barnabas.tests.integration.plugins.ReporterClient.BYTES;
 import static io.barnabas.tests.integration.plugins.ReporterClient.REPORTERS;
 
-import io.barnabas.tests.integration.Await;
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.BrokerOfProduct;
 import io.barnabas.tests.integration.Ports;
 import io.barnabas.tests.integration.Product;
