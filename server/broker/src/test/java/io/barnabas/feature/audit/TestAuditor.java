@@ -3,6 +3,7 @@ package io.barnabas.feature.audit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.common.Json;
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.ManualTime;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
@@ -13,7 +14,6 @@ import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.security.KafkaPrincipal;
-import io.barnabas.storage.log.ManualScheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ public final class TestAuditor {
     public static final long MAX_BYTES = 10 << 20;
 
     public final ManualTime time = new ManualTime();
-    public final ManualScheduler writer = new ManualScheduler();
+    public final ManualLoop writer = new ManualLoop();
     public final Metrics metrics = new Metrics();
     public final Path dir;
     public final BrokerAuditor auditor;

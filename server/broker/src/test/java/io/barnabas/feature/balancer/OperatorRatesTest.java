@@ -6,6 +6,7 @@ import static io.barnabas.metadata.ReplicationThrottles.LOG_DIRS_RATE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.balancer.BalancerState;
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.DescribeBalancerResponseData;
@@ -13,7 +14,6 @@ import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.broker.StoreConfigStore;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.metadata.ConfigEntity;
-import io.barnabas.server.replica.ManualLoop;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.balancer.BalancerState;
 import io.barnabas.balancer.Move;
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Loop;
@@ -18,7 +19,6 @@ import io.barnabas.coordination.broker.StoreConfigStore;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.PartitionImage;
-import io.barnabas.server.replica.ManualLoop;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

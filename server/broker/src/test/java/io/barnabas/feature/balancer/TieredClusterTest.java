@@ -2,6 +2,7 @@ package io.barnabas.feature.balancer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.ApiVersionsResponseData;
@@ -30,7 +31,6 @@ import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.ResponseHandler;
 import io.barnabas.server.metadata.MetadataCache;
-import io.barnabas.server.replica.ManualLoop;
 import io.barnabas.storage.tier.MetadataRecords;
 import java.util.HashMap;
 import java.util.List;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.metrics.Metrics;
@@ -16,7 +17,6 @@ import io.barnabas.metadata.MetadataDelta;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicHold;
 import io.barnabas.storage.log.DiskFullException;
-import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.RewrittenLogs;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.LogRewrites;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EncryptionReconcilerTest {
-    private final ManualScheduler thread = new ManualScheduler();
+    private final ManualLoop thread = new ManualLoop();
     private RewrittenLogs logs;
     private EncryptionReconciler encryption;
 

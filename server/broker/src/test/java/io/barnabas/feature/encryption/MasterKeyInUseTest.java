@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.ManualTime;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
@@ -27,7 +28,6 @@ import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
-import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.RewrittenLogs;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.LogRewrites;
@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MasterKeyInUseTest {
     private final ManualTime time = new ManualTime();
     private EncryptionRules zooKeeper = emptyZooKeeper();
-    private ManualScheduler thread;
+    private ManualLoop thread;
     private Metrics metrics;
     private RewrittenLogs logs;
     private EncryptionReconciler encryption;
@@ -69,7 +69,7 @@ class MasterKeyInUseTest {
 
     private void start() throws IOException {
         logs.prepare();
-        thread = new ManualScheduler();
+        thread = new ManualLoop();
         metrics = new Metrics();
         LogRewrites rewrites = new LogRewrites(logs.manager, logs.rewriter, thread, time);
         encryption = new EncryptionReconciler(logs.ring, rewrites, metrics);
@@ -86,7 +86,7 @@ class MasterKeyInUseTest {
                 Uuid::randomUuid,
                 null,
                 new NoRegistrationMemory(),
-                name -> new ManualScheduler(),
+                name -> new ManualLoop(),
                 new Metrics());
         return new StoreClusterCoordination(
                         new InMemoryMetadataServer(Runnable::run, () -> 0).connect(),

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
-import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.RewrittenLogs;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import java.io.IOException;
@@ -26,7 +26,7 @@ class StrayKeysTest {
             logs.log().doubtTail();
             logs.log().setAsideFrom(0);
             StrayKeys strays = new StrayKeys(
-                    new LogRewrites(logs.manager, logs.rewriter, new ManualScheduler(), Time.SYSTEM), logs.ring);
+                    new LogRewrites(logs.manager, logs.rewriter, new ManualLoop(), Time.SYSTEM), logs.ring);
 
             // When the master key is rotated
             logs.rotate();

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.record.KeyHashes;
 import io.barnabas.coordination.ErasureStore.Progress;
 import io.barnabas.metadata.Erasure;
 import io.barnabas.metadata.Erasure.Receipt;
-import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.RewrittenLogs;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import java.io.IOException;
@@ -37,7 +37,7 @@ class OpenErasureTest {
     private static final int BROKER = 1;
     private static final long END = 3;
 
-    private final ManualScheduler thread = new ManualScheduler();
+    private final ManualLoop thread = new ManualLoop();
     private RewrittenLogs logs;
     private OpenErasure erasure;
     private boolean clusterHasTier;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.config.ConfigException;
@@ -16,7 +17,6 @@ import io.barnabas.coordination.broker.StoreTierRegistry;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.feature.tier.StoreCalls.Kind;
 import io.barnabas.metadata.ConfigEntity;
-import io.barnabas.server.replica.ManualLoop;
 import io.barnabas.storage.tier.BuiltInStore;
 import io.barnabas.storage.tier.ObjectStore;
 import io.barnabas.storage.tier.StoreSettings;

@@ -3,6 +3,7 @@ package io.barnabas.feature.tier;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.ManualTime;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -21,7 +22,6 @@ import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.feature.tier.rules.MetadataReplay;
 import io.barnabas.feature.tier.rules.PartitionSegments;
 import io.barnabas.server.config.KafkaConfig;
-import io.barnabas.server.replica.ManualLoop;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogConfig;
@@ -29,7 +29,6 @@ import io.barnabas.storage.log.LogContext;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.LogLoader;
 import io.barnabas.storage.log.LogTier;
-import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.space.DiskSpace;
 import io.barnabas.storage.space.Volume;
@@ -96,7 +95,7 @@ final class RemoteReadFixture implements AutoCloseable, StoreCalls, SegmentSourc
 
     RemoteReadFixture(Path root) throws IOException {
         dir = new LogDir(root, new DiskSpace(root.toString(), this, 0, time), (name, threads) -> thread);
-        LogContext context = new LogContext(PARTITION, dir, new ManualScheduler(), time, () -> 86_400_000, new Timer());
+        LogContext context = new LogContext(PARTITION, dir, new ManualLoop(), time, () -> 86_400_000, new Timer());
         Path folder = Files.createDirectories(root.resolve("orders-0"));
         log = new LogLoader(context, folder, logConfig(1 << 20), LogLoader.Checkpoint.NEW).load();
         log.assignTopicId(TOPIC_ID);

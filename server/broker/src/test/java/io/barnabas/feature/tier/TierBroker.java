@@ -1,5 +1,6 @@
 package io.barnabas.feature.tier;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -26,7 +27,6 @@ import io.barnabas.metadata.PartitionImage;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.handler.FakeCluster;
 import io.barnabas.server.replica.LogManagerLogs;
-import io.barnabas.server.replica.ManualLoop;
 import io.barnabas.server.replica.NoFetchers;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.ReplicaManagerConfig;
@@ -35,7 +35,6 @@ import io.barnabas.server.replica.RequestTimer;
 import io.barnabas.server.replica.TopicOverrides;
 import io.barnabas.server.threads.BrokerExecutors;
 import io.barnabas.storage.log.LogConfig;
-import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.manager.LogManager;
@@ -108,7 +107,7 @@ final class TierBroker implements AutoCloseable {
         logs = new LogManager(
                 LogManagers.settings(List.of(dir)),
                 LogConfig.of(config.topicConfigDefaults()),
-                new ManualScheduler(),
+                new ManualLoop(),
                 cluster.time);
         LogManagers.start(logs, topic -> topicSettings);
         replicas = new ReplicaManager(

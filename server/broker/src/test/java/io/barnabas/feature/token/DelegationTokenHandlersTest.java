@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.acl.AclOperation;
@@ -24,7 +25,6 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.handler.RequestHandler;
-import io.barnabas.server.replica.ManualLoop;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.util.Arrays;
 import java.util.List;

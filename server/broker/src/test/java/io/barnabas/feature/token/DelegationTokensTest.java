@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.config.Password;
@@ -17,7 +18,6 @@ import io.barnabas.common.security.scram.ScramMechanism;
 import io.barnabas.common.security.scram.ScramServer;
 import io.barnabas.metadata.DelegationToken;
 import io.barnabas.server.config.KafkaConfig;
-import io.barnabas.server.replica.ManualLoop;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -1,5 +1,6 @@
 package io.barnabas.server.controlplane;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.link.BrokerLink;
@@ -7,7 +8,6 @@ import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.LinkException.Cause;
 import io.barnabas.server.link.ResponseHandler;
-import io.barnabas.server.replica.ManualLoop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,5 +1,6 @@
 package io.barnabas.server.fetcher;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.FetchRequestData;
@@ -20,7 +21,6 @@ import io.barnabas.server.config.ReplicationConfig;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.ResponseHandler;
-import io.barnabas.server.replica.ManualLoop;
 import io.barnabas.server.replica.OwnedPartition;
 import io.barnabas.server.replica.PartitionOwner;
 import io.barnabas.storage.log.LogAppendInfo;

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.protocol.ApiException;
@@ -23,7 +24,6 @@ import io.barnabas.partition.InMemoryLog;
 import io.barnabas.partition.LeaderAndIsrState;
 import io.barnabas.server.fetcher.FetcherFixture.FakeLink;
 import io.barnabas.server.link.LinkException.Cause;
-import io.barnabas.server.replica.ManualLoop;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,5 +1,6 @@
 package io.barnabas.server.fetcher;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.ManualTime;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
@@ -23,7 +24,6 @@ import io.barnabas.partition.LeaderAndIsrState;
 import io.barnabas.partition.LogReadInfo;
 import io.barnabas.partition.ReadPosition;
 import io.barnabas.server.replica.LogManagerLogs;
-import io.barnabas.server.replica.ManualLoop;
 import io.barnabas.server.replica.TopicOverrides;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogConfig;

@@ -2,6 +2,7 @@ package io.barnabas.server.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -14,7 +15,6 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.metadata.TopicHold;
 import io.barnabas.partition.Batches;
 import io.barnabas.storage.log.LogConfig;
-import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.manager.LogManager;
 import io.barnabas.storage.manager.LogManagers;
@@ -38,7 +38,7 @@ class BrokerProblemsTest {
     @BeforeEach
     void start(@TempDir Path dir) throws IOException {
         logs = new LogManager(
-                LogManagers.settings(List.of(dir)), LogConfig.of(Map.of()), new ManualScheduler(), Time.SYSTEM);
+                LogManagers.settings(List.of(dir)), LogConfig.of(Map.of()), new ManualLoop(), Time.SYSTEM);
         LogManagers.start(logs, topic -> Map.of());
         log = logs.getOrCreateLog(new TopicPartition("orders", 0), Optional.empty(), true);
         log.appendAsLeader(Batches.of("value"), 0);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -14,7 +15,6 @@ import io.barnabas.partition.Batches;
 import io.barnabas.partition.LeaderAndIsrState;
 import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.LogConfig;
-import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.manager.LogManager;
@@ -76,7 +76,7 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
         manager = new LogManager(
                 LogManagers.settings(List.of(root.resolve("a"), root.resolve("b"))),
                 LogConfig.of(Map.of("segment.bytes", "100")),
-                new ManualScheduler(),
+                new ManualLoop(),
                 Time.SYSTEM);
         LogManagers.start(manager, topic -> Map.of());
         logs = new LogManagerLogs(manager, new TopicOverrides(null, 1));

@@ -3,6 +3,7 @@ package io.barnabas.server.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
 import io.barnabas.common.protocol.ApiException;

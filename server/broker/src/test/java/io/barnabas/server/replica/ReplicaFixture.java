@@ -1,5 +1,6 @@
 package io.barnabas.server.replica;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -14,7 +15,6 @@ import io.barnabas.partition.InMemoryLog;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.quota.ReplicationQuotaManager;
 import io.barnabas.storage.log.FetchIsolation;
-import io.barnabas.storage.log.ManualScheduler;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -47,7 +47,7 @@ final class ReplicaFixture {
             new Clock(),
             metrics);
 
-    private final ManualScheduler timer = new ManualScheduler();
+    private final ManualLoop timer = new ManualLoop();
 
     private final class Clock implements Time {
         @Override

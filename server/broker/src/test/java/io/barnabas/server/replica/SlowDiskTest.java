@@ -2,6 +2,7 @@ package io.barnabas.server.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.protocol.Errors;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
@@ -17,7 +18,6 @@ import io.barnabas.partition.Partition;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.storage.log.ErasureMark;
 import io.barnabas.storage.log.LogConfig;
-import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.manager.LoadHook;
@@ -93,7 +93,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
         manager = new LogManager(
                 LogManagers.settings(List.of(root.resolve("a"), root.resolve("b"))),
                 LogConfig.of(Map.of()),
-                new ManualScheduler(),
+                new ManualLoop(),
                 Time.SYSTEM);
         manager.loading().setHook(this);
         LogManagers.start(manager, topic -> Map.of());

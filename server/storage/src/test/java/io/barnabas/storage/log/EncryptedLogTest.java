@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
@@ -115,7 +116,7 @@ class EncryptedLogTest {
         assertEquals(0, logs.manager.loading().remainingLogs());
         assertEquals(before, RewrittenLogs.files(directory));
         logs.master.available = true;
-        ManualScheduler thread = new ManualScheduler();
+        ManualLoop thread = new ManualLoop();
         new LogRewrites(logs.manager, logs.rewriter, thread, Time.SYSTEM).start();
         List<String> roleRequests = new ArrayList<>();
         logs.manager.setFreeSpaceListener(() -> roleRequests.add("sent"));

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
@@ -429,7 +430,7 @@ class ErasedLogTest {
     void shouldPauseTheWorkOnALogForThatOnAMuchSmallerOne() {
         // Given
         logs.append(40, "alice");
-        ManualScheduler thread = new ManualScheduler();
+        ManualLoop thread = new ManualLoop();
         LogRewrites rewrites = new LogRewrites(logs.manager, logs.rewriter, thread, Time.SYSTEM);
         List<String> events = new ArrayList<>();
         BiConsumer<UnifiedLog, String> submit = (log, name) -> rewrites.execute(log.size(), () -> {

@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.metrics.Timer;
@@ -27,9 +28,9 @@ public final class LogFixture {
     static final TopicPartition TP = new TopicPartition("orders", 0);
 
     final Path root;
-    public final ManualScheduler scheduler = new ManualScheduler();
+    public final ManualLoop scheduler = new ManualLoop();
     /** The threads that prepare reads. */
-    final ManualScheduler readers = new ManualScheduler();
+    final ManualLoop readers = new ManualLoop();
 
     final LogDir dir;
     public long now = 1_700_000_000_000L;

@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -57,7 +58,7 @@ public final class RewrittenLogs implements AutoCloseable {
     /** The first half of {@link #start}, which does not touch the disk. */
     public void prepare() {
         manager = new LogManager(
-                LogManagers.settings(List.of(root)), LogConfig.of(Map.of()), new ManualScheduler(), Time.SYSTEM);
+                LogManagers.settings(List.of(root)), LogConfig.of(Map.of()), new ManualLoop(), Time.SYSTEM);
         ring = new Keyring(master, new Random(), Time.SYSTEM);
         manager.keys().use(ring);
         manager.loading().setHook(hook);

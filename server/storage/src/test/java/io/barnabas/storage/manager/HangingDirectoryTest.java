@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.GuardedScheduler;
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -15,7 +16,6 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.LogConfig;
-import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.OffsetQuery;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.checkpoint.CleanShutdownFile;
@@ -63,7 +63,7 @@ class HangingDirectoryTest {
         manager = new LogManager(
                 LogManagers.settings(List.of(root.resolve("a"), root.resolve("b"))),
                 LogConfig.of(Map.of("cleanup.policy", "compact,delete")),
-                new ManualScheduler(),
+                new ManualLoop(),
                 Time.SYSTEM,
                 new LogEnvironment(this::pool, FileDescriptors.unlimited(), Uuid::randomUuid));
         manager.useThreads(name -> new GuardedScheduler(name, 1));

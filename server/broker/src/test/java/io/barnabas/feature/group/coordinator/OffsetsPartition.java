@@ -1,5 +1,6 @@
 package io.barnabas.feature.group.coordinator;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -29,7 +30,6 @@ import io.barnabas.server.coordinator.runtime.RecordSerde;
 import io.barnabas.server.coordinator.runtime.ShardMeters;
 import io.barnabas.server.coordinator.runtime.ShardSettings;
 import io.barnabas.server.coordinator.runtime.ShardThreads;
-import io.barnabas.server.replica.ManualLoop;
 import io.barnabas.server.replica.OwnedPartition;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.FetchIsolation;

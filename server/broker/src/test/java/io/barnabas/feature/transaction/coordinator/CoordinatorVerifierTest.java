@@ -3,6 +3,7 @@ package io.barnabas.feature.transaction.coordinator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.AddPartitionsToTxnRequestData;
@@ -30,7 +31,6 @@ import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.ResponseHandler;
 import io.barnabas.server.metadata.MetadataCache;
-import io.barnabas.server.replica.ManualLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

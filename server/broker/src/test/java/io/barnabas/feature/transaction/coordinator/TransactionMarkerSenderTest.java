@@ -3,6 +3,7 @@ package io.barnabas.feature.transaction.coordinator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -27,7 +28,6 @@ import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.controlplane.FakeLinks;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.metadata.MetadataCache;
-import io.barnabas.server.replica.ManualLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.OffsetCommitKey;
@@ -24,7 +25,6 @@ import io.barnabas.feature.group.rules.common.GroupRecords;
 import io.barnabas.partition.InMemoryLog;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LogConfig;
-import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.manager.LogManager;
 import io.barnabas.storage.manager.LogManagers;
@@ -265,7 +265,7 @@ class CoordinatorLoaderTest {
 
     private static LogManager start(Path dir) throws IOException {
         LogManager manager = new LogManager(
-                LogManagers.settings(List.of(dir)), LogConfig.of(Map.of()), new ManualScheduler(), Time.SYSTEM);
+                LogManagers.settings(List.of(dir)), LogConfig.of(Map.of()), new ManualLoop(), Time.SYSTEM);
         LogManagers.start(manager, topic -> Map.of("index.interval.bytes", "150"));
         return manager;
     }

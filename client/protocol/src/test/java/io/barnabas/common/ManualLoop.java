@@ -1,72 +1,110 @@
-package io.barnabas.server.replica;
+package io.barnabas.common;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
-/** An event loop that runs when the test says so, with a clock of its own. */
+/** An event loop or scheduler that runs when the test says so, with a clock of its own. Any thread may add tasks. */
 public final class ManualLoop extends AbstractExecutorService implements ScheduledExecutorService {
-    private final Queue<Runnable> tasks = new ArrayDeque<>();
-    private final List<Timed> timed = new ArrayList<>();
-    private long nowMs;
+    /** The periodic tasks. Only the test runs them. */
+    public final List<Runnable> periodic = new CopyOnWriteArrayList<>();
 
-    /** Runs everything that is due. */
+    /** The tasks and timers that wait, in the order of their arrival. */
+    private final List<Runnable> tasks = new ArrayList<>();
+
+    private volatile long nowMs;
+
+    /** Runs the tasks without a delay, and those that they add. */
     public void run() {
         Runnable task;
-        while ((task = tasks.poll()) != null) {
+        while ((task = takeNext()) != null) {
             task.run();
         }
     }
 
     /** Lets time pass, and runs everything that is due then. */
     public void advance(long ms) {
-        nowMs += ms;
-        List<Timed> due = timed.stream()
-                .filter(each -> each.dueMs <= nowMs)
-                .sorted(Comparator.comparing(each -> each.dueMs))
-                .toList();
-        timed.removeAll(due);
-        due.forEach(Timed::run);
+        takeDueAfter(ms).forEach(Timed::run);
         run();
     }
 
-    /** How many timers are armed. */
-    public int armed() {
-        return timed.size();
+    /** Runs the tasks that wait now, whatever their delay. The tasks that they add keep waiting. */
+    public void runAll() {
+        // A future would hide the exception of its task.
+        takeAll().forEach(task -> (task instanceof Timed timer ? timer.task : task).run());
+    }
+
+    /** The number of tasks that wait, with or without a delay. */
+    public synchronized int waiting() {
+        return tasks.size();
+    }
+
+    /** The number of tasks that wait with a delay. */
+    public synchronized int armed() {
+        return (int) timers().count();
+    }
+
+    private synchronized Runnable takeNext() {
+        for (int i = 0; i < tasks.size(); i++) {
+            if (!(tasks.get(i) instanceof Timed)) {
+                return tasks.remove(i);
+            }
+        }
+        return null;
+    }
+
+    private synchronized List<Timed> takeDueAfter(long ms) {
+        nowMs += ms;
+        List<Timed> due = timers().filter(timer -> timer.dueMs <= nowMs).sorted().toList();
+        tasks.removeAll(due);
+        return due;
+    }
+
+    private synchronized List<Runnable> takeAll() {
+        List<Runnable> all = List.copyOf(tasks);
+        tasks.clear();
+        return all;
+    }
+
+    private Stream<Timed> timers() {
+        return tasks.stream().filter(Timed.class::isInstance).map(Timed.class::cast);
     }
 
     @Override
-    public void execute(Runnable task) {
+    public synchronized void execute(Runnable task) {
         tasks.add(task);
     }
 
     @Override
     public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-        Timed armed = new Timed(task, nowMs + unit.toMillis(delay));
-        timed.add(armed);
-        return armed;
+        Timed timer = new Timed(task, nowMs + unit.toMillis(delay));
+        execute(timer);
+        return timer;
     }
 
     private final class Timed extends FutureTask<Void> implements ScheduledFuture<Void> {
+        private final Runnable task;
         private final long dueMs;
 
         Timed(Runnable task, long dueMs) {
             super(task, null);
+            this.task = task;
             this.dueMs = dueMs;
         }
 
         @Override
         public boolean cancel(boolean interrupt) {
-            timed.remove(this);
+            synchronized (ManualLoop.this) {
+                tasks.remove(this);
+            }
             return super.cancel(interrupt);
         }
 
@@ -93,7 +131,7 @@ public final class ManualLoop extends AbstractExecutorService implements Schedul
 
     @Override
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long delay, long period, TimeUnit unit) {
-        // The test itself calls periodic tasks.
+        periodic.add(task);
         return new Timed(task, Long.MAX_VALUE);
     }
 
