@@ -25,6 +25,13 @@
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-broker</artifactId>
     </dependency>
+    <!-- The file system in memory. -->
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-protocol</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+    </dependency>
     <!-- The store in memory, which stands for ZooKeeper. -->
     <dependency>
       <groupId>io.barnabas</groupId>

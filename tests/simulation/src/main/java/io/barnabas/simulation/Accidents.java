@@ -1,11 +1,11 @@
 package io.barnabas.simulation;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.files.SimVolume;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataServer.Backup;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.client.SimAdmin;
-import io.barnabas.simulation.files.SimVolume;
 import io.barnabas.simulation.invariant.AccidentRules;
 import io.barnabas.simulation.invariant.Histories;
 import io.barnabas.simulation.invariant.InvariantViolation;

@@ -1,8 +1,8 @@
 package io.barnabas.simulation;
 
+import io.barnabas.common.files.SimVolume;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.disk.SimDiskThreads;
-import io.barnabas.simulation.files.SimVolume;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimProcess;
 import io.barnabas.storage.log.LogDir;

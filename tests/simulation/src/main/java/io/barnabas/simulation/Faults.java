@@ -1,12 +1,12 @@
 package io.barnabas.simulation;
 
+import io.barnabas.common.files.SimVolume;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.ControllerZNode;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.client.SimAdmin;
 import io.barnabas.simulation.disk.SimDiskThreads;
-import io.barnabas.simulation.files.SimVolume;
 import io.barnabas.simulation.store.SimZooKeeper;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimNetwork;

@@ -1,5 +1,7 @@
 package io.barnabas.tools.kraft;
 
+import io.barnabas.common.files.SimFileSystem;
+import io.barnabas.common.files.SimVolume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +42,13 @@ abstract class FixtureTest {
 
     @BeforeEach
     void createCluster() throws Exception {
-        cluster = new StoppedFixture(client, Files.createTempDirectory(dir, "cluster"));
+        Path files = Files.createTempDirectory(dir, "cluster");
+        cluster = new StoppedFixture(client, files, files);
+    }
+
+    /** Creates another cluster, with its directories on the volume. */
+    StoppedFixture createClusterOn(SimVolume volume) throws Exception {
+        Path files = new SimFileSystem(volume).getPath("/cluster");
+        return new StoppedFixture(client, Files.createTempDirectory(dir, "settings"), files);
     }
 }

@@ -61,15 +61,20 @@ final class StoppedFixture {
 
     private static final AtomicInteger CHROOTS = new AtomicInteger();
 
+    /** Has the directories of brokers and controllers. */
     final Path dir;
+
+    private final Path settingsDir;
     private final CuratorFramework client;
     private final String chroot = "/cluster" + CHROOTS.incrementAndGet();
 
-    /** Runs before and after each write of the command. */
+    /** Runs before and after each of the command's writes to znodes. */
     Runnable step = () -> {};
 
-    StoppedFixture(CuratorFramework client, Path dir) throws Exception {
+    /** @param settingsDir is on the real file system, which {@code dir} need not be */
+    StoppedFixture(CuratorFramework client, Path settingsDir, Path dir) throws Exception {
         this.client = client;
+        this.settingsDir = settingsDir;
         this.dir = dir;
         put(ClusterIdZNode.PATH, "{\"version\":\"1\", \"id\":\"" + CLUSTER + "\"}");
         put(ControllerEpochZNode.PATH, "3");
@@ -155,7 +160,7 @@ final class StoppedFixture {
                 "zookeeper.connect=" + connect(),
                 "log.dirs=" + (logDir(broker, 0) + "," + logDir(broker, 1)).replace('\\', '/')));
         lines.addAll(List.of(further));
-        return Files.write(dir.resolve(broker + ".properties"), lines).toString();
+        return Files.write(settingsDir.resolve(broker + ".properties"), lines).toString();
     }
 
     private String connect() {
@@ -195,7 +200,7 @@ final class StoppedFixture {
     }
 
     Run broker(int broker, String... further) {
-        return run(List.of("--broker", dir.resolve(broker + ".properties").toString()), further);
+        return run(List.of("--broker", settingsDir.resolve(broker + ".properties").toString()), further);
     }
 
     Run release(String... further) {
@@ -205,8 +210,7 @@ final class StoppedFixture {
     private Run run(List<String> arguments, String... further) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, UTF_8);
-        int status = new KRaftExportCommand(
-                        out, out, new MortalFileSystem(step), zooKeeper -> mortal(zooKeeper.store()))
+        int status = new KRaftExportCommand(out, out, dir.getFileSystem(), zooKeeper -> mortal(zooKeeper.store()))
                 .run(Stream.concat(arguments.stream(), Stream.of(further)).toArray(String[]::new));
         return new Run(status, bytes.toString(UTF_8));
     }

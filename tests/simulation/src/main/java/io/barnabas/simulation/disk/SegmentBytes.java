@@ -1,7 +1,7 @@
 package io.barnabas.simulation.disk;
 
+import io.barnabas.common.files.Inode;
 import io.barnabas.common.record.RecordBatch;
-import io.barnabas.simulation.files.Inode;
 import io.barnabas.storage.encryption.KeyWrap;
 import io.barnabas.storage.encryption.SegmentKey;
 import io.barnabas.storage.encryption.TopicKeyFile;

@@ -1,13 +1,13 @@
 package io.barnabas.simulation.invariant;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.files.Inode;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.disk.LogFiles;
 import io.barnabas.simulation.disk.SegmentBytes;
 import io.barnabas.simulation.disk.SimLogs;
 import io.barnabas.simulation.disk.StoredBatch;
 import io.barnabas.simulation.disk.WatchedLog;
-import io.barnabas.simulation.files.Inode;
 import io.barnabas.simulation.invariant.PartitionHistory.Acknowledged;
 import java.util.ArrayList;
 import java.util.HashSet;

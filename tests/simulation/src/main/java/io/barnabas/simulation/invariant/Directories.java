@@ -1,8 +1,8 @@
 package io.barnabas.simulation.invariant;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.files.Inode;
 import io.barnabas.simulation.disk.SegmentBytes;
-import io.barnabas.simulation.files.Inode;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,10 +1,10 @@
 package io.barnabas.simulation.invariant;
 
+import io.barnabas.common.files.Inode;
+import io.barnabas.common.files.SimVolume;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.disk.SegmentBytes;
 import io.barnabas.simulation.disk.SimMasterKey;
-import io.barnabas.simulation.files.Inode;
-import io.barnabas.simulation.files.SimVolume;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.storage.encryption.SegmentKey;
 import io.barnabas.storage.encryption.TopicKeyFile;

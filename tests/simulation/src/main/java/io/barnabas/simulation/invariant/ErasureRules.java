@@ -2,6 +2,7 @@ package io.barnabas.simulation.invariant;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.files.Inode;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.BrokerIdZNode;
@@ -13,7 +14,6 @@ import io.barnabas.simulation.disk.LogFiles;
 import io.barnabas.simulation.disk.SegmentBytes;
 import io.barnabas.simulation.disk.StoredBatch;
 import io.barnabas.simulation.disk.WatchedLog;
-import io.barnabas.simulation.files.Inode;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimProcess;
 import java.nio.ByteBuffer;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.files.SimVolume;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
@@ -20,7 +21,6 @@ import io.barnabas.simulation.disk.SimDiskThreads;
 import io.barnabas.simulation.disk.SimLogs;
 import io.barnabas.simulation.disk.StoredBatch;
 import io.barnabas.simulation.disk.WatchedLog;
-import io.barnabas.simulation.files.SimVolume;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimProcess;
 import io.barnabas.simulation.world.SimTime;

@@ -1,4 +1,4 @@
-package io.barnabas.simulation.files;
+package io.barnabas.common.files;
 
 import java.nio.file.FileStore;
 import java.nio.file.FileSystem;
@@ -9,7 +9,7 @@ import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.spi.FileSystemProvider;
 import java.util.Set;
 
-/** Makes a volume usable with {@code Files} and {@code FileChannel}. Operations that logs do not need are not supported. */
+/** Makes a volume usable with {@code Files} and {@code FileChannel}. Operations that no test needs are not supported. */
 public final class SimFileSystem extends FileSystem {
     private final SimProvider provider;
 
@@ -59,7 +59,7 @@ public final class SimFileSystem extends FileSystem {
 
     @Override
     public Set<String> supportedFileAttributeViews() {
-        throw new UnsupportedOperationException();
+        return Set.of("basic");
     }
 
     @Override

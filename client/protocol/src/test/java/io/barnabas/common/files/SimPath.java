@@ -1,4 +1,4 @@
-package io.barnabas.simulation.files;
+package io.barnabas.common.files;
 
 import java.net.URI;
 import java.nio.file.FileSystem;
@@ -33,6 +33,9 @@ record SimPath(FileSystem fileSystem, String text) implements Path {
 
     @Override
     public Path resolve(Path other) {
+        if (other.toString().isEmpty()) {
+            return this;
+        }
         return other.isAbsolute() ? other : new SimPath(fileSystem, (text.equals("/") ? "" : text) + "/" + other);
     }
 

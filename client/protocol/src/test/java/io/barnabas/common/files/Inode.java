@@ -1,4 +1,4 @@
-package io.barnabas.simulation.files;
+package io.barnabas.common.files;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -116,16 +116,20 @@ public final class Inode {
         return wasUsed;
     }
 
-    void write(int position, byte[] bytes, long journalEnd) {
+    /** @param halfway runs when readers see the first half of the bytes */
+    void write(int position, byte[] bytes, long journalEnd, Runnable halfway) {
+        rewrites += position < cached.size ? 1 : 0;
+        cached.write(position, bytes, bytes.length / 2);
+        halfway.run();
         change(new Change(position, bytes, journalEnd));
     }
 
     void truncate(int size, long journalEnd) {
+        rewrites += size < cached.size ? 1 : 0;
         change(new Change(size, null, journalEnd));
     }
 
     private void change(Change change) {
-        rewrites += change.position < cached.size ? 1 : 0;
         cached.apply(change);
         unflushed.add(change);
     }

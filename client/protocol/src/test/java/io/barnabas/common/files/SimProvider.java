@@ -1,4 +1,4 @@
-package io.barnabas.simulation.files;
+package io.barnabas.common.files;
 
 import java.io.IOException;
 import java.net.URI;

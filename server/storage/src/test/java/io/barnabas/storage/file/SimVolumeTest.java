@@ -1,4 +1,4 @@
-package io.barnabas.simulation.files;
+package io.barnabas.storage.file;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.files.SimFileSystem;
+import io.barnabas.common.files.SimVolume;
 import io.barnabas.storage.log.checkpoint.AtomicFile;
 import io.barnabas.storage.space.NoSpace;
 import java.io.IOException;
@@ -14,6 +16,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -80,6 +84,23 @@ class SimVolumeTest {
         // Then
         assertTrue(contents.contains("a".repeat(64)));
         assertTrue(contents.contains("a".repeat(64) + "\0".repeat(36) + "b"));
+    }
+
+    @Test
+    void shouldTakeAStepAroundEachChangeOfANameAndWithinEachWrite() throws IOException {
+        // Given
+        SimVolume volume = new SimVolume(Time.SYSTEM);
+        List<String> states = new ArrayList<>();
+        volume.setStepListener(() -> states.add(volume.find("/").children().values().stream()
+                .map(file -> file + "=" + US_ASCII.decode(file.content()))
+                .findAny()
+                .orElse(MISSING)));
+
+        // When
+        new AtomicFile(file(volume)).write("abcd", false);
+
+        // Then
+        assertEquals(List.of(MISSING, "/file.tmp=", "/file.tmp=ab", "/file.tmp=abcd", "/file=abcd"), states);
     }
 
     @Test

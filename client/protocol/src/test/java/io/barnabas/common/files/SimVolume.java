@@ -1,4 +1,4 @@
-package io.barnabas.simulation.files;
+package io.barnabas.common.files;
 
 import io.barnabas.common.Time;
 import java.io.IOException;
@@ -44,6 +44,7 @@ public final class SimVolume extends FileStore {
     private Listener listener = new Listener() {};
     private long emptiedNs = Long.MIN_VALUE;
     private Consumer<String> deviceReadListener = read -> {};
+    private Runnable stepListener = () -> {};
 
     /** Sees what reaches the files. */
     public interface Listener {
@@ -82,6 +83,14 @@ public final class SimVolume extends FileStore {
     /** The listener gets a description of each read that is not served by the page cache. */
     public void setDeviceReadListener(Consumer<String> newListener) {
         deviceReadListener = newListener;
+    }
+
+    /**
+     * The listener runs before and after each creation, truncation, rename and deletion, and when half of a write is done. An exception of
+     * the listener ends the operation there, as a kill of the process does.
+     */
+    public void setStepListener(Runnable newListener) {
+        stepListener = newListener;
     }
 
     /** The next read of any sector needs the device. Unflushed writes are not lost. */
@@ -206,6 +215,7 @@ public final class SimVolume extends FileStore {
             throw new FileAlreadyExistsException(path);
         }
         Inode parent = parentOf(path);
+        stepListener.run();
         beginOperation();
         if (usableBytes == 0) {
             throw noSpace();
@@ -213,19 +223,23 @@ public final class SimVolume extends FileStore {
         Inode created = new Inode(isDirectory);
         created.modifiedMs = time.milliseconds();
         journal.add(link(parent, path, created));
+        stepListener.run();
         return created;
     }
 
     void delete(String path) throws IOException {
         throwIfNotEmpty(get(path), path);
+        stepListener.run();
         beginOperation();
         journal.add(link(parentOf(path), path, null));
+        stepListener.run();
     }
 
     void rename(String from, String to) throws IOException {
         Inode moved = get(from);
         Inode parent = parentOf(to);
         throwIfNotEmpty(find(to), to);
+        stepListener.run();
         beginOperation();
         Runnable restoreSource = link(parentOf(from), from, null);
         Runnable restoreTarget = link(parent, to, moved);
@@ -233,6 +247,7 @@ public final class SimVolume extends FileStore {
             restoreTarget.run();
             restoreSource.run();
         });
+        stepListener.run();
     }
 
     void onRead(Inode file, int position, int length) {
@@ -255,7 +270,7 @@ public final class SimVolume extends FileStore {
         byte[] bytes = new byte[(int) Math.min(wanted, usableBytes)];
         source.get(bytes);
         usableBytes -= bytes.length;
-        file.write(Math.toIntExact(position), bytes, journalEnd());
+        file.write(Math.toIntExact(position), bytes, journalEnd(), stepListener);
         file.use((int) position, bytes.length, 0, time.nanoseconds());
         onChanged(file);
         listener.onWritten(file, position, bytes);
@@ -264,12 +279,14 @@ public final class SimVolume extends FileStore {
 
     void truncate(Inode file, long size) throws IOException {
         if (size < file.size()) {
+            stepListener.run();
             beginOperation();
             // The file undoes it, together with its later writes.
             journal.add(() -> {});
             file.truncate((int) size, journalEnd());
             listener.onTruncated(file);
             onChanged(file);
+            stepListener.run();
         }
     }
 
