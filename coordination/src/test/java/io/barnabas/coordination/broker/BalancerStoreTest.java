@@ -1,11 +1,11 @@
 package io.barnabas.coordination.broker;
 
 import static io.barnabas.common.Await.value;
-import static io.barnabas.coordination.broker.ClusterCoordinationContract.CLEAN;
-import static io.barnabas.coordination.broker.ClusterCoordinationContract.broker;
-import static io.barnabas.coordination.broker.ClusterCoordinationContract.only;
-import static io.barnabas.coordination.broker.ClusterCoordinationContract.refusal;
-import static io.barnabas.coordination.broker.ClusterCoordinationContract.topic;
+import static io.barnabas.coordination.broker.ClusterFixture.CLEAN;
+import static io.barnabas.coordination.broker.ClusterFixture.broker;
+import static io.barnabas.coordination.broker.ClusterFixture.only;
+import static io.barnabas.coordination.broker.ClusterFixture.refusal;
+import static io.barnabas.coordination.broker.ClusterFixture.topic;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

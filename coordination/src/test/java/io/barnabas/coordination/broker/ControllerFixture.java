@@ -7,6 +7,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.message.AlterPartitionReassignmentsRequestData;
 import io.barnabas.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import io.barnabas.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
+import io.barnabas.common.message.AlterPartitionRequestData;
 import io.barnabas.common.message.ListPartitionReassignmentsRequestData;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
@@ -22,22 +23,28 @@ import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.znode.EligibleReplicasZNode;
+import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.EndPoint;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 
 /** Starts brokers and their controller on the store of a subclass. */
 abstract class ControllerFixture {
     static final TopicPartition T0 = new TopicPartition("t", 0);
+    static final String STATE = TopicPartitionZNode.statePath(T0);
+    static final String ELIGIBLE = EligibleReplicasZNode.path(T0);
 
     final RecordingBrokers brokers = new RecordingBrokers();
     private final List<ClusterCoordination> started = new ArrayList<>();
@@ -128,6 +135,60 @@ abstract class ControllerFixture {
                         new ListPartitionReassignmentsRequestData().setTopics(null)))
                 .topics()
                 .toString();
+    }
+
+    String alter(Controller controller, int leader, int leaderEpoch, int partitionEpoch, List<Integer> isr) {
+        var answer = Await.value(controller.alterPartition(
+                new AlterPartitionRequestData()
+                        .setBrokerId(leader)
+                        .setBrokerEpoch(clusters.get(leader).brokerEpoch())
+                        .setTopics(List.of(new AlterPartitionRequestData.TopicData()
+                                .setTopicName("t")
+                                .setPartitions(List.of(new AlterPartitionRequestData.PartitionData()
+                                        .setPartitionIndex(0)
+                                        .setLeaderEpoch(leaderEpoch)
+                                        .setPartitionEpoch(partitionEpoch)
+                                        .setNewIsr(isr))))),
+                (short) 1));
+        return Errors.forCode(answer.errorCode()) + " "
+                + Errors.forCode(answer.topics().get(0).partitions().get(0).errorCode());
+    }
+
+    static String text(MetadataStore store, String path) {
+        byte[] data = Await.value(store.get(path)).data();
+        return data == null ? "" : new String(data, StandardCharsets.UTF_8);
+    }
+
+    static boolean exists(MetadataStore store, String path) {
+        return Await.value(store.exists(path, null)).isPresent();
+    }
+
+    static String replicas(MetadataStore store) {
+        return text(store, "/brokers/topics/t").replaceAll("\"topic_id\":\"[^\"]*\",", "");
+    }
+
+    Controller startController(int id) {
+        return clusters.get(id).startController(ControllerConfigs.of(id, "3.9-IV0"), brokers);
+    }
+
+    static void awaitState(MetadataStore store, int leader, String isr) {
+        Await.until("t-0 has leader " + leader + " and " + isr, () -> text(store, STATE)
+                .matches(".*\"leader\":" + leader + ",.*\"isr\":" + Pattern.quote(isr) + ".*"));
+    }
+
+    /** Broker 1 leaves, and then the leader 0, which was the controller. Nobody takes over yet. */
+    MetadataStore withEligibleReplica() {
+        minIsr = 2;
+        controllerOfT();
+        MetadataStore store = connect();
+        clusters.get(1).close();
+        awaitState(store, 0, "[0]");
+        clusters.get(0).close();
+        return store;
+    }
+
+    static void write(MetadataStore store, Write write) {
+        Await.value(store.multi(List.of(write)));
     }
 
     /** A store whose znodes of topics are limited to {@link #maxTopicBytes}. */

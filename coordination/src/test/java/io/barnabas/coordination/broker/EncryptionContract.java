@@ -41,7 +41,7 @@ abstract class EncryptionContract extends ControllerFixture {
     /** Closing the result stops the broker. */
     private MetadataStore joinAsApache(int id) {
         MetadataStore store = connect();
-        byte[] data = BrokerIdZNode.encode(ClusterCoordinationContract.broker(id));
+        byte[] data = BrokerIdZNode.encode(ClusterFixture.broker(id));
         Await.value(store.multi(List.of(Write.createEphemeral(BrokerIdZNode.path(id), data))));
         return store;
     }

@@ -23,9 +23,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
+class InMemoryClusterCoordinationTest extends ClusterFixture {
     private final ExecutorService executor = Executors.newSingleThreadExecutor();
     private final InMemoryMetadataServer server = new InMemoryMetadataServer(executor, System::currentTimeMillis);
 
@@ -294,5 +295,37 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
         ClusterCoordination cluster = join(connect(), disk);
         Await.value(cluster.registerBroker(broker(id), CLEAN));
         return cluster;
+    }
+
+    @Nested
+    class Topics extends TopicsContract {
+        @Override
+        MetadataStore connect() {
+            return InMemoryClusterCoordinationTest.this.connect();
+        }
+    }
+
+    @Nested
+    class Failover extends FailoverContract {
+        @Override
+        MetadataStore connect() {
+            return InMemoryClusterCoordinationTest.this.connect();
+        }
+    }
+
+    @Nested
+    class Registration extends RegistrationContract {
+        @Override
+        MetadataStore connect() {
+            return InMemoryClusterCoordinationTest.this.connect();
+        }
+    }
+
+    @Nested
+    class SharedState extends SharedStateContract {
+        @Override
+        MetadataStore connect() {
+            return InMemoryClusterCoordinationTest.this.connect();
+        }
     }
 }

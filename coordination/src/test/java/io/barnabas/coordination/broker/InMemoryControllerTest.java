@@ -5,19 +5,59 @@ import io.barnabas.coordination.store.MetadataStore;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Nested;
 
-class InMemoryControllerTest extends ControllerContract {
+/** Runs the controller's contracts with the store in memory. */
+class InMemoryControllerTest {
     private final ExecutorService executor = Executors.newSingleThreadExecutor();
     private final InMemoryMetadataServer server = new InMemoryMetadataServer(executor, System::currentTimeMillis);
 
     @AfterEach
     void stop() {
-        leave();
         executor.shutdownNow();
     }
 
-    @Override
-    MetadataStore connect() {
+    private MetadataStore connect() {
         return server.connect();
+    }
+
+    @Nested
+    class ControllerTerms extends ControllerTermsContract {
+        @Override
+        MetadataStore connect() {
+            return InMemoryControllerTest.this.connect();
+        }
+    }
+
+    @Nested
+    class LeaderElections extends LeaderElectionsContract {
+        @Override
+        MetadataStore connect() {
+            return InMemoryControllerTest.this.connect();
+        }
+    }
+
+    @Nested
+    class UncleanStarts extends UncleanStartsContract {
+        @Override
+        MetadataStore connect() {
+            return InMemoryControllerTest.this.connect();
+        }
+    }
+
+    @Nested
+    class ForeignZnodes extends ForeignZnodesContract {
+        @Override
+        MetadataStore connect() {
+            return InMemoryControllerTest.this.connect();
+        }
+    }
+
+    @Nested
+    class TopicChanges extends TopicChangesContract {
+        @Override
+        MetadataStore connect() {
+            return InMemoryControllerTest.this.connect();
+        }
     }
 }

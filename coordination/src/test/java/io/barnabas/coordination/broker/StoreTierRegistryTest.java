@@ -60,7 +60,7 @@ class StoreTierRegistryTest {
     }
 
     private void joinAsApache(int id) {
-        byte[] data = BrokerIdZNode.encode(ClusterCoordinationContract.broker(id));
+        byte[] data = BrokerIdZNode.encode(ClusterFixture.broker(id));
         store.multi(List.of(Write.createEphemeral(BrokerIdZNode.path(id), data)))
                 .join();
     }

@@ -22,10 +22,11 @@ import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ZooKeeperClusterCoordinationTest extends ClusterCoordinationContract {
+class ZooKeeperClusterCoordinationTest extends ClusterFixture {
     private static final AtomicInteger CHROOTS = new AtomicInteger();
     // Unlike Curator's TestingServer, it can be told to end a session.
     private static ZooKeeperServer zookeeper;
@@ -111,6 +112,38 @@ class ZooKeeperClusterCoordinationTest extends ClusterCoordinationContract {
             Await.until("t is known", () -> brokers.knows(0, "t", 1));
             assertEquals(session, store.sessionId());
             cluster.close();
+        }
+    }
+
+    @Nested
+    class Topics extends TopicsContract {
+        @Override
+        MetadataStore connect() {
+            return ZooKeeperClusterCoordinationTest.this.connect();
+        }
+    }
+
+    @Nested
+    class Failover extends FailoverContract {
+        @Override
+        MetadataStore connect() {
+            return ZooKeeperClusterCoordinationTest.this.connect();
+        }
+    }
+
+    @Nested
+    class Registration extends RegistrationContract {
+        @Override
+        MetadataStore connect() {
+            return ZooKeeperClusterCoordinationTest.this.connect();
+        }
+    }
+
+    @Nested
+    class SharedState extends SharedStateContract {
+        @Override
+        MetadataStore connect() {
+            return ZooKeeperClusterCoordinationTest.this.connect();
         }
     }
 }

@@ -11,8 +11,10 @@ import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 
-class ZooKeeperControllerTest extends ControllerContract {
+/** Runs the controller's contracts with one ZooKeeper server. Each test has its own chroot. */
+class ZooKeeperControllerTest {
     private static final AtomicInteger CHROOTS = new AtomicInteger();
     private static TestingServer zookeeper;
 
@@ -34,11 +36,50 @@ class ZooKeeperControllerTest extends ControllerContract {
         stores.forEach(MetadataStore::close);
     }
 
-    @Override
-    MetadataStore connect() {
+    private MetadataStore connect() {
         MetadataStore store = ZooKeeperConnector.connect(
                 new ZooKeeperConfig(zookeeper.getConnectString() + chroot, 30_000, 30_000, false, Map.of()));
         stores.add(store);
         return store;
+    }
+
+    @Nested
+    class ControllerTerms extends ControllerTermsContract {
+        @Override
+        MetadataStore connect() {
+            return ZooKeeperControllerTest.this.connect();
+        }
+    }
+
+    @Nested
+    class LeaderElections extends LeaderElectionsContract {
+        @Override
+        MetadataStore connect() {
+            return ZooKeeperControllerTest.this.connect();
+        }
+    }
+
+    @Nested
+    class UncleanStarts extends UncleanStartsContract {
+        @Override
+        MetadataStore connect() {
+            return ZooKeeperControllerTest.this.connect();
+        }
+    }
+
+    @Nested
+    class ForeignZnodes extends ForeignZnodesContract {
+        @Override
+        MetadataStore connect() {
+            return ZooKeeperControllerTest.this.connect();
+        }
+    }
+
+    @Nested
+    class TopicChanges extends TopicChangesContract {
+        @Override
+        MetadataStore connect() {
+            return ZooKeeperControllerTest.this.connect();
+        }
     }
 }
