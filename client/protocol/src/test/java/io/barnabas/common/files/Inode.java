@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,6 +27,9 @@ public final class Inode {
     private final Content cached = new Content();
     private final List<Change> unflushed = new ArrayList<>();
     private final Content durable = new Content();
+    /** The entries of a directory at its last fsync. */
+    private Map<String, Inode> flushedChildren = Map.of();
+
     private int rewrites;
     /** The monotonic time at which each sector was last read or written; 0 for never. */
     private long[] usedNs = {};
@@ -137,6 +141,30 @@ public final class Inode {
     void flush() {
         unflushed.forEach(durable::apply);
         unflushed.clear();
+        if (children != null) {
+            flushedChildren = new TreeMap<>(children);
+        }
+    }
+
+    void flushTree() {
+        flush();
+        if (children != null) {
+            children.values().forEach(Inode::flushTree);
+        }
+    }
+
+    /** Returns this file, or this directory and everything in it, to its last fsync. */
+    void revertTree() {
+        revertContent();
+        if (children != null) {
+            children.clear();
+            children.putAll(flushedChildren);
+            children.forEach((childName, child) -> {
+                child.parent = this;
+                child.name = childName;
+                child.revertTree();
+            });
+        }
     }
 
     /**
@@ -156,6 +184,10 @@ public final class Inode {
                 tear(change, random, !inOrder);
             }
         }
+        revertContent();
+    }
+
+    private void revertContent() {
         unflushed.clear();
         cached.resize(0);
         cached.write(0, durable.bytes, durable.size);

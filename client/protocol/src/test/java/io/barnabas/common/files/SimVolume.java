@@ -183,6 +183,25 @@ public final class SimVolume extends FileStore {
         listener.onPowerLoss();
     }
 
+    /** Flushes all files and directories, as the command {@code sync} does. */
+    public void flushAll() {
+        commit();
+        root.flushTree();
+        dirty.clear();
+    }
+
+    /**
+     * Loses all that POSIX allows a power failure to lose. The journal saves nothing: a name survives only after an fsync of its own
+     * directory.
+     */
+    public void loseAllUnflushed() {
+        root.revertTree();
+        commit();
+        dirty.clear();
+        changes++;
+        listener.onPowerLoss();
+    }
+
     /** An operator deletes a directory for good, if it exists. */
     public void erase(String path) {
         if (find(path) != null) {

@@ -2,6 +2,7 @@ package io.barnabas.storage.file;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -69,6 +70,26 @@ class SimVolumeTest {
             new AtomicFile(file).write("old", true);
             new AtomicFile(file).write("new", false);
         }));
+    }
+
+    @Test
+    void shouldKeepInTheWorstCaseOnlyNamesAndContentWithAnFsyncOfTheirOwn() throws IOException {
+        // Given
+        SimVolume volume = new SimVolume(Time.SYSTEM);
+        Path file = Files.writeString(file(volume), "old");
+        Path directory = Files.createDirectory(file.resolveSibling("directory"));
+        volume.flushAll();
+        Files.writeString(file, "new");
+        Path renamed = Files.move(file, file.resolveSibling("renamed"));
+        new AtomicFile(directory.resolve("flushed")).write("kept", true);
+
+        // When
+        volume.loseAllUnflushed();
+
+        // Then
+        assertEquals("old", Files.readString(file));
+        assertFalse(Files.exists(renamed));
+        assertEquals("kept", Files.readString(directory.resolve("flushed")));
     }
 
     @Test
