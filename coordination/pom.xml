@@ -78,7 +78,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The store in memory, for the broker's tests and the simulation. -->
+            <!-- The store in memory, for the broker's tests and the simulation, and settings for tests/zookeeper. -->
             <phase>${test-jar.phase}</phase>
             <goals>
               <goal>test-jar</goal>
@@ -86,6 +86,7 @@
             <configuration>
               <includes>
                 <include>io/barnabas/coordination/memory/*</include>
+                <include>io/barnabas/coordination/ControllerConfigs.class</include>
               </includes>
             </configuration>
           </execution>

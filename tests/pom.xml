@@ -19,6 +19,7 @@
     <module>apache-kafka/4.4.0</module>
     <module>architecture</module>
     <module>contract</module>
+    <module>zookeeper</module>
     <module>fuzz</module>
     <module>mutation</module>
     <module>simulation</module>

@@ -37,6 +37,7 @@ class LaunchersTest {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-Dlog4j.configuration=" + log4j.toUri(),
                 "-cp",
                 System.getProperty("java.class.path"),
