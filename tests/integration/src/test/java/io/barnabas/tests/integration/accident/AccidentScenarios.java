@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** After an accident we keep every record, and serve wherever Apache serves without loss. {@code -Daccidents=REGEX} selects some. */
-class AccidentsIT {
+public abstract class AccidentScenarios {
     @RegisterExtension
     final ClusterLogs logs = new ClusterLogs();
 
