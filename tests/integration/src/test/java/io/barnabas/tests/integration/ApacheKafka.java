@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Apache Kafka as published on Maven Central, run as processes: {@link #RELEASE} unless another release is named. */
 public final class ApacheKafka {
@@ -28,18 +29,21 @@ public final class ApacheKafka {
      */
     public static RunningProcess java(
             String name, Path work, List<String> prefix, String release, String mainClass, String... arguments) {
-        Path module = release.equals(RELEASE) ? HOME : HOME.resolve(release);
+        Path libs = (release.equals(RELEASE) ? HOME : HOME.resolve(release)).resolve("target/libs");
         Path log4j = log4j(work, name);
-        List<String> command = new ArrayList<>(prefix);
-        command.addAll(Installation.QUICK_JAVA);
-        command.addAll(List.of(
-                "-Xmx256m",
-                "-Dlog4j.configuration=file:" + log4j,
-                "-cp",
-                module.resolve("target/libs") + "/*" + classPath(prefix),
-                mainClass));
-        command.addAll(List.of(arguments));
-        return RunningProcess.start("apache-" + name, work, Map.of(), command);
+        Function<List<String>, RunningProcess> launcher = options -> {
+            List<String> command = new ArrayList<>(prefix);
+            command.addAll(Installation.QUICK_JAVA);
+            command.addAll(options);
+            command.addAll(List.of("-Xmx256m", "-Dlog4j.configuration=file:" + log4j));
+            command.addAll(List.of("-cp", libs + "/*" + classPath(prefix), mainClass));
+            command.addAll(List.of(arguments));
+            return RunningProcess.start("apache-" + name, work, Map.of(), command);
+        };
+        // An archive costs as much as it saves in ten starts. The other releases start too rarely.
+        return release.equals(RELEASE)
+                ? new ClassDataArchive(libs).start(mainClass, launcher)
+                : launcher.apply(List.of());
     }
 
     /** Like Apache's scripts, this honours a CLASSPATH that the words before the command set. */

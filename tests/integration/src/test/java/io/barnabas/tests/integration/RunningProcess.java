@@ -198,6 +198,11 @@ public final class RunningProcess implements AutoCloseable {
         return process.isAlive();
     }
 
+    /** The listener runs on another thread. */
+    void setExitListener(Runnable listener) {
+        var unused = process.onExit().thenRun(listener);
+    }
+
     public long pid() {
         return process.pid();
     }
