@@ -80,6 +80,10 @@
         <configuration>
           <!-- Otherwise the tests of SQL run alone at the end of the build. -->
           <forkCount>2</forkCount>
+          <environmentVariables>
+            <!-- SQL makes its class-data archive in the background. With a low priority, that would end after the tests. -->
+            <BARNABAS_CDS_NICE>0</BARNABAS_CDS_NICE>
+          </environmentVariables>
         </configuration>
       </plugin>
     </plugins>

@@ -71,7 +71,7 @@ class SqlIT {
                     "--topic",
                     "orders");
             String options = " --bootstrap-server " + stack.bootstrap() + " --schema-registry " + stack.registry();
-            ExampleShell shell = new ExampleShell(work, Map.of(Help.SQL, "BARNABAS_NO_CDS=true " + Help.SQL + options));
+            ExampleShell shell = new ExampleShell(work, Map.of(Help.SQL, Help.SQL + options));
 
             for (String example : Help.of(work, Help.SQL).get(0).examples()) {
                 // When
@@ -275,7 +275,7 @@ class SqlIT {
                         Stream.of("--bootstrap-server", stack.bootstrap(), "--schema-registry", stack.registry()),
                         Stream.of(arguments))
                 .toArray(String[]::new);
-        return Installation.start(work, Map.of("BARNABAS_NO_CDS", "true", "TZ", ZONE), Help.SQL, all);
+        return Installation.start(work, Map.of("TZ", ZONE), Help.SQL, all);
     }
 
     private static KafkaProducer<byte[], byte[]> producer(LocalStack stack, Map<String, Object> more) {

@@ -423,8 +423,7 @@ class SqlJobIT {
     private RunningProcess sql(String... arguments) {
         String[] all = Stream.concat(Stream.of("--bootstrap-server", stack.bootstrap()), Stream.of(arguments))
                 .toArray(String[]::new);
-        RunningProcess process =
-                Installation.start(work, Map.of("BARNABAS_NO_CDS", "true", "TZ", "UTC"), Help.SQL, all);
+        RunningProcess process = Installation.start(work, Map.of("TZ", "UTC"), Help.SQL, all);
         processes.add(process);
         return process;
     }
