@@ -80,6 +80,21 @@ class LogComparisonTest extends EligibleReplicasFixture {
     }
 
     @Test
+    void shouldNotCountAReplacedDiskAgainWhenTheStateIsRewritten() {
+        // Given: the disks of brokers 2 and 3 are replaced one after the other, and each causes a write
+        beginWithoutBroker3();
+        startEmpty(2);
+        startEmpty(3);
+
+        // When: two of the three candidates answer, which is the minimum
+        reportOverdue(new LogEnd(1, 0, 50), new LogEnd(2, -1, 0));
+
+        // Then
+        assertFalse(now().hasLeader());
+        assertEquals(List.of(2, 3), transcript.controller().context().trust().eligible(T0).uncounted());
+    }
+
+    @Test
     void shouldNotCountAReplicaThatMayHaveMissedRecordsUnderAnotherSetting() {
         begin();
         transcript.alter(T0, 1, 0, 0, List.of(1));
