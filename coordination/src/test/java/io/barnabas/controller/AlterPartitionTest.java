@@ -37,7 +37,7 @@ class AlterPartitionTest {
     }
 
     private LeaderAndIsr now() {
-        return transcript.controller().context().registration(T0).orElseThrow().leaderAndIsr();
+        return transcript.leaderAndIsr(T0);
     }
 
     /** The leader's proposal for the current state, with the fields of all versions. */
@@ -118,7 +118,7 @@ class AlterPartitionTest {
     void shouldNameTheTopicByIdFromVersion2AndByNameBefore() {
         begin(LeaderAndIsr.RECOVERED);
         var byId = proposal(1, 2);
-        byId.topics().get(0).setTopicName("");
+        byId.topics().get(0).setTopicName("ignored");
 
         var second = answer(byId, 2);
         var first = answer(proposal(1, 2, 3), 1);
@@ -163,5 +163,19 @@ class AlterPartitionTest {
         transcript.on(new TopicDeletion(Set.of("t")));
         assertEquals(Errors.UNKNOWN_TOPIC_OR_PARTITION, send(proposal(1, 2), 3));
         assertEquals(List.of(1), now().isr());
+    }
+
+    @Test
+    void shouldAnswerEachPartitionOfARequestByItself() {
+        begin(LeaderAndIsr.RECOVERED);
+        var request = proposal(1, 2);
+        var unknown = new AlterPartitionRequestData.PartitionData().setPartitionIndex(9);
+        request.topics().get(0).setPartitions(List.of(unknown, partition(request)));
+
+        var answers = answer(request, 3).partitions();
+
+        assertEquals(Errors.UNKNOWN_TOPIC_OR_PARTITION.code(), answers.get(0).errorCode());
+        assertEquals(Errors.NONE.code(), answers.get(1).errorCode());
+        assertEquals(List.of(1, 2), answers.get(1).isr());
     }
 }

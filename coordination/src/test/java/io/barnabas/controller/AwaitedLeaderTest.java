@@ -1,6 +1,8 @@
 package io.barnabas.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.metadata.CleanStop;
 import java.util.Map;
@@ -76,5 +78,45 @@ class AwaitedLeaderTest extends EligibleReplicasFixture {
         stop(1);
 
         assertEquals("leader=2 isr=[2, 3]", state());
+    }
+
+    @Test
+    void shouldKeepWaitingWhenTheStateIsRewrittenForAnotherReplica() {
+        // Given
+        setOnTopic(3, 0);
+        beginStopOfLeaderThatIsAhead(true);
+        stop(1);
+
+        // When
+        startUnclean(3);
+
+        // Then
+        assertEquals("leader=-1 isr=[1] eligible=[2] unverified=[3]", state());
+    }
+
+    @Test
+    void shouldNotBeginToWaitForACrashedLeaderWhenTheStateIsRewritten() {
+        // Given
+        setOnTopic(3, 0);
+        begin();
+        stop(3, 2, 1);
+
+        // When
+        startUnclean(3);
+        startClean(2);
+
+        // Then
+        assertEquals(2, now().leader());
+    }
+
+    @Test
+    void shouldRecordTheEndOfTheWaitIfTheAwaitedLeaderReturnsEmpty() {
+        beginStopOfLeaderThatIsAhead(true);
+        stop(2, 1);
+        assertTrue(known().awaitsLeader());
+
+        startEmpty(1);
+
+        assertFalse(known().awaitsLeader());
     }
 }

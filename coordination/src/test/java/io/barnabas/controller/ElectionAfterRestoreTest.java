@@ -13,8 +13,12 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the first election after ZooKeeper was restored from a backup. */
 class ElectionAfterRestoreTest extends EligibleReplicasFixture {
+    private UncleanStart restoreMark() {
+        return new UncleanStart(UncleanStart.RESTORE, -1, nextEpoch, 1, Set.of(), null);
+    }
+
     private void startAfterRestore(int id) {
-        start(id, List.of(new UncleanStart(UncleanStart.RESTORE, -1, nextEpoch, 1, Set.of(), null)));
+        start(id, List.of(restoreMark()));
     }
 
     @Test
@@ -67,5 +71,27 @@ class ElectionAfterRestoreTest extends EligibleReplicasFixture {
         // Then
         assertEquals(1, now().leader());
         assertTrue(RestoredEpochs.followsFork(now().leaderEpoch()));
+    }
+
+    @Test
+    void shouldJumpToTheEpochOfTheComparisonEvenIfABrokerHasAlsoStartedUnclean() {
+        begin(6, List.of(restoreMark(), mark(1, 101)));
+
+        assertFalse(now().hasLeader());
+        assertEquals(RestoredEpochs.ofComparison(0), now().leaderEpoch());
+    }
+
+    @Test
+    void shouldElectFromTheIsrAgainAfterTheFirstElection() {
+        // Given
+        begin(6, List.of(restoreMark()));
+        report(new LogEnd(1, 9, 300), new LogEnd(2, 9, 200), new LogEnd(3, 9, 200));
+        transcript.alter(T0, 1, now().leaderEpoch(), now().partitionEpoch(), ALL);
+
+        // When
+        stop(1);
+
+        // Then
+        assertEquals("leader=2 isr=[2, 3]", state());
     }
 }

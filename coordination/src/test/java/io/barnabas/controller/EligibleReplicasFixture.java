@@ -67,11 +67,15 @@ abstract class EligibleReplicasFixture {
     }
 
     LeaderAndIsr now() {
-        return transcript.controller().context().registration(T0).orElseThrow().leaderAndIsr();
+        return transcript.leaderAndIsr(T0);
+    }
+
+    EligibleReplicas known() {
+        return transcript.controller().context().trust().eligible(T0);
     }
 
     String state() {
-        EligibleReplicas known = transcript.controller().context().trust().eligible(T0);
+        EligibleReplicas known = known();
         return "leader=" + now().leader() + " isr=" + now().isr()
                 + (known == null ? "" : " eligible=" + known.eligible() + " unverified=" + known.unverified());
     }

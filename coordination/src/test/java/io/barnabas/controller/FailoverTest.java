@@ -80,6 +80,18 @@ class FailoverTest {
     }
 
     @Test
+    void shouldElectARestartedReplicaIfTheRestOfTheIsrHasFailed() {
+        TopicPartition partition = new TopicPartition("t", 0);
+
+        transcript.only(new Startup(Transcript.state(
+                List.of(Transcript.broker(1, Transcript.STATE_ZXID + 1)),
+                List.of(topic("t", List.of(3, 1))),
+                Map.of(partition, new LeaderAndIsr(3, List.of(3, 1))))));
+
+        assertEquals(1, transcript.leaderAndIsr(partition).leader());
+    }
+
+    @Test
     void shouldBuildTheFullStateWhenItIsSent() {
         // Given
         startup("t", Set.of(1, 2));

@@ -3,6 +3,7 @@ package io.barnabas.controller;
 import static io.barnabas.controller.Transcript.STATE_ZXID;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.LogEnd;
@@ -91,7 +92,25 @@ class LogComparisonTest extends EligibleReplicasFixture {
 
         // Then
         assertFalse(now().hasLeader());
-        assertEquals(List.of(2, 3), transcript.controller().context().trust().eligible(T0).uncounted());
+        assertEquals(List.of(2, 3), known().uncounted());
+    }
+
+    @Test
+    void shouldCountAReplacedDiskAgainAfterItHasBeenInSync() {
+        // Given
+        begin();
+        startEmpty(2);
+        transcript.alter(T0, 1, now().leaderEpoch(), now().partitionEpoch(), ALL);
+        transcript.alter(T0, 1, now().leaderEpoch(), now().partitionEpoch(), List.of(1));
+        stop(3, 2, 1);
+        startUnclean(1);
+        startUnclean(2);
+
+        // When
+        reportOverdue(new LogEnd(1, 0, 50), new LogEnd(2, 0, 100));
+
+        // Then
+        assertEquals(2, now().leader());
     }
 
     @Test
@@ -172,5 +191,49 @@ class LogComparisonTest extends EligibleReplicasFixture {
         transcript.on(new ControllerEvent.UncleanLeaderElectionEnabled(Set.of("t"), early));
 
         assertFalse(now().hasLeader());
+    }
+
+    @Test
+    void shouldNotTakeAMissingResponseForAnEmptyLog() {
+        beginWithoutBroker3();
+
+        reportOverdue(new LogEnd(1, 0, 50), LogEnd.unknown(2));
+
+        assertFalse(now().hasLeader());
+    }
+
+    @Test
+    void shouldCompareTheRemainingLogsWhenACandidateOrItsDirectoryFails() {
+        beginWithoutBroker3();
+        startUnclean(3);
+
+        String directoryFailed = transcript.on(new ControllerEvent.LeaderAndIsrResponseReceived(3, Set.of(), Set.of(T0)));
+        String brokerFailed = transcript.on(new ControllerEvent.BrokerChange(List.of(live.get(1), live.get(2))));
+
+        assertTrue(directoryFailed.contains("compare logs of [t-0]"), directoryFailed);
+        assertTrue(brokerFailed.contains("compare logs of [t-0]"), brokerFailed);
+    }
+
+    @Test
+    void shouldElectCleanlyOnAnUncleanRequestIfAllCandidatesHaveAnswered() {
+        begin();
+        stop(3, 2, 1);
+        startUnclean(1);
+        startUnclean(2);
+
+        transcript.on(new ControllerEvent.ReplicaLeaderElection(
+                Set.of(T0), true, reports(new LogEnd(1, 0, 50), new LogEnd(2, 0, 100))));
+
+        assertEquals("leader=2 isr=[2] eligible=[] unverified=[1]", state());
+        assertEquals(LeaderAndIsr.RECOVERED, now().leaderRecoveryState());
+    }
+
+    @Test
+    void shouldNotConsiderAnUncleanElectionWhileNoReplicaIsOnline() {
+        begin();
+
+        stop(3, 2, 1);
+
+        assertEquals(Set.of(), transcript.controller().uncleanElectionCandidates(Optional.empty()));
     }
 }

@@ -3,7 +3,9 @@ package io.barnabas.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.UncleanStart;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests which min.insync.replicas counts for the eligible replicas, and what follows when it changes. */
@@ -86,5 +88,40 @@ class MinIsrSettingsTest extends EligibleReplicasFixture {
         stop(1);
 
         assertEquals("leader=-1 isr=[1] eligible=[] unverified=[2]", state());
+    }
+
+    @Test
+    void shouldUseTheDynamicDefaultOfTheNewLeaderInAnElection() {
+        transcript.configs.put(ConfigEntity.broker(2), new MinIsrSettings.Setting(3, 0));
+        begin();
+
+        stop(1);
+
+        assertEquals("leader=2 isr=[2, 3] eligible=[1] unverified=[]", state());
+    }
+
+    @Test
+    void shouldForgetAnEligibleReplicaIfTheIsrHasJustMetALowerMinimum() {
+        // Given: brokers 1 and 2 can commit records without 3, and the controller has not noticed
+        setOnTopic(3, 0);
+        begin();
+        stop(3);
+        setOnTopic(2, 1);
+
+        // When
+        stop(2);
+
+        // Then
+        assertEquals("leader=1 isr=[1] eligible=[2] unverified=[]", state());
+    }
+
+    @Test
+    void shouldForgetTheDefaultOfAnEarlierProcessOnceItsUncleanStartIsRecorded() {
+        defaults.put(1, 1);
+        begin(6, List.of(new UncleanStart("1-0", 1, 101, 2, Set.of(T0), Set.of())));
+
+        stop(3, 2);
+
+        assertEquals("leader=1 isr=[1]", state());
     }
 }

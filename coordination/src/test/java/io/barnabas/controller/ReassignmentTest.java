@@ -17,6 +17,7 @@ import io.barnabas.controller.ControllerEvent.Startup;
 import io.barnabas.controller.ControllerEvent.StopReplicaResponseReceived;
 import io.barnabas.controller.ControllerEvent.TopicDeletion;
 import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.metadata.TopicAssignment;
 import java.util.List;
@@ -489,5 +490,73 @@ class ReassignmentTest {
                 to 1: UpdateMetadata v8 brokers=[1] t-0 leader=1
                 """,
                 transcript.on(to(1)));
+    }
+
+    @Test
+    void shouldNotMoveAPartitionWithoutAStateToABrokerThatIsAway() {
+        Transcript transcript = new Transcript();
+        transcript.on(new Startup(state(brokers(1), List.of(topic("t", List.of(8))), Map.of())));
+
+        assertEquals(
+                "assign t-0 [9, 8] adding [9] removing [8]\n",
+                transcript.on(new LegacyReassignments(Map.of(T0, List.of(9)))));
+    }
+
+    @Test
+    void shouldNotBeginAgainIfTheOldZnodeIsReadWhileRemovedReplicasAreDeleted() {
+        Transcript transcript = withT();
+        transcript.on(new LegacyReassignments(Map.of(T0, List.of(2))));
+
+        assertEquals("", transcript.on(new LegacyReassignments(Map.of(T0, List.of(2)))));
+    }
+
+    @Test
+    void shouldKeepALeaderThatIsNotTheFirstOfTheTarget() {
+        Transcript transcript = withT();
+        transcript.on(to(3, 1));
+
+        transcript.alter(T0, 1, 1, 1, List.of(1, 2, 3));
+
+        assertEquals(new LeaderAndIsr(1, 2, List.of(1, 3), LeaderAndIsr.RECOVERED, 3), transcript.leaderAndIsr(T0));
+    }
+
+    @Test
+    void shouldElectNoFailedReplicaAndCompleteWhenTheTargetReturns() {
+        // Given: both in-sync replicas have failed at once
+        Transcript transcript = withT();
+        transcript.on(new BrokerChange(brokers(3)));
+
+        // When, then
+        transcript.on(to(2));
+        assertEquals(LeaderAndIsr.NO_LEADER, transcript.leaderAndIsr(T0).leader());
+        transcript.on(new BrokerChange(brokers(2, 3)));
+        assertEquals(List.of(2), transcript.controller().context().replicas(T0));
+    }
+
+    @Test
+    void shouldPassOverATargetReplicaThatIsShuttingDown() {
+        // Given: broker 2 has stayed in the ISR, because it was alone there when it asked to shut down
+        Transcript transcript = with(ReplicaAssignment.of(List.of(1, 2, 3)), new LeaderAndIsr(2, List.of(2)), 1, 2, 3);
+        transcript.on(new ControllerEvent.ControlledShutdown(2, 102));
+        transcript.alter(T0, 2, 0, 0, List.of(1, 2, 3));
+        transcript.on(new ControllerEvent.LegacyPreferredElection(Set.of(T0)));
+
+        // When
+        transcript.on(to(2, 3));
+
+        // Then
+        assertEquals(3, transcript.leaderAndIsr(T0).leader());
+    }
+
+    @Test
+    void shouldCompleteWhenAnOldLeaderHasWrittenTheTargetIntoTheIsr() {
+        Transcript transcript = withT();
+        transcript.on(to(1, 3));
+        LeaderAndIsr written = new LeaderAndIsr(1, 1, List.of(1, 2, 3), LeaderAndIsr.RECOVERED, 2);
+
+        transcript.on(new ControllerEvent.IsrChangeNotification(
+                Set.of("change"), Map.of(T0, new PartitionRegistration(written, 7))));
+
+        assertEquals(List.of(1, 3), transcript.controller().context().replicas(T0));
     }
 }

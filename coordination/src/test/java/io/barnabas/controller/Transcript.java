@@ -65,6 +65,10 @@ final class Transcript {
         return controller;
     }
 
+    LeaderAndIsr leaderAndIsr(TopicPartition partition) {
+        return controller.context().registration(partition).orElseThrow().leaderAndIsr();
+    }
+
     static BrokerRegistration broker(int id, long epoch) {
         EndPoint endPoint = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "h" + id, 9092);
         return new BrokerRegistration(id, List.of(endPoint), Optional.empty(), -1, 0, epoch);
@@ -215,6 +219,8 @@ final class Transcript {
             }
         } else if (effect instanceof ControllerEffect.ReadUncleanElectionConfig read) {
             line("may be led uncleanly? " + read.topics());
+        } else if (effect instanceof ControllerEffect.CompareLogs compare) {
+            line("compare logs of " + compare.partitions());
         }
     }
 

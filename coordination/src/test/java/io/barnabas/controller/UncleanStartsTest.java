@@ -125,4 +125,28 @@ class UncleanStartsTest extends EligibleReplicasFixture {
 
         assertEquals("leader=1 isr=[1, 2]", state());
     }
+
+    @Test
+    void shouldRaiseTheLeaderEpochOnlyForAnUncleanStartIfTheProtocolHasNoBrokerEpochs() {
+        transcript = new Transcript("3.4-IV0", true);
+        begin();
+        stop(3);
+        int leaderEpoch = now().leaderEpoch();
+
+        startClean(3);
+        assertEquals(leaderEpoch, now().leaderEpoch());
+        startUnclean(3);
+        assertEquals(leaderEpoch + 1, now().leaderEpoch());
+    }
+
+    @Test
+    void shouldTrustAReplicaAgainWhenItHasCaughtUp() {
+        begin();
+        startUnclean(2);
+        transcript.alter(T0, 1, now().leaderEpoch(), now().partitionEpoch(), ALL);
+
+        stop(1);
+
+        assertEquals("leader=2 isr=[2, 3]", state());
+    }
 }
