@@ -294,4 +294,27 @@ class BatchCleanerTest {
             }
         }
     }
+
+    @Test
+    void shouldCountTheRecordsOfBatchesThatAreDroppedUnread() {
+        log.append(7, true, Compression.NONE, "a=1", "b=1");
+        log.append(7, true, Compression.NONE, "c=1", "d=1");
+        log.endTransaction(7, false);
+
+        clean(0);
+
+        assertEquals(5, log.stats.messagesRead());
+        assertEquals(1, log.stats.messagesWritten());
+    }
+
+    @Test
+    void shouldRemoveATombstoneWhoseHorizonIsZero() {
+        log.deleteRetentionMs = 0;
+        log.append("a", "b=1");
+
+        log.clean(0, log.end, map, 0);
+        clean(log.end);
+
+        assertEquals(List.of("1:b=1"), log.records());
+    }
 }

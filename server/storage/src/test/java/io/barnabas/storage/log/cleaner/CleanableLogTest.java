@@ -1,0 +1,110 @@
+package io.barnabas.storage.log.cleaner;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The log has the segments 0 to 4 of the same size. Segment N was written N milliseconds after the start. */
+class CleanableLogTest {
+    private KeyedLog keyed;
+    private long startMs;
+
+    @BeforeEach
+    void fill(@TempDir Path root) throws IOException {
+        keyed = new KeyedLog(root);
+        startMs = keyed.fixture.now;
+        keyed.appendSegments("a", "b", "c", "d", "e");
+    }
+
+    @AfterEach
+    void close() {
+        keyed.close();
+    }
+
+    private CleanableLog cleanable(long firstDirtyOffset, long elapsedMs) throws IOException {
+        return CleanableLog.of(keyed.log, firstDirtyOffset, startMs + elapsedMs);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 5, 4, 0, 4", "1, 5, 4, 1, 3", "4, 5, 4, 4, 0", "1, 3, 3, 1, 2", "2, 1, 2, 2, 0"})
+    void shouldEndAtTheActiveSegmentOrTheHighWatermark(
+            long firstDirty, long highWatermark, long end, long cleanSegments, long dirtySegments) throws IOException {
+        keyed.log.updateHighWatermark(highWatermark);
+        int bytes = keyed.segment(0).size();
+
+        CleanableLog expected =
+                new CleanableLog(keyed.log, firstDirty, end, cleanSegments * bytes, dirtySegments * bytes, 0);
+        assertEquals(expected, cleanable(firstDirty, 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 99, 0", "0, 100, 1", "0, 102, 3", "0, 103, 4", "2, 0, 2", "2, 102, 3"})
+    void shouldEndAtTheFirstDirtySegmentThatIsYoungerThanTheMinimumLag(long firstDirty, long elapsedMs, long end)
+            throws IOException {
+        keyed.configure(Map.of("min.compaction.lag.ms", "100"));
+
+        assertEquals(end, cleanable(firstDirty, elapsedMs).firstUncleanableOffset());
+    }
+
+    @Test
+    void shouldIgnoreTheTimesOfCleanSegmentsForTheMinimumLag() throws IOException {
+        // Given that segment 5 is older than segment 4
+        keyed.fixture.now = startMs;
+        keyed.appendSegments("f", "g");
+        keyed.configure(Map.of("min.compaction.lag.ms", "100"));
+
+        // When, then
+        assertEquals(6, cleanable(5, 100).firstUncleanableOffset());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 100, 0", "0, 101, 1", "2, 102, 0", "2, 110, 8", "4, 999, 0"})
+    void shouldBeDueOnceTheOldestDirtyRecordExceedsTheMaximumLag(long firstDirty, long elapsedMs, long delayMs)
+            throws IOException {
+        keyed.configure(Map.of("max.compaction.lag.ms", "100", "min.cleanable.dirty.ratio", "1"));
+
+        CleanableLog cleanable = cleanable(firstDirty, elapsedMs);
+
+        assertEquals(delayMs, cleanable.compactionDelayMs());
+        assertEquals(delayMs > 0, cleanable.isDue());
+    }
+
+    @Test
+    void shouldNotTakeATimestampOfZeroForAnOldRecord() throws IOException {
+        keyed.fixture.now = 0;
+        keyed.appendSegments("f", "g");
+        keyed.configure(Map.of("max.compaction.lag.ms", "100"));
+
+        assertEquals(0, cleanable(5, 0).compactionDelayMs());
+    }
+
+    @Test
+    void shouldNotBeDueWhileTheLateRecordsAreUncommitted() throws IOException {
+        keyed.configure(Map.of("max.compaction.lag.ms", "100"));
+        keyed.log.updateHighWatermark(0);
+
+        CleanableLog cleanable = cleanable(0, 200);
+
+        assertEquals(0, cleanable.cleanableRatio());
+        assertFalse(cleanable.isDue());
+    }
+
+    @Test
+    void shouldBeDueOnlyAboveTheDirtyRatio() throws IOException {
+        keyed.configure(Map.of("min.cleanable.dirty.ratio", "0.5"));
+
+        assertEquals(0.75, cleanable(1, 0).cleanableRatio());
+        assertTrue(cleanable(1, 0).isDue());
+        assertFalse(cleanable(2, 0).isDue());
+    }
+}

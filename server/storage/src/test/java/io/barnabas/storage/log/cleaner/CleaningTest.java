@@ -1,0 +1,180 @@
+package io.barnabas.storage.log.cleaner;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.ControlRecordType;
+import io.barnabas.common.record.EndTransactionMarker;
+import io.barnabas.common.record.Header;
+import io.barnabas.common.record.LegacyBatchBuilder;
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.Record;
+import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.common.record.TimestampType;
+import io.barnabas.common.record.compression.BufferSupplier;
+import io.barnabas.storage.compaction.OffsetMap;
+import io.barnabas.storage.log.AppendContext;
+import io.barnabas.storage.log.LogFixture;
+import io.barnabas.storage.log.ReplacementAbortedException;
+import io.barnabas.storage.log.SegmentReplacement;
+import io.barnabas.storage.log.index.AbortedTxn;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CleaningTest {
+    private KeyedLog keyed;
+    private OffsetMap map = mapFor(10);
+
+    @BeforeEach
+    void create(@TempDir Path root) throws IOException {
+        keyed = new KeyedLog(root);
+    }
+
+    @AfterEach
+    void close() {
+        keyed.close();
+    }
+
+    /** A map that is half full with this number of keys. */
+    private static OffsetMap mapFor(int keys) {
+        return new OffsetMap(Math.max(1, 2L * keys) * OffsetMap.BYTES_PER_ENTRY, 0.5, 1, 2);
+    }
+
+    /** Each byte that is read or written takes a millisecond. */
+    private Cleaning.Result clean(long firstDirtyOffset) throws IOException {
+        LogFixture clock = keyed.fixture;
+        Throttler throttler = new Throttler(1000, clock.time, ns -> clock.now += Math.round(ns / 1e6));
+        try (SegmentReplacement replacement = keyed.log.replacements().begin()) {
+            return new Cleaning(
+                            0,
+                            CleanableLog.of(keyed.log, firstDirtyOffset, clock.now),
+                            replacement,
+                            new CleaningGuard(replacement, () -> false, throttler),
+                            new Cleaning.CleanerMemory(map, 1000, new BufferSupplier(1)),
+                            clock.time)
+                    .clean();
+        }
+    }
+
+    @Test
+    void shouldMapOnlyTheDirtySegmentsAndReportTheWork() throws IOException {
+        // Given
+        keyed.appendSegments("a", "b", "a", "c", "b");
+        long bytes = keyed.segment(0).size();
+
+        // When
+        Cleaning.Result result = clean(2);
+
+        // Then it has read two segments for the map, read four again, and written three
+        assertEquals(List.of("1:b", "2:a", "3:c", "4:b"), keyed.records());
+        assertEquals(new Cleaning.Result(4, result.stats(), 0.1, 2 * bytes, 9 * bytes), result);
+        assertEquals(2 * bytes, result.stats().mapBytesRead());
+        assertEquals(4 * bytes, result.stats().bytesRead());
+        assertEquals(3 * bytes, result.stats().bytesWritten());
+        assertEquals(0, map.memoryBytes());
+    }
+
+    @Test
+    void shouldIgnoreWhatAnAbortedCleaningHasLeftInTheMap() throws IOException {
+        keyed.appendSegments("a", "b");
+        map.put(UTF_8.encode("a"), 7);
+
+        clean(0);
+
+        assertEquals(List.of("0:a", "1:b"), keyed.records());
+    }
+
+    @Test
+    void shouldKeepTheValueThatAnAbortedTransactionWouldHaveReplaced() throws IOException {
+        // Given
+        keyed.appendSegments("a");
+        RecordBatchBuilder transactional =
+                new RecordBatchBuilder(Compression.NONE).producerState(7, (short) 0, 0).transactional(true);
+        keyed.append(transactional, "a", KeyedLog.LARGE);
+        MemoryRecords abort = MemoryRecords.withEndTransactionMarker(
+                0, keyed.fixture.now, 7, (short) 0, new EndTransactionMarker(ControlRecordType.ABORT, 0));
+        keyed.log.appendAsLeader(abort, 0, AppendContext.COORDINATOR);
+        keyed.appendSegments("b");
+
+        // When
+        clean(0);
+
+        // Then
+        assertEquals(List.of("0:a", "3:b"), keyed.records());
+        assertEquals(List.of(new AbortedTxn(7, 1, 2, 3)), keyed.log.abortedTransactions(0, 3));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2", "2, 4"})
+    void shouldCountTheOffsetsOfAnEmptySegmentAsClean(int keys, long end) throws IOException {
+        keyed.appendSegments("a", "gone", "b", "gone", "c");
+        keyed.segment(1).truncateTo(1);
+        keyed.segment(3).truncateTo(3);
+        map = mapFor(keys);
+
+        assertEquals(end, clean(0).endOffset());
+    }
+
+    @Test
+    void shouldNeedRoomForOneKey() throws IOException {
+        keyed.appendSegments("a", "b", "c");
+
+        map = mapFor(0);
+        assertThrows(IllegalStateException.class, () -> clean(0));
+        map = mapFor(1);
+        assertEquals(1, clean(0).endOffset());
+    }
+
+    @Test
+    void shouldFlushTheLogOnlyIfACleanableSegmentIsUnflushed() throws IOException {
+        keyed.appendSegments("a", "b");
+        clean(0);
+        assertEquals(2, keyed.log.recoveryPoint());
+
+        keyed.appendSegments("c");
+        clean(1);
+        assertEquals(2, keyed.log.recoveryPoint());
+    }
+
+    @Test
+    void shouldRemoveNothingFromALogThatCannotBeFlushed() throws IOException {
+        keyed.appendSegments("a", "a", "b");
+
+        keyed.whileFlushesFail(() -> assertThrows(ReplacementAbortedException.class, () -> clean(0)));
+
+        assertEquals(List.of("0:a", "1:a", "2:b"), keyed.records());
+    }
+
+    @Test
+    void shouldRemoveOldFormatTombstonesByTheAgeOfTheirSegment() throws IOException {
+        // Given two tombstones whose segments are 1000 and 999 ms older than the last clean one
+        keyed.configure(Map.of("delete.retention.ms", "1000"));
+        for (String key : List.of("a", "b")) {
+            Record tombstone = new Record(
+                    keyed.log.logEndOffset(), 1, UTF_8.encode(key.repeat(KeyedLog.LARGE)), null, new Header[0]);
+            keyed.log.appendAsFollower(new LegacyBatchBuilder((byte) 1, Compression.NONE, TimestampType.CREATE_TIME)
+                    .append(tombstone)
+                    .build());
+        }
+        keyed.appendSegments("c", "d", "e");
+        keyed.segment(0).setLastModified(5_000);
+        keyed.segment(1).setLastModified(5_001);
+        keyed.segment(2).setLastModified(6_000);
+
+        // When, then: the first cleaning keeps both, and the ages of their segments
+        clean(0);
+        assertEquals(5, keyed.records().size());
+        clean(3);
+        assertEquals(List.of("1:" + "b".repeat(KeyedLog.LARGE), "2:c", "3:d", "4:e"), keyed.records());
+    }
+}
