@@ -22,6 +22,8 @@ import io.barnabas.storage.compaction.CleanerStats;
 import io.barnabas.storage.compaction.CleaningRun;
 import io.barnabas.storage.compaction.OffsetMap;
 import io.barnabas.storage.compaction.OffsetMapBuilder;
+import io.barnabas.storage.log.index.AbortedTxn;
+import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.validation.AppendOrigin;
 import java.io.IOException;
@@ -35,6 +37,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 class SegmentReplacementTest {
@@ -342,5 +345,64 @@ class SegmentReplacementTest {
             setup.log.deleteOldSegments();
             assertThrows(ReplacementAbortedException.class, () -> replacement.replace(cleaned, group));
         }
+    }
+
+    @Test
+    void shouldRefuseEveryStepAfterAnAbort() throws IOException {
+        // Given
+        Setup setup = new Setup(root);
+        LogSegment active = setup.log.logSegments().get(setup.log.numberOfSegments() - 1);
+        List<String> before = setup.fixture.files();
+
+        try (SegmentReplacement replacement = setup.log.replacements().begin()) {
+            // When
+            setup.log.replacements().abort();
+
+            // Then
+            List<Executable> steps = List.of(
+                    () -> replacement.ifNotAborted(() -> {}),
+                    () -> replacement.rollIfActive(active),
+                    replacement::expectEmptyBatches,
+                    replacement::unlinkDeleted,
+                    () -> replacement.create(0),
+                    () -> replacement.replace(active, List.of(active)));
+            steps.forEach(step -> assertThrows(ReplacementAbortedException.class, step));
+        }
+        assertEquals(before, setup.fixture.files());
+        assertFalse(setup.log.state.lock.isLocked());
+    }
+
+    @Test
+    void shouldReleaseTheLockAfterEveryStep() throws IOException {
+        Setup setup = new Setup(root);
+
+        try (SegmentReplacement replacement = setup.log.replacements().begin()) {
+            replacement.ifNotAborted(() -> assertTrue(setup.log.state.lock.isLocked()));
+            replacement.rollIfActive(setup.log.logSegments().get(0));
+            replacement.expectEmptyBatches();
+            setup.clean(replacement);
+            replacement.unlinkDeleted();
+        }
+
+        assertFalse(setup.log.state.lock.isLocked());
+    }
+
+    @Test
+    void shouldNoticeThatTheTransactionIndexOfACleanedSegmentWasRemoved() throws IOException {
+        // Given that the cleaning moves the entry of a later segment to segment 0
+        Setup setup = new Setup(root);
+        try (SegmentReplacement replacement = setup.log.replacements().begin()) {
+            setup.clean(replacement);
+        }
+        long end = setup.log.logEndOffset();
+        List<AbortedTxn> aborted = setup.log.abortedTransactions(0, end);
+        setup.log.closeHandlers();
+
+        // When
+        Files.delete(LogFileNames.file(setup.fixture.directory(), 0, LogFileNames.TXN_INDEX));
+
+        // Then
+        assertEquals(1, aborted.size());
+        assertEquals(aborted, setup.fixture.loadClean(CONFIG, end).abortedTransactions(0, end));
     }
 }

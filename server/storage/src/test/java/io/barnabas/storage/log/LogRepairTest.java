@@ -1,0 +1,254 @@
+package io.barnabas.storage.log;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.segment.LogFileNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The log has one record in each of the segments 0 to 2. Only the last one is open. */
+class LogRepairTest {
+    private static final Map<String, String> CONFIG = Map.of("segment.bytes", "1000", "segment.index.bytes", "120");
+
+    @TempDir
+    Path root;
+
+    private LogFixture fixture;
+    private UnifiedLog log;
+
+    @BeforeEach
+    void fill() throws IOException {
+        fixture = new LogFixture(root);
+        log = fixture.create(CONFIG);
+        for (int i = 0; i < 3; i++) {
+            fixture.append(log, 1, 600);
+        }
+        restart();
+    }
+
+    @AfterEach
+    void close() {
+        assertFalse(log.state.lock.isLocked());
+        log.closeHandlers();
+    }
+
+    private void restart() throws IOException {
+        fixture.scheduler.runAll();
+        log.close();
+        log = fixture.loadClean(CONFIG, log.logEndOffset());
+    }
+
+    private Path file(long offset, String suffix) {
+        return LogFileNames.file(fixture.directory(), offset, suffix);
+    }
+
+    /** Whether the log has requested its role since the last call. */
+    private boolean hasRequestedRole() {
+        boolean requested = fixture.dir.isGapReportDue(() -> true);
+        assertFalse(fixture.dir.isGapReportDue(() -> false));
+        return requested;
+    }
+
+    @Test
+    void shouldBeIncompleteUntilItHasReachedTheEndOfTheLogThatItReplaces() throws IOException {
+        log.repair().markIncomplete(4);
+        restart();
+        log.checkFiles();
+        assertEquals(4, log.repair().incompleteBelow());
+        assertTrue(log.repair().awaitsRole());
+        assertTrue(hasRequestedRole());
+
+        log.appendAsLeader(fixture.batch(1, 1), 0);
+        log.checkFiles();
+        assertFalse(log.repair().awaitsRole());
+        assertTrue(Files.exists(file(4, LogFileNames.INCOMPLETE)), "a truncation may still remove the record");
+
+        log.updateHighWatermark(4);
+        log.checkFiles();
+        assertFalse(Files.exists(file(4, LogFileNames.INCOMPLETE)));
+    }
+
+    @Test
+    void shouldRemoveTheMarkOfAReplacedLogThatWasEmpty() {
+        log.repair().markIncomplete(0);
+
+        log.checkFiles();
+
+        assertFalse(Files.exists(file(0, LogFileNames.INCOMPLETE)));
+    }
+
+    @Test
+    void shouldRequestItsRoleOnceWhenItIsWithheld() {
+        log.repair().setWithheld(false);
+        assertFalse(hasRequestedRole());
+        assertFalse(log.repair().isWithheld());
+
+        log.repair().setWithheld(true);
+        assertTrue(hasRequestedRole());
+        assertTrue(log.repair().awaitsRole());
+
+        log.repair().setWithheld(true);
+        assertFalse(hasRequestedRole(), "the backoff would never grow");
+    }
+
+    @Test
+    void shouldAwaitAnotherRoleAfterItsErasureMarkCouldNotBeWritten() {
+        log.repair().onMarkFailed();
+        assertTrue(hasRequestedRole());
+        assertTrue(log.repair().awaitsRole());
+
+        log.repair().onMarkFailed();
+        assertFalse(hasRequestedRole(), "the backoff would never grow");
+
+        log.repair().setWithheld(false);
+        assertFalse(log.repair().awaitsRole());
+    }
+
+    @Test
+    void shouldPassItsMarksToACopyInAnotherDirectory() throws IOException {
+        UnifiedLog copy = new LogFixture(root.resolve("other")).create(CONFIG);
+        log.repair().setWithheld(true);
+        log.repair().markIncomplete(4);
+
+        log.repair().passMarkTo(copy.repair());
+
+        assertTrue(copy.repair().isWithheld());
+        assertEquals(4, copy.repair().incompleteBelow());
+        copy.closeHandlers();
+    }
+
+    @Test
+    void shouldWriteARemovedErasureMarkAgain() throws IOException {
+        ErasureMark mark = new ErasureMark(2, Set.of());
+        log.repair().updateErasureMark(none -> mark);
+        Files.delete(fixture.directory().resolve(ErasureMark.NAME));
+
+        log.checkFiles();
+
+        assertEquals(mark, ErasureMark.read(fixture.directory()));
+    }
+
+    @Test
+    void shouldScheduleOneCheckAtATime() {
+        for (int round = 0; round < 2; round++) {
+            log.repair().schedule();
+            log.repair().schedule();
+
+            assertEquals(1, fixture.scheduler.waiting());
+            fixture.scheduler.runAll();
+        }
+    }
+
+    @Test
+    void shouldReplaceAMissingSegmentWithAGapAndFlushTheLog() throws IOException {
+        // Given
+        fixture.append(log, 1, 1);
+        log.checkFiles();
+        assertEquals(3, log.recoveryPoint());
+        assertFalse(hasRequestedRole());
+        Files.delete(file(1, LogFileNames.LOG));
+
+        // When
+        log.checkFiles();
+
+        // Then
+        assertEquals(
+                List.of(LogFileNames.prefix(1) + LogFileNames.MISSING),
+                fixture.files().stream().filter(name -> LogFileNames.offset(name) == 1).toList());
+        assertEquals(4, log.recoveryPoint());
+        assertEquals(-1, log.repair().lastOffsetOfMissingStart());
+        assertTrue(hasRequestedRole());
+        restart();
+        assertTrue(hasRequestedRole());
+    }
+
+    @Test
+    void shouldLeaveNoGapForAMissingSegmentWithoutReadableRecords() throws IOException {
+        // Given segment 0 below the log start, and segment 1 after a compaction has removed its record
+        log.maybeIncrementLogStartOffset(1);
+        log.logSegments().get(1).truncateTo(1);
+        log.logSegments().get(1).closeUntilUse();
+        Files.delete(file(0, LogFileNames.LOG));
+        Files.delete(file(1, LogFileNames.LOG));
+
+        // When
+        log.checkFiles();
+
+        // Then
+        assertEquals(1, log.numberOfSegments());
+        assertFalse(log.repair().hasGaps());
+    }
+
+    @Test
+    void shouldSkipAllMissingSegmentsAtTheStart() throws IOException {
+        log.repair().skipMissingStart();
+        assertEquals(0, log.logStartOffset());
+
+        Files.delete(file(0, LogFileNames.LOG));
+        Files.delete(file(1, LogFileNames.LOG));
+        log.checkFiles();
+        assertEquals(1, log.repair().lastOffsetOfMissingStart());
+
+        log.repair().skipMissingStart();
+        assertEquals(2, log.logStartOffset());
+        assertEquals(-1, log.repair().lastOffsetOfMissingStart());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldAbortACleaningWhoseSegmentIsMissing(boolean open) throws IOException {
+        if (open) {
+            log.read(1, 1, FetchIsolation.LOG_END, true);
+        }
+        try (SegmentReplacement cleaning = log.replacements().begin()) {
+            Files.delete(file(1, LogFileNames.LOG));
+
+            log.checkFiles();
+
+            assertThrows(ReplacementAbortedException.class, cleaning::throwIfAborted);
+            assertEquals(!open, log.repair().hasGaps());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {LogFileNames.INDEX, LogFileNames.TIME_INDEX})
+    void shouldBuildARemovedIndexAgain(String suffix) throws IOException {
+        byte[] before = Files.readAllBytes(file(1, suffix));
+        Files.delete(file(1, suffix));
+
+        log.checkFiles();
+
+        assertArrayEquals(before, Files.readAllBytes(file(1, suffix)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldNotBringBackALogThatIsClosedOrOffline(boolean closed) throws IOException {
+        Files.createFile(root.resolve(LogDir.LOCK_FILE));
+        if (closed) {
+            log.closeHandlers();
+        } else {
+            fixture.dir.takeOffline("Error while reading", new IOException("Input/output error"));
+        }
+        PlatformFiles.deleteTree(fixture.directory());
+
+        log.checkFiles();
+
+        assertFalse(Files.exists(fixture.directory()));
+    }
+}

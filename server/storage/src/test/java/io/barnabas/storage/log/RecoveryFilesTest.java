@@ -1,0 +1,101 @@
+package io.barnabas.storage.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.storage.log.segment.LogFileNames;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The names of files are given without their leading zeros. */
+class RecoveryFilesTest {
+    @TempDir
+    Path directory;
+
+    private Path file(String name) {
+        return directory.resolve("0".repeat(20 - name.indexOf('.')) + name);
+    }
+
+    private void create(String... names) throws IOException {
+        for (String name : names) {
+            Files.createFile(file(name));
+        }
+    }
+
+    private List<String> settle(RecoveryFiles.Keys keys) throws IOException {
+        return new RecoveryFiles(directory, "", keys)
+                .settle(LogFileNames.list(directory)).stream()
+                        .sorted()
+                        .map(name -> name.replaceFirst("^0+(?=\\d)", ""))
+                        .toList();
+    }
+
+    private List<String> settle() throws IOException {
+        return settle(file -> null);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"notes.tmp", "notes.deleted", "notes.cleaned", ".cleaned"})
+    void shouldDeleteATemporaryFileOfAnyName(String name) throws IOException {
+        create("0.log", "0.index");
+        Files.createFile(directory.resolve(name));
+
+        assertEquals(List.of("0.index", "0.log"), settle());
+    }
+
+    @Test
+    void shouldDeleteTheIndexOfADeletedSegmentUnlessAnotherHasReplacedIt() throws IOException {
+        create("0.log.deleted", "0.index", "5.log.deleted", "5.log", "5.index", "7.index", "7.timeindex.deleted");
+
+        assertEquals(List.of("5.index", "5.log", "7.index"), settle());
+    }
+
+    @Test
+    void shouldCompleteOnlyTheSwapsBelowAnUnfinishedSegment() throws IOException {
+        create("0.log.swap", "5.log.swap", "5.index.cleaned", "7.log.swap");
+
+        assertEquals(List.of("0.log"), settle());
+    }
+
+    @Test
+    void shouldReplaceTheSegmentsThatASwapCoversAndKeepTheirSnapshots() throws IOException {
+        // Given a swap with the offsets 2 to 5
+        create("0.log", "2.log", "2.txnindex", "2.index.swap", "5.log", "5.snapshot", "6.log");
+        RecordBatchBuilder batch = new RecordBatchBuilder(Compression.NONE).baseOffset(5);
+        ByteBuffer bytes = batch.append(0, new byte[1], new byte[1]).build().buffer();
+        try (FileChannel swap =
+                FileChannel.open(file("2.log.swap"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            swap.write(bytes);
+        }
+
+        // When, then
+        assertEquals(List.of("0.log", "2.index", "2.log", "5.snapshot", "6.log"), settle());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.log", "5.log.swap"})
+    void shouldChangeNothingIfAKeyDoesNotFit(String name) throws IOException {
+        create("0.log", "5.log.swap", "7.log.deleted");
+
+        assertThrows(IOException.class, () -> settle(file -> {
+            if (file.equals(file(name))) {
+                throw new IOException("The key does not fit");
+            }
+            return null;
+        }));
+
+        assertTrue(Files.exists(file("7.log.deleted")));
+    }
+}
