@@ -317,4 +317,18 @@ class BatchCleanerTest {
 
         assertEquals(List.of("1:b=1"), log.records());
     }
+
+    @Test
+    void shouldMapAMarkerAtTheFirstDirtyOffsetAndTheDataBehindIt() {
+        // Given a map with room for one key
+        log.append(7, true, Compression.NONE, "a=1");
+        log.endTransaction(7, false);
+        log.append(7, true, Compression.NONE, "b=1", "b=2", "c=1");
+        log.endTransaction(7, true);
+        OffsetMap small = new OffsetMap(OffsetMap.BYTES_PER_ENTRY, 1, 1, 1);
+
+        // When, then
+        assertEquals(4, log.clean(1, log.end, small, NOW));
+        assertEquals(List.of("3:b=2", "4:c=1"), log.records());
+    }
 }

@@ -152,4 +152,19 @@ class LogLoaderTest {
 
         assertArrayEquals(times, Files.readAllBytes(file(offset, LogFileNames.TIME_INDEX)));
     }
+
+    @Test
+    void shouldLoadAPlainSegmentWithHighOffsetsInALogThatHasAKey(@TempDir Path other) throws IOException {
+        try (RewrittenLogs logs = new RewrittenLogs(other).start()) {
+            // Given
+            logs.log().truncateFullyAndStartAt(5_000_000_000L);
+            logs.append(1, "plain");
+            logs.encrypt(true);
+            logs.log().encryption().updateKey();
+            logs.close();
+
+            // When, then
+            assertEquals(List.of("5000000000:plain"), logs.start().records());
+        }
+    }
 }

@@ -251,4 +251,14 @@ class LogRepairTest {
 
         assertFalse(Files.exists(fixture.directory()));
     }
+
+    @Test
+    void shouldTakeTheLogDirectoryOfflineIfTheLogCannotBeListed() throws IOException {
+        PlatformFiles.deleteTree(fixture.directory());
+        Files.createFile(fixture.directory());
+
+        log.checkFiles();
+
+        assertTrue(fixture.dir.isOffline());
+    }
 }

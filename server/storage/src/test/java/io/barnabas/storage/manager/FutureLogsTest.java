@@ -57,6 +57,7 @@ class FutureLogsTest {
         UnifiedLog copy = beginMove();
 
         // Then
+        assertTrue(copy.directory().getFileName().toString().matches("orders-0\\.[0-9a-f]{32}-future"));
         assertEquals(2, copy.logStartOffset());
         assertEquals(2, copy.logEndOffset());
         assertEquals(Optional.of(ID), copy.topicId());
