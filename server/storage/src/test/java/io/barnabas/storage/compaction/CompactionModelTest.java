@@ -8,6 +8,7 @@ import io.barnabas.common.record.CompressionType;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.index.AbortedTxn;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,6 +44,9 @@ class CompactionModelTest {
         private final OffsetMap map;
         /** Every committed record ever appended, by its offset. */
         private final Map<Long, Seen> all = new TreeMap<>();
+
+        /** The records of each batch by its bytes. The checks read every batch many times, and decompression is slow. */
+        private final Map<String, List<Record>> decoded = new HashMap<>();
 
         private long now = 5_000_000;
         private long firstDirty;
@@ -118,6 +122,15 @@ class CompactionModelTest {
             assertEquals(once.size(), log.batches.size(), where);
         }
 
+        private List<Record> records(RecordBatch batch) {
+            String bytes = StandardCharsets.ISO_8859_1.decode(batch.buffer()).toString();
+            return decoded.computeIfAbsent(bytes, unknown -> {
+                List<Record> records = new ArrayList<>();
+                batch.forEach(records::add);
+                return records;
+            });
+        }
+
         private List<RecordBatch> above(long limit) {
             return log.batches.stream()
                     .filter(batch -> batch.lastOffset() >= limit)
@@ -131,7 +144,7 @@ class CompactionModelTest {
                 batch.ensureValid();
                 assertTrue(batch.baseOffset() > last, where);
                 last = batch.baseOffset() - 1;
-                for (Record record : batch) {
+                for (Record record : records(batch)) {
                     assertTrue(record.offset() > last && record.offset() <= batch.lastOffset(), where);
                     last = record.offset();
                 }
@@ -152,7 +165,7 @@ class CompactionModelTest {
         }
 
         /** The newest offset of each key that has a value. Deleted keys are left out. */
-        private static Map<String, Long> newest(CompactedLog log, long limit) {
+        private Map<String, Long> newest(CompactedLog log, long limit) {
             Map<String, Long> newest = new TreeMap<>();
             committed(log.batches, log.aborted, limit).forEach((offset, seen) -> {
                 if (seen.value() == null) {
@@ -165,7 +178,7 @@ class CompactionModelTest {
         }
 
         /** Filters like a consumer: it skips each aborted transaction from its first offset to its marker. */
-        private static Map<Long, Seen> committed(List<RecordBatch> batches, List<AbortedTxn> aborted, long limit) {
+        private Map<Long, Seen> committed(List<RecordBatch> batches, List<AbortedTxn> aborted, long limit) {
             Map<Long, Seen> found = new TreeMap<>();
             List<AbortedTxn> ahead = new ArrayList<>(aborted);
             Map<Long, Boolean> inAborted = new HashMap<>();
@@ -182,7 +195,7 @@ class CompactionModelTest {
                 if (batch.isControlBatch()) {
                     inAborted.remove(batch.producerId());
                 } else if (!batch.isTransactional() || !inAborted.containsKey(batch.producerId())) {
-                    for (Record record : batch) {
+                    for (Record record : records(batch)) {
                         String value = record.hasValue() ? CompactedLog.text(record.value()) : null;
                         found.put(
                                 record.offset(), new Seen(CompactedLog.text(record.key()), value, record.timestamp()));

@@ -288,17 +288,22 @@ class DamagedFilesTest {
         PlatformFiles.deleteTree(logs.root);
         Map<String, String> damaged = new TreeMap<>(files);
         damaged.compute(damage.file(), (name, content) -> damage.change().apply(content));
+        Map<String, String> before = new TreeMap<>();
         for (Map.Entry<String, String> file : damaged.entrySet()) {
             Path path = logs.root.resolve(file.getKey());
-            Files.createDirectories(path.getParent());
-            Files.writeString(path, file.getValue(), ISO_8859_1);
+            if (!Files.isDirectory(path.getParent())) {
+                Files.createDirectories(path.getParent());
+            }
+            Files.write(path, file.getValue().getBytes(ISO_8859_1));
+            if (file.getKey().startsWith(FOLDER)) {
+                before.put(file.getKey().substring(FOLDER.length()), file.getValue());
+            }
         }
         if (isRefused(logs.root)) {
             assertEquals(BrokerMetadataCheckpoint.NAME, damage.file());
             return null;
         }
         Path folder = logs.root.resolve(FOLDER);
-        Map<String, String> before = files(folder);
         logs.start();
         try {
             logs.manager.cleanupLogs();
@@ -310,7 +315,7 @@ class DamagedFilesTest {
                         "it is offline");
                 assertEquals(before, files(folder));
             } else {
-                assertKeepsSegments(before, files(folder), damage);
+                assertKeepsSegments(before, folder, damage);
                 read = check(logs.log(), damage);
             }
             assertEquals(
@@ -323,14 +328,19 @@ class DamagedFilesTest {
     }
 
     /** Recovery may end the log at a damaged segment, but only if that is the last one or unflushed. */
-    private static void assertKeepsSegments(Map<String, String> before, Map<String, String> after, Damage damage) {
+    private static void assertKeepsSegments(Map<String, String> before, Path folder, Damage damage)
+            throws IOException {
         long damaged = damage.isInSegment() ? LogFileNames.offset(damage.file().substring(FOLDER.length())) : -1;
         long end = damaged >= BATCHES.indexOf(' ') / 6 * 6L ? damaged : Long.MAX_VALUE;
-        before.forEach((name, content) -> {
+        for (Map.Entry<String, String> file : before.entrySet()) {
+            String name = file.getKey();
             if (name.endsWith(LogFileNames.LOG) && LogFileNames.offset(name) < end) {
-                assertTrue(content.equals(after.get(name)), name + " has changed");
+                Path path = folder.resolve(name);
+                assertTrue(
+                        Files.exists(path) && file.getValue().equals(Files.readString(path, ISO_8859_1)),
+                        name + " has changed");
             }
-        });
+        }
     }
 
     /** A broker does not start on a directory that may be another broker's. Its BrokerIdentityTest checks that. */

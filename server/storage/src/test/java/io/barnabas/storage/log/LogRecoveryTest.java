@@ -104,13 +104,12 @@ class LogRecoveryTest {
         return new Written(Files.readAllBytes(fixture.directory().resolve(LOG)), ends, nextOffsets);
     }
 
-    private LogFixture damaged(String name, byte[] bytes) throws IOException {
-        LogFixture fixture = new LogFixture(root.resolve(name));
+    /** The cases of a test share their fixture, because each new one reads the system's table of mounts. */
+    private static void writeDamaged(LogFixture fixture, byte[] bytes) throws IOException {
         Files.createDirectories(fixture.directory());
         Files.write(fixture.directory().resolve(LOG), bytes);
         Files.write(fixture.directory().resolve("00000000000000000000.index"), new byte[4096]);
         Files.write(fixture.directory().resolve("00000000000000000000.timeindex"), new byte[4092]);
-        return fixture;
     }
 
     private static void expectUsable(LogFixture fixture, UnifiedLog log, String what) throws IOException {
@@ -130,8 +129,9 @@ class LogRecoveryTest {
     void shouldKeepEveryWholeBatchWhereverTheFileIsCut() throws IOException {
         // Given
         Written written = write();
+        LogFixture fixture = new LogFixture(root.resolve("damaged"));
         for (int length = 0; length <= written.bytes().length; length++) {
-            LogFixture fixture = damaged("cut-" + length, Arrays.copyOf(written.bytes(), length));
+            writeDamaged(fixture, Arrays.copyOf(written.bytes(), length));
 
             // When
             UnifiedLog log = fixture.loadUnclean(CONFIG);
@@ -148,11 +148,12 @@ class LogRecoveryTest {
     void shouldKeepEveryWholeBatchBeforeAFlippedByte() throws IOException {
         // Given
         Written written = write();
+        LogFixture fixture = new LogFixture(root.resolve("damaged"));
         for (int at = 0; at < written.bytes().length; at++) {
             for (int mask : new int[] {0x01, 0x80, 0xff}) {
                 byte[] bytes = written.bytes().clone();
                 bytes[at] ^= (byte) mask;
-                LogFixture fixture = damaged("flip-" + at + "-" + mask, bytes);
+                writeDamaged(fixture, bytes);
                 String what = "byte " + at + " flipped by " + mask;
 
                 // When
