@@ -27,6 +27,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Ends a broker after each operation with which a tiered log starts anew. The log has 8 records, of which 4 are local. */
@@ -35,14 +36,22 @@ class TierStartCrashTest {
     private static final Uuid TOPIC_ID = new Uuid(1, 2);
     private static final KafkaConfig CONFIG =
             KafkaConfig.of(Map.of("zookeeper.connect", "zk:2181", "log.segment.bytes", "150"));
-    private static final Map<String, String> TIERED =
-            Map.of("remote.storage.enable", "true", "local.retention.bytes", "0", "segment.bytes", "150");
+    /** The simulated disk has no sparse files, so each index takes its whole size in memory. */
+    private static final int SMALL_INDEX_BYTES = 120;
+
+    private static final int DEFAULT_INDEX_BYTES = 10 * 1024 * 1024;
 
     @TestFactory
     Stream<DynamicTest> shouldLoadAnOldAnEmptyOrTheNewLog() {
         return IntStream.range(0, 200)
                 .mapToObj(run -> DynamicTest.dynamicTest(
-                        "run " + run, () -> new Machine(run).startFromTier(1 + run / 2, run % 2 == 0)));
+                        "run " + run,
+                        () -> new Machine(run, SMALL_INDEX_BYTES).startFromTier(1 + run / 2, run % 2 == 0)));
+    }
+
+    @Test
+    void shouldLoadALogWithIndexesOfTheDefaultSize() throws IOException {
+        new Machine(0, DEFAULT_INDEX_BYTES).startFromTier(100, true);
     }
 
     private static final class Machine {
@@ -50,13 +59,19 @@ class TierStartCrashTest {
         private final EventQueue queue;
         private final SimTime time;
         private final SimDisk disk;
+        private final Map<String, String> topicSettings;
         private SimProcess process;
 
-        Machine(long seed) {
+        Machine(long seed, int indexBytes) {
             random = new Random(seed);
             queue = new EventQueue(random);
             time = new SimTime(queue, 0, 0);
             disk = new SimDisk(time);
+            topicSettings = Map.of(
+                    "remote.storage.enable", "true",
+                    "local.retention.bytes", "0",
+                    "segment.bytes", "150",
+                    "segment.index.bytes", Integer.toString(indexBytes));
         }
 
         void startFromTier(int operations, boolean losesPower) throws IOException {
@@ -114,7 +129,7 @@ class TierStartCrashTest {
                     new SimStorage(queue, process, CONFIG, disk.paths().subList(0, 1), time, () -> TOPIC_ID);
             storage.manager()
                     .reconfigureDefaultLogConfig(LogConfig.of(Map.of("remote.log.storage.system.enable", "true")));
-            storage.manager().startLoading(topic -> TIERED);
+            storage.manager().startLoading(topic -> topicSettings);
             EventQueue.Event loaded = queue.afterMs(1_000, "end of the loading", () -> {});
             while (!loaded.isDone()) {
                 queue.step();
