@@ -95,9 +95,12 @@ public final class JsonSchema implements ParsedSchema {
 
     @Override
     public List<String> reasonsAgainstReading(ParsedSchema writer) {
-        Budget budget = new Budget();
+        return reasonsAgainstReading((JsonSchema) writer, new Budget());
+    }
+
+    List<String> reasonsAgainstReading(JsonSchema writer, Budget budget) {
         try {
-            return new JsonCompatibility(budget).reasons(whole(budget), ((JsonSchema) writer).whole(budget));
+            return new JsonCompatibility(budget).reasons(whole(budget), writer.whole(budget));
         } catch (UndecidableException e) {
             return List.of("the schemas cannot be compared: " + e.getMessage());
         }

@@ -31,6 +31,8 @@ class JsonSchemaTest {
     private static final String DRAFT_7 = "http://json-schema.org/draft-07/schema#";
     /** A comparison without a budget would take hours. One with it takes seconds. */
     private static final Duration HANG = Duration.ofMinutes(5);
+    /** A hundredth of the real budget. It is enough to start each comparison and to compile its patterns. */
+    private static final long SMALL_BUDGET_UNITS = 500_000;
 
     private static JsonSchema parse(String text) throws InvalidSchemaException {
         return (JsonSchema) SchemaParser.parse(SchemaText.of(SchemaType.JSON, text));
@@ -225,7 +227,8 @@ class JsonSchemaTest {
         JsonSchema slow = parseQuoted("{'patternProperties':{'$" + part.repeat(50) + "^':false}}");
         JsonSchema named = parseQuoted("{'properties':{'a':{}}}");
 
-        List<String> reasons = assertTimeoutPreemptively(HANG, () -> slow.reasonsAgainstReading(named));
+        List<String> reasons = assertTimeoutPreemptively(
+                HANG, () -> slow.reasonsAgainstReading(named, new Budget(SMALL_BUDGET_UNITS)));
 
         assertTrue(reasons.get(0).contains("too long"), reasons.toString());
     }
@@ -243,16 +246,16 @@ class JsonSchemaTest {
 
     @Test
     void shouldGiveUpOnLargeHostileSchemas() throws InvalidSchemaException {
-        assertGivesUp(10_000, 4_500, 3_000);
+        assertGivesUp(10_000, 4_500, 3_000, new Budget(SMALL_BUDGET_UNITS));
     }
 
     @Test
     @Tag("thorough")
     void shouldGiveUpOnHostileSchemasOfTheLargestSize() throws InvalidSchemaException {
-        assertGivesUp(200_000, 90_000, 60_000);
+        assertGivesUp(200_000, 90_000, 60_000, new Budget());
     }
 
-    private static void assertGivesUp(int branches, int depth, int tags) throws InvalidSchemaException {
+    private static void assertGivesUp(int branches, int depth, int tags, Budget budget) throws InvalidSchemaException {
         JsonSchema rising = parseQuoted("{'oneOf':[" + repeat(branches, i -> "{'maximum':" + i + "}") + "]}");
         JsonSchema falling =
                 parseQuoted("{'oneOf':[" + repeat(branches, i -> "{'maximum':" + (branches - 1 - i) + "}") + "]}");
@@ -262,7 +265,7 @@ class JsonSchemaTest {
                 + "{'properties':{" + repeat(tags, i -> "'" + i + "':{'confluent:tags':['a']}") + "}}".repeat(51));
 
         assertTimeoutPreemptively(HANG, () -> {
-            assertTrue(rising.reasonsAgainstReading(falling).get(0).contains("cannot be compared"));
+            assertTrue(rising.reasonsAgainstReading(falling, budget).get(0).contains("cannot be compared"));
             assertTrue(parseQuoted(nested)
                     .reasonsAgainstReading(parseQuoted(nested))
                     .get(0)
