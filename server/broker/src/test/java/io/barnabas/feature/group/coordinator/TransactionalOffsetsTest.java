@@ -172,9 +172,10 @@ class TransactionalOffsetsTest {
                     return CoordinatorResult.nothing();
                 },
                 error -> live.add(error.toString()));
-        assertEquals(stateOf(partition.freshlyLoaded()), live.get(0), when);
+        GroupCoordinatorShard loaded = partition.freshlyLoaded();
+        assertEquals(stateOf(loaded), live.get(0), when);
         assertEquals(stateOf(partition.loadedAfterCompaction()), live.get(0), when + " after compaction");
-        assertEquals(committedByTheLog(), fetched(partition.freshlyLoaded(), false), when);
+        assertEquals(committedByTheLog(), fetched(loaded, false), when);
     }
 
     /** The whole state that requests can read. */
