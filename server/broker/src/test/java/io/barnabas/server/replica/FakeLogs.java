@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Logs in memory. */
-final class FakeLogs implements PartitionLogs {
+public final class FakeLogs implements PartitionLogs {
     final Map<TopicPartition, InMemoryLog> logs = new HashMap<>();
     final Set<TopicPartition> broken = new HashSet<>();
     final Set<TopicPartition> loading = new HashSet<>();

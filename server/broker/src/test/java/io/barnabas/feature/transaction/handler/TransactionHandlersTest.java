@@ -52,6 +52,21 @@ class TransactionHandlersTest {
     }
 
     @Test
+    void shouldServeTheSameVersionsAsApacheKafka() {
+        for (ApiKeys api : List.of(
+                ApiKeys.INIT_PRODUCER_ID,
+                ApiKeys.ADD_PARTITIONS_TO_TXN,
+                ApiKeys.ADD_OFFSETS_TO_TXN,
+                ApiKeys.END_TXN,
+                ApiKeys.WRITE_TXN_MARKERS)) {
+            assertEquals(
+                    org.apache.kafka.common.protocol.ApiKeys.forId(api.id).latestVersion(false),
+                    broker.handlers.forId(api.id).maxVersion(),
+                    api.name());
+        }
+    }
+
+    @Test
     void shouldWriteMarkersAndTellOfEachPartitionHowItWent() {
         // Given
         broker.cluster.create("orders", 2);
