@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.ManualLoop;
-import io.barnabas.common.Time;
+import io.barnabas.common.ManualTime;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.AddPartitionsToTxnRequestData;
 import io.barnabas.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTransaction;
@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +46,7 @@ class CoordinatorVerifierTest {
     private static final TopicPartition BILLS_0 = new TopicPartition("bills", 0);
 
     private final Metrics metrics = new Metrics();
+    private final ManualTime time = new ManualTime();
     private final ManualLoop loop = new ManualLoop();
     private final MetadataCache metadataCache = new MetadataCache();
     private final Map<Integer, EndPoint> endPoints = new TreeMap<>();
@@ -94,7 +96,7 @@ class CoordinatorVerifierTest {
                 },
                 InterBrokerProtocol.parse(protocol),
                 30_000,
-                Time.SYSTEM,
+                time,
                 metrics);
     }
 
@@ -239,6 +241,43 @@ class CoordinatorVerifierTest {
         assertEquals(1, ((Histogram) metrics.get(metric("VerificationTimeMs"))).count());
     }
 
+    @Test
+    void shouldSendAtMostAThousandProducersInOneRequest() {
+        // Given
+        coordinator(7);
+        for (int i = 0; i <= 1_000; i++) {
+            sendRequest("id" + i, i, 0, ORDERS_0);
+        }
+
+        // When
+        loop.run();
+        List<Sent> sent = links.get(0).sent;
+        yes(sent.get(0));
+
+        // Then
+        assertEquals(1_000, sent.get(0).request().transactions().size());
+        assertEquals(1, sent.get(1).request().transactions().size());
+    }
+
+    @Test
+    void shouldMeasureOnlyVerificationsThatHaveACoordinator() {
+        // Given
+        sendRequest("a", 1, 0, ORDERS_0);
+        coordinator(7);
+        sendRequest("a", 1, 0, ORDERS_0);
+        loop.run();
+
+        // When
+        time.pass(3, TimeUnit.MILLISECONDS);
+        yes(links.get(0).sent.get(0));
+
+        // Then
+        Histogram durations = (Histogram) metrics.get(metric("VerificationTimeMs"));
+        assertEquals(1, durations.count());
+        assertEquals(3, durations.total(), 0.2);
+        assertEquals(0, ((Meter) metrics.get(metric("VerificationFailureRate"))).count());
+    }
+
     private static MetricName metric(String name) {
         return MetricName.of("kafka.server", "AddPartitionsToTxnManager", name);
     }
@@ -267,6 +306,15 @@ class CoordinatorVerifierTest {
                         "d 0 orders-0 COORDINATOR_NOT_AVAILABLE",
                         "e 0 orders-0 COORDINATOR_NOT_AVAILABLE"),
                 outcomes);
+    }
+
+    @Test
+    void shouldAskNoBrokerWhileTheStateTopicIsUnknown() {
+        endPoints.put(0, new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "host0", 9092));
+
+        sendRequest("a", 1, 0, ORDERS_0);
+
+        assertEquals(List.of("a 0 orders-0 COORDINATOR_NOT_AVAILABLE"), outcomes);
     }
 
     @Test

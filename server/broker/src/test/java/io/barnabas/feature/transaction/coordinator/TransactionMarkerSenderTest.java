@@ -18,6 +18,9 @@ import io.barnabas.common.message.WriteTxnMarkersResponseData;
 import io.barnabas.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerPartitionResult;
 import io.barnabas.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerResult;
 import io.barnabas.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerTopicResult;
+import io.barnabas.common.metrics.Gauge;
+import io.barnabas.common.metrics.MetricName;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
@@ -293,6 +296,41 @@ class TransactionMarkerSenderTest {
         assertEquals("10[2] |", sentTo(1));
         respond(1, partition -> Errors.NONE);
         assertEquals(List.of("id9[t-0]", "id10[t-0, t-1]", "other [t-2]"), written);
+    }
+
+    @Test
+    void shouldTakeNoFurtherMarkerIntoARequestWithFiveThousandPartitions() {
+        // Given
+        cluster(List.of(1), 1);
+        send(9, 0);
+        send(10, new int[4_999]);
+        send(11, 0);
+        send(12, 0);
+
+        // When
+        respond(1, partition -> Errors.NONE);
+        respond(1, partition -> Errors.NONE);
+
+        // Then
+        assertEquals("12[0] |", sentTo(1));
+    }
+
+    @Test
+    void shouldPublishHowManyMarkersWaitForALeader() {
+        // Given
+        Metrics metrics = new Metrics();
+        sender.register(metrics);
+        Gauge waiting = (Gauge) metrics.get(MetricName.of(
+                "kafka.coordinator.transaction", "TransactionMarkerChannelManager", "UnknownDestinationQueueSize"));
+        cluster(List.of(1), -1);
+
+        // When / Then
+        send(10, 0);
+        send(11, 0);
+        assertEquals(2, waiting.value());
+        sender.close();
+        executor.run();
+        assertEquals(0, waiting.value());
     }
 
     @Test

@@ -112,6 +112,21 @@ class TransactionFailoverTest {
     }
 
     @Test
+    void shouldSendNoMarkersToThePartitionsOfAnEarlierTransaction() {
+        // Given
+        world.init("a");
+        world.add("a", FIRST, "t-0");
+        world.end("a", FIRST, true);
+        world.writeAll();
+        world.add("a", FIRST, "t-1");
+        world.end("a", FIRST, false);
+        // When
+        world.failOver(false);
+        // Then
+        assertEquals(partitions("t-1"), world.sent.get(0).partitions());
+    }
+
+    @Test
     void shouldCompleteWhatTouchedNothing() {
         // Given
         world.init("a");
@@ -177,5 +192,29 @@ class TransactionFailoverTest {
         world.commit();
         world.waitMs(1_000);
         assertEquals(List.of(), world.sent);
+    }
+
+    @Test
+    void shouldStopItsMarkersWhenItResigns() {
+        assertEquals(0, world.closedTerms);
+
+        world.resign();
+
+        assertEquals(1, world.closedTerms);
+    }
+
+    @Test
+    void shouldNotConfirmUncommittedPartitionsWhenItResigns() {
+        // Given
+        world.init("a");
+        world.alone = false;
+        world.add("a", FIRST, "t-0");
+        AtomicReference<String> verification = world.verifyLater("a", FIRST, "t-0");
+        AtomicReference<String> description = world.describeLater("a");
+        // When
+        world.resign();
+        // Then
+        assertEquals("[NOT_COORDINATOR]", verification.get());
+        assertEquals("NOT_COORDINATOR", description.get());
     }
 }

@@ -59,4 +59,13 @@ class TransactionMemoryTest {
         shard.writeAll();
         assertEquals("NONE", shard.add("small", producer(101, 0), "t-0"));
     }
+
+    @Test
+    void shouldCountTheLengthsOfIdsAndTopicNames() {
+        shard.init("abc");
+        assertEquals(400 + 2 * 3, memory.bytes());
+
+        shard.add("abc", producer(100, 0), "topic-0", "topic-1");
+        assertEquals(400 + 2 * 3 + 2 * (120 + 5), memory.bytes());
+    }
 }

@@ -249,6 +249,32 @@ class TransactionShardTest {
     }
 
     @Test
+    void shouldAskForAProducerIdWhenTheEpochsAreUsedUp() {
+        // Given
+        TransactionMetadata last = TransactionMetadata.empty("a", producer(100, 32766), 60_000, world.nowMs);
+        world.append(List.of(TransactionRecords.of(last)), world.nowMs);
+        world.failOver(true);
+        InitProducerIdRequest without =
+                new InitProducerIdRequest(world.nowMs, "a", 60_000, NOBODY, ProducerIdAndEpoch.NO_PRODUCER_ID);
+        AtomicReference<InitProducerIdResult> result = new AtomicReference<>();
+        // When
+        world.shard().initProducerId(without, result::set).onCommitted().run();
+        // Then
+        assertTrue(result.get().needsProducerId());
+    }
+
+    @Test
+    void shouldGiveNoEpochThatCannotBeWritten() {
+        // Given
+        assertEquals("100/0", world.init("a"));
+        // When
+        world.appendFailure = Errors.NOT_ENOUGH_REPLICAS;
+        // Then
+        assertEquals("COORDINATOR_NOT_AVAILABLE", world.init("a"));
+        assertEquals("Empty 100/0", world.describe("a"));
+    }
+
+    @Test
     void shouldAbortATransactionThatTakesTooLongAndFenceItsProducer() {
         // Given
         ongoing("t-0");
@@ -262,6 +288,18 @@ class TransactionShardTest {
         world.writeAll();
         assertEquals("CompleteAbort 100/1", world.describe("a"));
         assertEquals(List.of(), world.abortTimedOut());
+    }
+
+    @Test
+    void shouldNotAbortATimedOutTransactionThatWasCommittedMeanwhile() {
+        // Given
+        ongoing("t-0");
+        world.waitMs(60_001);
+        assertEquals(List.of("a"), world.shard().timedOut(world.nowMs));
+        // When
+        world.end("a", FIRST, true);
+        // Then
+        assertEquals(List.of(), world.shard().abortTimedOut(world.nowMs, "a").records());
     }
 
     @Test
@@ -287,6 +325,30 @@ class TransactionShardTest {
         assertNull(world.lastRecord());
         world.failOver(true);
         assertEquals(2, world.shard().size());
+    }
+
+    @Test
+    void shouldExpireLongIdsInSmallerBatches() {
+        // Given
+        for (int i = 0; i < 5; i++) {
+            world.init(Integer.toString(i).repeat(25_000));
+        }
+        world.waitMs(TransactionWorld.EXPIRATION_MS);
+        // When / Then
+        world.expire();
+        assertEquals(1, world.shard().size());
+        world.waitMs(100);
+        assertEquals(0, world.shard().size());
+    }
+
+    @Test
+    void shouldListOnlyTransactionsThatAreOlderThanTheDuration() {
+        // Given
+        ongoing("t-0");
+        // When / Then
+        assertEquals(List.of(), world.list(filter(List.of(), List.of(), 0)));
+        world.waitMs(1);
+        assertEquals(List.of("a"), world.list(filter(List.of(), List.of(), 0)));
     }
 
     @Test
@@ -428,6 +490,23 @@ class TransactionShardTest {
         world.appendFailure = null;
         world.waitMs(1_000);
         // Then
+        assertEquals("CompleteCommit 100/0", world.describe("a"));
+    }
+
+    @Test
+    void shouldDoubleTheBackoffAfterEachFailedCompletion() {
+        // Given: attempts fail after 0, 100 and 300 ms
+        ongoing("t-0");
+        world.end("a", FIRST, true);
+        world.appendFailure = Errors.NOT_ENOUGH_REPLICAS;
+        world.writeAll();
+        world.waitMs(300);
+        // When
+        world.appendFailure = null;
+        // Then
+        world.waitMs(399);
+        assertEquals("PrepareCommit 100/0", world.describe("a"));
+        world.waitMs(1);
         assertEquals("CompleteCommit 100/0", world.describe("a"));
     }
 

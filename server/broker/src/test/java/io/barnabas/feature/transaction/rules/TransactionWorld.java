@@ -45,6 +45,7 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
     int epoch = -1;
     long nextProducerId = 100;
     int terms;
+    int closedTerms;
 
     private final CoordinatorMemory memory;
     private final List<Bytes> log = new ArrayList<>();
@@ -83,7 +84,9 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
                                 }
 
                                 @Override
-                                public void close() {}
+                                public void close() {
+                                    closedTerms++;
+                                }
                             });
                 },
                 COMMIT_TIMEOUT_MS,
@@ -227,13 +230,16 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
         return endLater(id, producer, commit).get();
     }
 
-    String verify(String id, ProducerIdAndEpoch producer, String... names) {
+    AtomicReference<String> verifyLater(String id, ProducerIdAndEpoch producer, String... names) {
         return sendRequest((each, reply) -> each.verifyPartitions(
-                        id,
-                        producer,
-                        partitions(names),
-                        errors -> reply.accept(errors.values().toString())))
-                .get();
+                id,
+                producer,
+                partitions(names),
+                errors -> reply.accept(errors.values().toString())));
+    }
+
+    String verify(String id, ProducerIdAndEpoch producer, String... names) {
+        return verifyLater(id, producer, names).get();
     }
 
     /** Partitions got their marker. */
@@ -261,14 +267,17 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
 
     /** State and partitions as DescribeTransactions shows them, or the error. */
     String describe(String id) {
+        return describeLater(id).get();
+    }
+
+    AtomicReference<String> describeLater(String id) {
         return sendRequest((each, reply) -> each.describe(
-                        id,
-                        state -> reply.accept(
-                                state.errorCode() != 0
-                                        ? Errors.forCode(state.errorCode()).name()
-                                        : state.transactionState() + " " + state.producerId() + "/"
-                                                + state.producerEpoch() + topics(state))))
-                .get();
+                id,
+                state -> reply.accept(
+                        state.errorCode() != 0
+                                ? Errors.forCode(state.errorCode()).name()
+                                : state.transactionState() + " " + state.producerId() + "/" + state.producerEpoch()
+                                        + topics(state))));
     }
 
     private static String topics(io.barnabas.common.message.DescribeTransactionsResponseData.TransactionState state) {
