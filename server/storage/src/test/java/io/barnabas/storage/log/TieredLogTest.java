@@ -6,13 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.Uuid;
 import io.barnabas.common.metrics.Timer;
-import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.log.LogTier.SegmentCopy;
@@ -25,51 +22,19 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A tiered log of five segments with one record each. Offset N is from producer N in leader epoch N, and N seconds after the first. */
-class TieredLogTest {
-    private static final FetchDataInfo FROM_TIER = FetchDataInfo.notReady(7, true);
-
-    @TempDir
-    Path root;
-
-    private final Map<String, String> settings =
-            new HashMap<>(Map.of("remote.storage.enable", "true", "segment.bytes", "100"));
-    private final CompletableFuture<TimestampAndOffset> search = new CompletableFuture<>();
-    private LogFixture fixture;
-    private UnifiedLog log;
-    private long firstMs;
-
+/** A log whose older records are in tiered storage. */
+class TieredLogTest extends FiveSegments {
     @BeforeEach
-    void setUp() throws IOException {
-        fixture = new LogFixture(root);
-        fixture.dir.useTier(new Tier());
-        Files.createDirectories(fixture.directory());
-        load(0);
-        firstMs = fixture.now;
-        for (int offset = 0; offset < 5; offset++) {
-            log.appendAsLeader(LogFixture.idempotent(offset, 0, 1, fixture.now), offset);
-            fixture.now += 1_000;
-        }
-        log.updateHighWatermark(5);
-    }
-
-    @AfterEach
-    void tearDown() {
-        log.closeHandlers();
+    void enableTier() {
+        set("remote.storage.enable", "true");
     }
 
     @ParameterizedTest
@@ -492,38 +457,8 @@ class TieredLogTest {
         return log.tier().prepareCopy(4);
     }
 
-    private void deleteLocallyBelow(long offset) {
-        set("local.retention.ms", "1");
-        log.tier().setCopiedEnd(offset, log.truncations());
-        log.deleteOldSegments();
-        fixture.scheduler.runAll();
-    }
-
-    private void set(String key, String value) {
-        settings.put(key, value);
-        log.updateConfig(config());
-    }
-
-    private LogConfig config() {
-        return LogConfig.of(Map.of("remote.log.storage.system.enable", "true")).withOverrides(settings);
-    }
-
-    private void restart(long checkpointedStart) throws IOException {
-        log.closeHandlers();
-        load(checkpointedStart);
-    }
-
-    private void load(long checkpointedStart) throws IOException {
-        LogLoader.Checkpoint checkpoint = new LogLoader.Checkpoint(0, checkpointedStart, 0, false);
-        log = new LogLoader(fixture.context(), fixture.directory(), config(), checkpoint).load();
-    }
-
     private FetchDataInfo tryRead(long offset) {
         return log.tryRead(offset, 100, FetchIsolation.HIGH_WATERMARK, true, 100);
-    }
-
-    private Path file(long offset, String suffix) {
-        return LogFileNames.file(fixture.directory(), offset, suffix);
     }
 
     private static List<Long> producersIn(SegmentCopy copy) throws IOException {
@@ -531,37 +466,5 @@ class TieredLogTest {
                 .map(ProducerStateEntry::producerId)
                 .sorted()
                 .toList();
-    }
-
-    private static void assertError(Errors expected, Executable call) {
-        assertEquals(expected, assertThrows(ApiException.class, call).error());
-    }
-
-    private final class Tier implements RemoteTier {
-        @Override
-        public boolean mayHaveSegments(Uuid topicId, int partition) {
-            return true;
-        }
-
-        @Override
-        public FetchDataInfo tryRead(
-                PartitionLog of,
-                long offset,
-                int maxBytes,
-                FetchIsolation isolation,
-                boolean minOneMessage,
-                int prepareBytes) {
-            return FROM_TIER;
-        }
-
-        @Override
-        public CompletableFuture<TimestampAndOffset> search(PartitionLog of, long timestamp, long endOffset) {
-            return search;
-        }
-
-        @Override
-        public CompletableFuture<TierStart> findStart(PartitionLog of, int leaderId, int leaderEpoch) {
-            throw new UnsupportedOperationException();
-        }
     }
 }
