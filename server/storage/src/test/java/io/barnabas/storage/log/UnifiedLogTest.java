@@ -205,10 +205,10 @@ class UnifiedLogTest {
         // When
         int deleted = log.deleteOldSegments();
 
-        // Then
-        assertTrue(deleted > 0);
-        assertTrue(log.size() < 2500 + 1000, "size " + log.size());
-        assertTrue(log.logStartOffset() > 0);
+        // Then three segments of five batches are left, because two would be below the limit
+        assertEquals(7, deleted);
+        assertEquals(15L * fixture.batch(1, 100).sizeInBytes(), log.size());
+        assertEquals(35, log.logStartOffset());
         assertEquals(log.logSegments().get(0).baseOffset(), log.logStartOffset());
         assertEquals(
                 Errors.OFFSET_OUT_OF_RANGE,
