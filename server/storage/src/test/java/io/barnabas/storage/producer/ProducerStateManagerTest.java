@@ -68,6 +68,24 @@ class ProducerStateManagerTest {
     }
 
     @Test
+    void shouldAcceptOnlyZeroAfterTheLargestSequenceNumber() {
+        append(data(1, Integer.MAX_VALUE, 1));
+        expect(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, data(1, 1, 1));
+        append(data(1, 0, 1));
+    }
+
+    @Test
+    void shouldSearchForAForgottenBatchEvenAtOffsetZero() {
+        nextOffset = 0;
+        append(data(1, 0, 1));
+        for (int sequence = 1; sequence <= 5; sequence++) {
+            append(builder(PRODUCER, 1, sequence, 1).partitionLeaderEpoch(7).build().firstBatch());
+        }
+
+        assertThrows(ForgottenBatchException.class, () -> append(data(1, 0, 1)));
+    }
+
+    @Test
     void shouldNotTakeAGapForAnOldBatchWhenTheNumbersHaveWrapped() {
         // Given: 50 is the first number of the second leader, and the numbers have come round to 40
         append(data(1, 49, 1));
@@ -166,6 +184,7 @@ class ProducerStateManagerTest {
 
     @Test
     void shouldFenceOlderTransactionCoordinators() {
+        append(marker(PRODUCER, ControlRecordType.COMMIT, 5));
         append(marker(PRODUCER, ControlRecordType.COMMIT, 5));
         ApiException e = assertThrows(
                 ApiException.class,

@@ -1,0 +1,178 @@
+package io.barnabas.storage.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.log.segment.LogSegment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The recovery point, and the files and numbers that follow it. */
+class LogFlushTest extends FiveSegments {
+    @Test
+    void shouldCountTheActiveSegmentAsUnflushedUntilAllIsFlushed() throws IOException {
+        assertEquals(5L * SEGMENT_BYTES, log.unflushedBytes());
+
+        fixture.scheduler.runAll();
+        assertEquals(SEGMENT_BYTES, log.unflushedBytes());
+        assertEquals(List.of(), filesOf(LogFileNames.UNFLUSHED));
+
+        log.flush();
+        assertEquals(0, log.unflushedBytes());
+    }
+
+    @Test
+    void shouldFlushOnlyIfThereAreNewRecords() {
+        log.flush();
+        long flushedMs = fixture.now;
+        fixture.now += 1_000;
+
+        log.flush();
+
+        assertEquals(flushedMs, log.lastFlushTime());
+        assertEquals(1, log.state.local.context().flushes().calls().count());
+    }
+
+    @Test
+    void shouldTimeAFlush() {
+        fixture.tickMs = 3;
+
+        log.flush();
+
+        assertEquals(3, log.state.local.context().flushes().durations().total(), 0.1);
+    }
+
+    @Test
+    void shouldNotMarkTheRollOfAFlushedSegment() throws IOException {
+        log.flush();
+
+        fixture.append(log, 1, 1);
+
+        assertEquals(List.of(), filesOf(LogFileNames.UNFLUSHED));
+    }
+
+    @Test
+    void shouldNotMoveTheRecoveryPointAboveTheEndOfATruncatedLog() {
+        log.truncateTo(2);
+
+        fixture.scheduler.runAll();
+
+        assertEquals(2, log.recoveryPoint());
+    }
+
+    @Test
+    void shouldKeepOneSnapshotWithinTheActiveSegment() throws IOException {
+        // Given
+        set("segment.bytes", "1000");
+        log.flushWithProducers();
+        fixture.append(log, 1, 1);
+
+        // When
+        log.flushWithProducers();
+
+        // Then
+        assertEquals(6, log.recoveryPoint());
+        assertEquals(List.of(1L, 2L, 3L, 4L, 6L), filesOf(LogFileNames.SNAPSHOT));
+    }
+
+    @Test
+    void shouldKeepASnapshotAtWhichTheNextSegmentBegins() throws IOException {
+        log.flushWithProducers();
+        fixture.append(log, 1, 1);
+
+        log.flushWithProducers();
+
+        assertEquals(List.of(1L, 2L, 3L, 4L, 5L, 6L), filesOf(LogFileNames.SNAPSHOT));
+    }
+
+    @Test
+    void shouldReplaceTheSnapshotOfACleanStop() throws IOException {
+        // Given
+        log.close();
+        log = fixture.loadClean(Map.of(), 5);
+        fixture.append(log, 1, 1);
+
+        // When
+        log.flushWithProducers();
+
+        // Then
+        assertEquals(List.of(1L, 2L, 3L, 4L, 6L), filesOf(LogFileNames.SNAPSHOT));
+    }
+
+    @Test
+    void shouldKeepTheSnapshotOfTheActiveSegmentAfterARestart() throws IOException {
+        restart(0);
+
+        log.flushWithProducers();
+
+        assertEquals(List.of(1L, 2L, 3L, 4L, 5L), filesOf(LogFileNames.SNAPSHOT));
+    }
+
+    @Test
+    void shouldWriteNoSnapshotForALogThatIsFlushed() throws IOException {
+        log.flush();
+
+        log.flushWithProducers();
+
+        assertEquals(List.of(1L, 2L, 3L, 4L), filesOf(LogFileNames.SNAPSHOT));
+    }
+
+    @Test
+    void shouldGoOfflineIfASegmentCannotBeFlushed() throws IOException {
+        log.logSegments().get(1).closeHandlers();
+
+        assertError(Errors.KAFKA_STORAGE_ERROR, log::flush);
+
+        assertTrue(fixture.dir.isOffline());
+        assertEquals(0, log.recoveryPoint());
+    }
+
+    @Test
+    void shouldGoOfflineIfTheSnapshotCannotBeWritten() throws IOException {
+        block(file(5, LogFileNames.SNAPSHOT));
+
+        assertError(Errors.KAFKA_STORAGE_ERROR, log::flushWithProducers);
+
+        assertTrue(fixture.dir.isOffline());
+    }
+
+    @Test
+    void shouldLeaveAClosedLogAsItIs() throws IOException {
+        log.closeHandlers();
+        List<String> files = fixture.files();
+
+        log.flush();
+        log.flushWithProducers();
+
+        assertEquals(files, fixture.files());
+        assertEquals(0, log.recoveryPoint());
+        assertFalse(log.logSegments().stream().anyMatch(LogSegment::isOpen));
+    }
+
+    @Test
+    void shouldFlushInARenamedDirectory() {
+        log.lifecycle().renameDirOfOpenLog("orders-1");
+
+        log.flushWithProducers();
+
+        assertEquals(5, log.recoveryPoint());
+        assertEquals(
+                log.directory(),
+                log.state.producers.snapshots().file(4).orElseThrow().getParent());
+        assertEquals(log.directory(), log.logSegments().get(0).logFile().getParent());
+    }
+
+    @Test
+    void shouldCloseItsFilesWhenItIsDeleted() throws IOException {
+        log.lifecycle().delete();
+
+        assertFalse(Files.exists(fixture.directory()));
+        assertFalse(log.logSegments().stream().anyMatch(LogSegment::isOpen));
+    }
+}

@@ -1,0 +1,52 @@
+package io.barnabas.storage.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.barnabas.storage.log.epoch.EpochEntry;
+import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The leader epochs that a log finds in its batches when their file lacks them. */
+class LostEpochsTest extends FiveSegments {
+    @Test
+    void shouldReadEpochsFromTheLogStartToTheRecoveryPoint() throws IOException {
+        assertEquals(List.of(new EpochEntry(1, 1), new EpochEntry(2, 2)), restore(1, 3));
+    }
+
+    @Test
+    void shouldStopAtTheRecoveryPointWithinASegment() throws IOException {
+        set("segment.bytes", "1000");
+        log.appendAsLeader(fixture.batch(1, 1), 4);
+        log.appendAsLeader(fixture.batch(1, 1), 5);
+
+        assertEquals(List.of(new EpochEntry(4, 4)), restore(4, 6));
+    }
+
+    @Test
+    void shouldFindWhereTheFirstKnownEpochBegins() throws IOException {
+        assertEquals(
+                List.of(new EpochEntry(0, 0), new EpochEntry(1, 1), new EpochEntry(7, 4)),
+                restore(0, 5, new EpochEntry(1, 3), new EpochEntry(7, 4)));
+    }
+
+    @Test
+    void shouldTrustAFileThatReachesTheLogStart() throws IOException {
+        assertEquals(List.of(new EpochEntry(7, 2)), restore(2, 5, new EpochEntry(7, 2)));
+    }
+
+    @Test
+    void shouldPassOverADamagedSegment() throws IOException {
+        damageSegment(1);
+
+        assertEquals(List.of(new EpochEntry(0, 0), new EpochEntry(2, 2)), restore(0, 3));
+    }
+
+    private List<EpochEntry> restore(long logStartOffset, long recoveryPoint, EpochEntry... known) throws IOException {
+        LeaderEpochFileCache epochs = log.leaderEpochCache();
+        epochs.restore(List.of(known));
+        LostEpochs.restore(log.state.local.segments(), logStartOffset, recoveryPoint, epochs, "");
+        return epochs.epochEntries();
+    }
+}
