@@ -65,8 +65,9 @@ class LocalRetentionTest extends FiveSegments {
 
     @ParameterizedTest
     @ValueSource(strings = {"truncated", "closed", "no longer copied"})
-    void shouldDeleteNothingIfTheLogChangesDuringTheCheck(String change) {
-        // Given a change while the last copied segment is read without the lock
+    void shouldDeleteNothingIfTheLogChangesDuringTheCheck(String change) throws IOException {
+        // Given a missing snapshot, and a change while the last copied segment is read without the lock
+        Files.delete(file(3, LogFileNames.SNAPSHOT));
         log.tier().copyCheck().setLimits(offset -> {
             if (offset == 2) {
                 switch (change) {
@@ -135,6 +136,21 @@ class LocalRetentionTest extends FiveSegments {
         damageSegment(0);
 
         assertEquals(3, log.deleteOldSegments());
+    }
+
+    @Test
+    void shouldKeepASegmentWhoseAgeCannotBeRead() throws IOException {
+        // Given a segment whose batches have to be read, because its records have no time
+        log.truncateFullyAndStartAt(0);
+        log.appendAsLeader(LogFixture.batch(-1, 1, 1), 5);
+        log.updateHighWatermark(1);
+        set("retention.ms", "-1");
+        set("local.retention.ms", "1");
+        log.logSegments().get(0).closeHandlers();
+
+        // When / Then
+        assertError(Errors.KAFKA_STORAGE_ERROR, log::deleteOldSegments);
+        assertEquals(0, log.localStartOffset());
     }
 
     @Test

@@ -11,6 +11,8 @@ import io.barnabas.common.record.CompressionType;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.common.record.compression.UnpackBudget;
+import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -68,6 +70,15 @@ class LogAppenderTest extends FiveSegments {
 
         assertEquals(new LogAppendInfo(0, 2, fixture.now, -1, 0, false), log.appendAsFollower(fetched(0, 2)));
         assertEquals(new LogAppendInfo(-1, 2, -1, -1, 0, false), log.appendAsFollower(fetched()));
+    }
+
+    @Test
+    void shouldNotWriteThePartialBatchAtTheEndOfAFetch() {
+        MemoryRecords two = fetched(5, 6);
+
+        log.appendAsFollower(new MemoryRecords(two.buffer().slice(0, two.sizeInBytes() - 1)));
+
+        assertEquals(fetched(5).sizeInBytes(), log.logSegments().get(5).size());
     }
 
     @Test
@@ -171,29 +182,66 @@ class LogAppenderTest extends FiveSegments {
     }
 
     @Test
-    void shouldRefuseARecordWithoutItsKeyInAnEncryptedTopic() {
+    void shouldWriteNothingUntilAnEncryptedLogHasItsKey() {
         set("barnabas.encryption", "true");
 
         assertThrows(DiskFullException.class, () -> log.appendAsLeader(fixture.batch(1, 1), 4));
     }
 
     @Test
-    void shouldContinueASequenceThatWrapsWithinAGroup() {
+    void shouldWriteContinuedSequencesAtOnceEvenIfTheyWrap() {
         set("segment.bytes", "1000");
-        List<LeaderAppend> group = group(
-                LogFixture.idempotent(9, Integer.MAX_VALUE, 1, fixture.now),
-                LogFixture.idempotent(9, 0, 1, fixture.now));
 
-        log.appendAsLeader(group, 4);
+        assertEquals(1, writesFor(group(idempotent(9, Integer.MAX_VALUE), idempotent(8, 0), idempotent(9, 0), idempotent(9, 1))));
 
-        assertEquals(6, group.get(1).infoOrThrow().firstOffset());
-        assertEquals(
-                7,
-                log.appendAsLeader(LogFixture.idempotent(9, 1, 1, fixture.now), 4)
-                        .firstOffset());
+        assertEquals(9, log.logEndOffset());
     }
 
-    /** Each write reads the monotonic clock twice. */
+    @Test
+    void shouldCheckEachBatchOfAGroupAgainstTheOnesBeforeIt() {
+        // Given
+        set("segment.bytes", "1000");
+        set("max.message.bytes", "100");
+        List<LeaderAppend> group = group(
+                idempotent(9, 0),
+                idempotent(9, 0),
+                idempotent(9, 1),
+                idempotent(9, 3),
+                fixture.batch(1, 100),
+                LogFixture.producer(8, 0, true, 1, fixture.now),
+                idempotent(8, 1));
+
+        // When
+        log.appendAsLeader(group, 4);
+
+        // Then
+        assertTrue(group.get(1).infoOrThrow().duplicate());
+        assertError(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, group.get(3)::infoOrThrow);
+        assertError(Errors.MESSAGE_TOO_LARGE, group.get(4)::infoOrThrow);
+        assertError(Errors.INVALID_TXN_STATE, group.get(6)::infoOrThrow);
+        assertEquals(8, log.logEndOffset());
+    }
+
+    @Test
+    void shouldSplitAGroupWhereTheSegmentIsFull() {
+        set("segment.bytes", Integer.toString(3 * SEGMENT_BYTES));
+
+        assertEquals(2, writesFor(group(idempotent(9, 0), idempotent(9, 1), idempotent(9, 2))));
+
+        assertEquals(7, baseOffsets().get(5));
+    }
+
+    @Test
+    void shouldSplitAGroupWhereTheOffsetsOfTheIndexEnd() {
+        set("segment.bytes", "1000");
+        long lastOfSegment = 4L + Integer.MAX_VALUE;
+        log.appendAsFollower(fetched(lastOfSegment - 2));
+
+        assertEquals(2, writesFor(group(idempotent(9, 0), idempotent(9, 1), idempotent(9, 2))));
+
+        assertEquals(lastOfSegment + 1, baseOffsets().get(5));
+    }
+
     @ParameterizedTest
     @CsvSource({"0, 1", "1, 2"})
     void shouldWriteUpToAMebibyteAtOnce(int moreBytes, int writes) {
@@ -202,15 +250,21 @@ class LogAppenderTest extends FiveSegments {
         int half = 512 * 1024;
         int valueBytes = half - (fixture.batch(1, half).sizeInBytes() - half);
         List<LeaderAppend> group = group(fixture.batch(1, valueBytes), fixture.batch(1, valueBytes + moreBytes));
-        long before = fixture.now;
-        fixture.tickMs = 1;
 
-        // When
-        log.appendAsLeader(group, 4);
-
-        // Then
+        // When / Then
+        assertEquals(writes, writesFor(group));
         assertEquals(7, log.logEndOffset());
-        assertEquals(2L * writes, fixture.now - before);
+    }
+
+    @Test
+    void shouldReplaceAnEmptySegmentThatIsRolled() throws IOException {
+        log.truncateTo(4);
+        LogSegment empty = log.logSegments().get(4);
+
+        log.state.local.roll(4);
+
+        assertFalse(empty.isOpen());
+        assertEquals(List.of(0L, 1L, 2L, 3L, 4L), filesOf(LogFileNames.LOG));
     }
 
     @Test
@@ -260,6 +314,18 @@ class LogAppenderTest extends FiveSegments {
         log.appendAsLeader(fixture.batch(1, 1), 4);
 
         assertEquals(new LogOffsetMetadata(5, 5, 0), log.state.offsets.highWatermark());
+    }
+
+    /** Appends the batches, and counts the writes. Each reads the monotonic clock twice. */
+    private long writesFor(List<LeaderAppend> group) {
+        long before = fixture.now;
+        fixture.tickMs = 1;
+        log.appendAsLeader(group, 4);
+        return (fixture.now - before) / 2;
+    }
+
+    private MemoryRecords idempotent(long producerId, int sequence) {
+        return LogFixture.idempotent(producerId, sequence, 1, fixture.now);
     }
 
     private static List<LeaderAppend> group(MemoryRecords... batches) {

@@ -143,6 +143,15 @@ class LogFlushTest extends FiveSegments {
     }
 
     @Test
+    void shouldKeepTheRecoveryPointIfARollMarkCannotBeRemoved() throws IOException {
+        block(file(1, LogFileNames.UNFLUSHED));
+
+        assertError(Errors.KAFKA_STORAGE_ERROR, log::flush);
+
+        assertEquals(0, log.recoveryPoint());
+    }
+
+    @Test
     void shouldLeaveAClosedLogAsItIs() throws IOException {
         log.closeHandlers();
         List<String> files = fixture.files();

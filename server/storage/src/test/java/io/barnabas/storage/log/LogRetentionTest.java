@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.EmptiedBatch;
@@ -115,6 +116,26 @@ class LogRetentionTest extends FiveSegments {
         restart(5);
 
         assertEquals(5, log.producerCount());
+    }
+
+    @Test
+    void shouldGoOfflineIfAFileCannotBeRenamed() throws IOException {
+        block(file(0, ".log.deleted"));
+        set("retention.bytes", "0");
+
+        assertError(Errors.KAFKA_STORAGE_ERROR, log::deleteOldSegments);
+
+        assertTrue(fixture.dir.isOffline());
+    }
+
+    @Test
+    void shouldStartAtItsFirstSegmentIfACrashHasLostTheCheckpoint() throws IOException {
+        log.maybeIncrementLogStartOffset(2);
+        log.deleteOldSegments();
+
+        restart(0);
+
+        assertEquals(2, log.logStartOffset());
     }
 
     @Test

@@ -23,6 +23,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -168,11 +170,13 @@ class LogTierTest extends FiveSegments {
 
     @Test
     void shouldNotReadAnOpenTransactionFromTheTier() {
-        // Given a follower that starts within a transaction
+        // Given a transaction that begins in the tier
         log.appendAsLeader(LogFixture.producer(9, 0, true, 1, fixture.now), 4);
         log.appendAsLeader(fixture.batch(1, 1), 4);
         log.updateHighWatermark(7);
+        fixture.now += 1_000;
         deleteLocallyBelow(6);
+        assertEquals(6, log.localStartOffset());
 
         // When / Then
         assertSame(FROM_TIER, log.tryRead(4, 100, FetchIsolation.TXN_COMMITTED, true, 100));
@@ -226,6 +230,34 @@ class LogTierTest extends FiveSegments {
     }
 
     @Test
+    void shouldGoOfflineIfRestoredEpochsCannotBeWritten() throws IOException {
+        block(fixture.directory().resolve("leader-epoch-checkpoint"));
+
+        assertError(Errors.KAFKA_STORAGE_ERROR, () -> tier.restoreEpochs(List.of(), log.truncations()));
+
+        assertTrue(fixture.dir.isOffline());
+    }
+
+    @Test
+    void shouldDropTheEpochsThatItKeptDuringATruncation() throws Exception {
+        truncateDuring(() -> {
+            tier.keepEpochsBelow(3);
+            return null;
+        });
+
+        assertEquals(List.of(), TierEpochs.read(fixture.directory(), 3));
+    }
+
+    @Test
+    void shouldHandOutNothingIfATruncationInterruptsTheCopy() throws Exception {
+        Files.delete(file(4, LogFileNames.SNAPSHOT));
+
+        assertNull(truncateDuring(() -> tier.prepareCopy(3)));
+
+        assertFalse(Files.exists(file(4, LogFileNames.SNAPSHOT)));
+    }
+
+    @Test
     void shouldJoinOnlyTheOlderEpochsThatPrecedeTheKnownOnes() {
         List<EpochEntry> known = List.of(new EpochEntry(5, 50), new EpochEntry(7, 70));
 
@@ -234,5 +266,21 @@ class LogTierTest extends FiveSegments {
                 TierEpochs.join(List.of(new EpochEntry(1, 10), new EpochEntry(5, 40)), known, 45, 80));
         assertEquals(known, TierEpochs.join(List.of(new EpochEntry(6, 40)), known, 0, 80));
         assertEquals(known, TierEpochs.join(List.of(new EpochEntry(4, 50)), known, 0, 80));
+    }
+
+    /** Truncates the log to offset 2 when the work on another thread first needs the lock. */
+    private <T> T truncateDuring(Callable<T> work) throws Exception {
+        FutureTask<T> task = new FutureTask<>(work);
+        log.state.lock.lock();
+        try {
+            new Thread(task).start();
+            while (!log.state.lock.hasQueuedThreads() && !task.isDone()) {
+                Thread.onSpinWait();
+            }
+            log.truncateTo(2);
+        } finally {
+            log.state.lock.unlock();
+        }
+        return task.get();
     }
 }

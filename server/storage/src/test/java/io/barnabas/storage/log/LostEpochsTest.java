@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
+import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +42,16 @@ class LostEpochsTest extends FiveSegments {
     @Test
     void shouldPassOverADamagedSegment() throws IOException {
         damageSegment(1);
+
+        assertEquals(List.of(new EpochEntry(0, 0), new EpochEntry(2, 2)), restore(0, 3));
+    }
+
+    @Test
+    void shouldNotTrustAHeaderWhoseLastOffsetPrecedesItsFirst() throws IOException {
+        byte[] batch = Files.readAllBytes(file(1, LogFileNames.LOG));
+        int lastOffsetDeltaAt = 23;
+        ByteBuffer.wrap(batch).putInt(lastOffsetDeltaAt, -1);
+        Files.write(file(1, LogFileNames.LOG), batch);
 
         assertEquals(List.of(new EpochEntry(0, 0), new EpochEntry(2, 2)), restore(0, 3));
     }

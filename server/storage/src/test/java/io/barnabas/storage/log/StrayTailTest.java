@@ -31,6 +31,7 @@ class StrayTailTest extends FiveSegments {
         // When
         log.setAsideFrom(2);
         fixture.scheduler.runAll();
+        fixture.dir.strays().forgetRemoved();
 
         // Then
         StrayDir stray = fixture.dir.strays().all().get(0);
