@@ -9,6 +9,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.server.StartupException;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
 import io.barnabas.storage.log.segment.LogFileNames;
@@ -22,11 +23,17 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DiskScanTest {
 
@@ -88,6 +95,9 @@ class DiskScanTest {
         batch.get(bytes);
         write(0, LogFileNames.LOG, batch(0, 3));
         write(1, LogFileNames.LOG, bytes);
+        byte[] withAnotherId = bytes.clone();
+        withAnotherId[indexOf(bytes, id)] ^= 1;
+        write(2, LogFileNames.LOG, withAnotherId);
 
         // When
         Inventory inventory = scan();
@@ -120,6 +130,58 @@ class DiskScanTest {
         assertEquals(new Inventory.End(4, 8, 8, 43), scan().logs().get(0).end());
     }
 
+    /** Only the last flushed batch is intact, so any other start ends elsewhere. */
+    @ParameterizedTest
+    @ValueSource(ints = {12, 13, 14, 15, 16, 17, 18})
+    void shouldFindTheLastFlushedBatchByTheIndex(int recoveryPoint) throws IOException {
+        // Given
+        byte[][] batches = new byte[8][];
+        ByteBuffer index = ByteBuffer.allocate(7 * 8);
+        for (int i = 0; i < batches.length; i++) {
+            batches[i] = 10 + i == recoveryPoint - 1 ? batch(10 + i, 8) : damaged(batch(10 + i, 8));
+            if (i > 0) {
+                index.putInt(i).putInt(i * batches[0].length);
+            }
+        }
+        write(10, LogFileNames.LOG, batches);
+        write(10, LogFileNames.INDEX, index.array());
+        Files.writeString(dir.resolve("recovery-point-offset-checkpoint"), "0\n1\nt 0 " + recoveryPoint + "\n");
+
+        // When / Then
+        assertEquals(recoveryPoint, scan().logs().get(0).end().offset());
+    }
+
+    @Test
+    void shouldEndAtATornBatchAfterACrash() throws IOException {
+        write(0, LogFileNames.LOG, batch(0, 3), Arrays.copyOf(batch(1, 3), 30));
+        write(2, LogFileNames.LOG, batch(2, 8));
+
+        assertEquals(new Inventory.End(1, 3, 8, 40), scan().logs().get(0).end());
+    }
+
+    @Test
+    void shouldTakeTheEpochAndTheTimeFromTheLastRecordsButTheEndFromAnEmptySegment() throws IOException {
+        write(0, LogFileNames.LOG, batch(0, 3));
+        write(2, LogFileNames.LOG);
+        Files.createFile(folder.resolve("notes.log"));
+        Files.setLastModifiedTime(LogFileNames.file(folder, 0, LogFileNames.LOG), FileTime.fromMillis(7_000));
+        Files.createFile(dir.resolve(".kafka_cleanshutdown"));
+
+        Inventory.Log log = scan().logs().get(0);
+
+        assertEquals(new Inventory.End(2, 3, 8, 40), log.end());
+        assertEquals(7_000, log.writtenMs());
+    }
+
+    @Test
+    void shouldTakeProducerIdsFromTheNewestIntactSnapshotUnlessTheyAreAbsurd() throws IOException {
+        write(1, LogFileNames.SNAPSHOT, snapshot(900));
+        write(2, LogFileNames.SNAPSHOT, snapshot(70, 1L << 62));
+        write(3, LogFileNames.SNAPSHOT, damaged(snapshot(800)));
+
+        assertEquals(new Inventory.End(0, -1, 8, 70), scan().logs().get(0).end());
+    }
+
     @Test
     void shouldReadTheSegmentIfItsIndexIsDamaged() throws IOException {
         write(0, LogFileNames.LOG, batch(0, 3), batch(1, 3));
@@ -145,10 +207,59 @@ class DiskScanTest {
     }
 
     @Test
+    void shouldListNoFolderThatCannotBeAPartition() throws IOException {
+        for (String name : List.of("__cluster_metadata-0", "no topic-0", "u-999999", "u-1000000")) {
+            new PartitionMetadataFile(Files.createDirectory(dir.resolve(name))).write(Fixtures.ID);
+        }
+        Files.createFile(dir.resolve("file-0"));
+
+        assertEquals(
+                List.of(new TopicPartition("t", 0), new TopicPartition("u", 999_999)),
+                scan().logs().stream().map(Inventory.Log::name).toList());
+    }
+
+    @Test
+    void shouldDescribeTheBrokerByItsSettingsAndItsNewestCheckpoint() throws IOException {
+        // Given
+        Files.setLastModifiedTime(
+                Files.createFile(dir.resolve("recovery-point-offset-checkpoint")), FileTime.fromMillis(5_000));
+        Files.setLastModifiedTime(
+                Files.createFile(dir.resolve("replication-offset-checkpoint")), FileTime.fromMillis(3_000));
+        KafkaConfig config = config().with(Map.of("reserved.broker.max.id", "50"));
+
+        // When
+        Inventory.Broker broker = DiskScan.of(config, 9_000).broker();
+
+        // Then
+        Inventory.Settings settings =
+                new Inventory.Settings(1, 50, false, false, false, broker.settings().internalTopics());
+        assertEquals(new Inventory.Broker(4, "c", 9_000, 5_000, 0, List.of(dir.toString()), settings), broker);
+    }
+
+    @Test
+    void shouldRefuseDirectoriesOfTwoClusters(@TempDir Path other) throws IOException {
+        Files.writeString(other.resolve("meta.properties"), "version=0\nbroker.id=4\ncluster.id=d\n");
+        KafkaConfig config = config().with(Map.of("log.dirs", dir + "," + other));
+
+        String message = assertThrows(StartupException.class, () -> DiskScan.of(config, 1)).getMessage();
+
+        assertTrue(message.contains("Expected d, but read c"), message);
+    }
+
+    @Test
+    void shouldRefuseADamagedTopicId() throws IOException {
+        Files.writeString(folder.resolve("partition.metadata"), "version: 0\nnonsense");
+
+        assertRefused("partition.metadata is damaged");
+    }
+
+    @Test
     void shouldRefuseARunningBroker() throws IOException {
         try (FileChannel lock =
                 FileChannel.open(dir.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             assertTrue(lock.lock().isValid());
+            // The files of a running broker come and go. That must not be reported as a broken disk.
+            Files.createSymbolicLink(dir.resolve("u-0"), dir.resolve("missing"));
 
             assertRefused("A broker is using");
         }
@@ -181,7 +292,11 @@ class DiskScanTest {
     }
 
     private Inventory scan() {
-        return DiskScan.of(KafkaConfig.of(Map.of("zookeeper.connect", "localhost:1", "log.dirs", dir.toString())), 1);
+        return DiskScan.of(config(), 1);
+    }
+
+    private KafkaConfig config() {
+        return KafkaConfig.of(Map.of("zookeeper.connect", "localhost:1", "log.dirs", dir.toString()));
     }
 
     private void write(long base, String suffix, byte[]... parts) throws IOException {
@@ -202,6 +317,25 @@ class DiskScanTest {
         byte[] bytes = new byte[buffer.remaining()];
         buffer.get(bytes);
         return bytes;
+    }
+
+    /** The file has a version, a checksum and a count, and then 46 bytes for each producer, which begin with its id. */
+    private static byte[] snapshot(long... producerIds) {
+        ByteBuffer bytes = ByteBuffer.allocate(10 + 46 * producerIds.length);
+        bytes.putShort((short) 1).putInt(0).putInt(producerIds.length);
+        for (long id : producerIds) {
+            bytes.putLong(id).put(new byte[38]);
+        }
+        CRC32C checksum = new CRC32C();
+        checksum.update(bytes.slice(6, bytes.limit() - 6));
+        return bytes.putInt(2, (int) checksum.getValue()).array();
+    }
+
+    private static int indexOf(byte[] bytes, Uuid id) {
+        return IntStream.range(0, bytes.length)
+                .filter(index -> ByteBuffer.wrap(bytes).getLong(index) == id.mostSignificantBits())
+                .findFirst()
+                .orElseThrow();
     }
 
     private static byte[] damaged(byte[] batch) {

@@ -16,7 +16,8 @@ import io.barnabas.balancer.Demotions;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.coordination.znode.BalancerZNode;
-import io.barnabas.coordination.znode.ConfigZNode;
+import io.barnabas.coordination.znode.BrokerProfileZNode;
+import io.barnabas.coordination.znode.ClusterIdZNode;
 import io.barnabas.coordination.znode.ControllerEpochZNode;
 import io.barnabas.coordination.znode.EligibleReplicasZNode;
 import io.barnabas.coordination.znode.ErasureZNode;
@@ -28,13 +29,11 @@ import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.coordination.znode.UnconfirmedZNode;
 import io.barnabas.coordination.zookeeper.Znode;
-import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.EligibleReplicas;
 import io.barnabas.metadata.Erasure;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.ProducerIdBlock;
-import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.metadata.RestoredEpochs;
 import io.barnabas.metadata.TopicAssignment;
 import io.barnabas.metadata.TopicHold;
@@ -42,8 +41,6 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.TopicConfigs;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.backup.Plan.Finding;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,18 +48,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class ReconciliationTest {
-
-    private static final long NOW = 1_800_000_000_000L;
-    private static final Uuid OTHER_ID = new Uuid(2, 2);
-    private static final TopicPartition T0 = new TopicPartition("t", 0);
-
-    private final SortedMap<String, Znode> saved = new TreeMap<>();
-    private final List<Inventory> inventories = new ArrayList<>();
-    private final Set<Integer> lost = new HashSet<>();
-    private Plan plan;
+class ReconciliationTest extends PlanFixture {
 
     @Test
     void shouldPreferTheLogOfTheNewerEpochToALongerOne() {
@@ -416,53 +405,95 @@ class ReconciliationTest {
         assertRefused(new Inventory.Broker(1, "cluster-b", NOW, 0, 1, List.of(), SETTINGS), "the backup is of");
     }
 
+    @Test
+    void shouldAcceptInventoriesThatAreJustCurrent() {
+        long dayAgo = NOW - TimeUnit.DAYS.toMillis(1);
+        inventories.add(new Inventory(new Inventory.Broker(1, CLUSTER, dayAgo, dayAgo, 1, List.of(), SETTINGS), List.of()));
+        save(ControllerEpochZNode.PATH, ControllerEpochZNode.encode(7));
+        Backup backup = new Backup(new Backup.Header(CLUSTER, dayAgo, Set.of(1)), saved);
+
+        assertEquals(CLUSTER, Evidence.of(backup, inventories, Set.of(), lost, NOW).clusterId());
+        assertEquals(
+                "The inventory of broker 1 may be outdated: it was taken at 2027-01-14T08:00:00Z, more than a day ago.",
+                assertThrows(TerseException.class, () -> Evidence.of(backup, inventories, Set.of(), lost, NOW + 1))
+                        .getMessage());
+    }
+
+    @Test
+    void shouldRefuseALeaderEpochThatIsTooHighToRaise() {
+        disk(1, log("t", 0, 2_000_000_000, 1));
+        plan();
+        assertEquals(2_002_000_000, state(T0).leaderEpoch());
+
+        disk(2, log("t", 0, 2_000_000_001, 1));
+        assertRefused("A log of t-0 has the leader epoch 2000000001");
+    }
+
+    @Test
+    void shouldReplaceTheSavedProfilesAndWriteTheClusterId() {
+        save(ClusterIdZNode.PATH, null);
+        save(BrokerProfileZNode.path(2), new byte[1]);
+        disk(1);
+        lost.add(2);
+
+        plan();
+
+        assertEquals(CLUSTER, ClusterIdZNode.decode(data(ClusterIdZNode.PATH)));
+        assertEquals(List.of("/data"), BrokerProfileZNode.logDirs(1, data(BrokerProfileZNode.path(1))));
+        assertFalse(has(BrokerProfileZNode.path(2)));
+    }
+
+    @Test
+    void shouldKeepTheAclOfAChangedZnodeAndAddMissingParents() {
+        List<Znode.Permission> acl = List.of(new Znode.Permission("sasl", "kafka", 31));
+        saved.put("/cluster", new Znode("/cluster", null, acl, 0));
+        saved.put(ClusterIdZNode.PATH, new Znode(ClusterIdZNode.PATH, null, acl, 0));
+        disk(1, log("t", 0, 0, 1));
+
+        plan();
+
+        assertEquals(acl, plan.znodes().get("/cluster").acl());
+        assertEquals(acl, plan.znodes().get(ClusterIdZNode.PATH).acl());
+        assertTrue(has("/brokers") && has("/brokers/topics/t/partitions"));
+    }
+
+    @Test
+    void shouldNameThePendingWorkThatItDrops() {
+        saveTopic(Map.of(), on(1).reassignTo(List.of(2)));
+        List<String> orders = List.of(
+                "/admin/delete_topics/t",
+                "/admin/delete_topics/gone",
+                "/admin/reassign_partitions",
+                "/admin/preferred_replica_election");
+        orders.forEach(path -> save(path, new byte[1]));
+        disk(1, log("t", 0, 0, 1));
+        disk(2);
+
+        plan();
+
+        assertEquals(List.of(), orders.stream().filter(this::has).toList());
+        assertEquals(
+                List.of(
+                        "The move of t-0 to 2.",
+                        "The deletion of t.",
+                        "The reassignments in /admin/reassign_partitions."),
+                plan.findings(Finding.NOT_REPEATED));
+    }
+
+    @Test
+    void shouldLeaveAnIdleBalancerRunning() {
+        save(BalancerZNode.STATE, BalancerZNode.encode(BalancerState.INITIAL));
+        disk(1);
+
+        plan();
+
+        assertFalse(BalancerZNode.decode(data(BalancerZNode.STATE)).orders().paused());
+        assertEquals(List.of(), plan.findings(Finding.NOT_REPEATED));
+    }
+
     private void assertRefused(Inventory.Broker further, String text) {
         inventories.add(new Inventory(further, List.of()));
         assertRefused(text);
         inventories.remove(inventories.size() - 1);
-    }
-
-    private void assertRefused(String text) {
-        String message = assertThrows(TerseException.class, this::plan).getMessage();
-        assertTrue(message.contains(text), message);
-    }
-
-    private void saveTopic(Map<String, String> configs, ReplicaAssignment... partitions) {
-        Fixtures.topic("t", configs, List.of(partitions)).forEach(this::save);
-    }
-
-    private void save(String path, byte[] data) {
-        saved.put(path, Znode.of(path, data));
-    }
-
-    private void disk(int broker, Inventory.Log... logs) {
-        inventories.add(Fixtures.inventory(broker, NOW, SETTINGS, List.of(logs)));
-    }
-
-    private void plan() {
-        Backup backup =
-                saved.isEmpty() ? Backup.NONE : new Backup(new Backup.Header(CLUSTER, NOW - 1_000, Set.of()), saved);
-        plan = Reconciliation.plan(Evidence.of(backup, inventories, Set.of(), lost, NOW));
-    }
-
-    private boolean has(String path) {
-        return plan.znodes().containsKey(path);
-    }
-
-    private byte[] data(String path) {
-        return plan.znodes().get(path).data();
-    }
-
-    private TopicAssignment topic(String name) {
-        return TopicZNode.decode(name, data(TopicZNode.path(name)));
-    }
-
-    private LeaderAndIsr state(TopicPartition partition) {
-        return TopicPartitionZNode.decode(partition, data(TopicPartitionZNode.statePath(partition)), 0)
-                .leaderAndIsr();
-    }
-
-    private Map<String, String> configs(String topic) {
-        return ConfigZNode.decode(ConfigEntity.topic(topic), data("/config/topics/" + topic));
     }
 }

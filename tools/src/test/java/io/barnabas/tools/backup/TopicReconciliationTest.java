@@ -1,0 +1,174 @@
+package io.barnabas.tools.backup;
+
+import static io.barnabas.tools.backup.Fixtures.ID;
+import static io.barnabas.tools.backup.Fixtures.log;
+import static io.barnabas.tools.backup.Fixtures.on;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.Uuid;
+import io.barnabas.coordination.znode.ExtraTopicConfigZNode;
+import io.barnabas.coordination.znode.TopicPartitionZNode;
+import io.barnabas.coordination.znode.UnconfirmedZNode;
+import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.PartitionRegistration;
+import io.barnabas.tools.backup.Plan.Finding;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class TopicReconciliationTest extends PlanFixture {
+
+    private static final Inventory.End END = new Inventory.End(1, 0, 0, -1);
+    private static final Map<String, String> ENCRYPTION = Map.of("barnabas.encryption", "true");
+
+    @Test
+    void shouldFindNothingInATopicThatIsAsInTheBackup() {
+        saveTopic(Map.of(), on(2, 1));
+        disk(1, log("t", 0, 0, 1));
+        disk(2, log("t", 0, 0, 1));
+
+        plan();
+
+        assertEquals(Map.of(0, on(2, 1)), topic("t").partitions());
+        assertEquals(
+                List.of(Finding.WARNING),
+                Stream.of(Finding.values()).filter(kind -> !plan.findings(kind).isEmpty()).toList());
+    }
+
+    @Test
+    void shouldSpreadThePreferredLeadersOfATopicThatTheBackupLacks() {
+        for (int broker = 1; broker <= 3; broker++) {
+            disk(broker, log("t", 0, 0, 1), log("t", 1, 0, 1), log("t", 2, 0, 1));
+        }
+
+        plan();
+
+        assertEquals(Map.of(0, on(3, 1, 2), 1, on(1, 2, 3), 2, on(2, 3, 1)), topic("t").partitions());
+        assertEquals(List.of("t: 3 partitions"), plan.findings(Finding.NEW_TOPIC));
+    }
+
+    @Test
+    void shouldKeepTheReplicationFactorWithTheFirstReplicaThatHasNoLog() {
+        saveTopic(Map.of(), on(1, 2, 3));
+        disk(1, log("t", 0, 0, 1));
+        disk(2);
+        disk(3);
+        disk(4, log("t", 0, 0, 1));
+
+        plan();
+
+        assertEquals(Map.of(0, on(1, 2, 4)), topic("t").partitions());
+        assertEquals(List.of(1, 4), state(T0).isr());
+    }
+
+    @Test
+    void shouldPlaceAnEmptyPartitionAsInTheBackupOrElseLikeTheFirstLog() {
+        saveTopic(Map.of(), on(2));
+        disk(1, log("t", 2, 0, 1));
+        disk(2);
+
+        plan();
+
+        assertEquals(Map.of(0, on(2), 1, on(1), 2, on(1)), topic("t").partitions());
+    }
+
+    @Test
+    void shouldSayWhereTheReplicasThatAreBehindEnd() {
+        disk(1, log("t", 0, 0, 9));
+        disk(2, log("t", 0, -1, 0));
+
+        plan();
+
+        assertEquals(
+                List.of("t-0: broker 2 ends at offset 0; broker 1 ends at offset 9 in epoch 0"),
+                plan.findings(Finding.BEHIND));
+    }
+
+    @Test
+    void shouldSayWhenEachOfTwoTopicsOfOneNameWasWritten() {
+        disk(1, new Inventory.Log("t", 0, ID.toString(), END, false, false, 60_000, null));
+        disk(2, log("t", 0, OTHER_ID, END));
+
+        assertRefused("topic_id " + ID + ", last written 1970-01-01T00:01:00Z: t-0 on broker 1");
+    }
+
+    @Test
+    void shouldTakeLogsWithoutATopicIdForThoseOfTheSavedTopic() {
+        saveTopic(Map.of("segment.ms", "5"), on(1));
+        disk(1, new Inventory.Log("t", 0, null, END, false, false, 0, null));
+
+        plan();
+
+        assertEquals(Optional.of(ID), topic("t").topicId());
+        assertEquals("5", configs("t").get("segment.ms"));
+    }
+
+    @Test
+    void shouldMakeUpATopicIdToKeepLogsWithoutOneEncrypted() {
+        disk(1, new Inventory.Log("t", 0, null, END, true, false, 0, null));
+
+        plan();
+
+        Uuid id = topic("t").topicId().orElseThrow();
+        assertEquals(ENCRYPTION, ExtraTopicConfigZNode.decode("t", id, data(ExtraTopicConfigZNode.path("t"))));
+        assertEquals(List.of("t"), plan.findings(Finding.ENCRYPTED));
+    }
+
+    @Test
+    void shouldNotOverrideTheEncryptionThatATopicHasByDefault() {
+        saveTopic(Map.of(), on(1));
+        save(ExtraTopicConfigZNode.path(ConfigEntity.DEFAULT), ExtraTopicConfigZNode.encode(Uuid.ZERO_UUID, ENCRYPTION));
+        disk(1, new Inventory.Log("t", 0, ID.toString(), END, true, false, 0, null));
+
+        plan();
+
+        assertFalse(has(ExtraTopicConfigZNode.path("t")));
+        assertEquals(List.of(), plan.findings(Finding.ENCRYPTED));
+    }
+
+    @Test
+    void shouldExpectTheLastPartitionsOfAnInternalTopicOnlyIfOthersAreMissing() {
+        disk(1, log("__consumer_offsets", 1, 0, 1));
+        plan();
+        assertWarned("__consumer_offsets gets 5 partitions. The disks show 2, and server.properties has 5.");
+
+        disk(2, log("__consumer_offsets", 0, 0, 1));
+        plan();
+        assertWarned("__consumer_offsets gets 2 partitions.");
+    }
+
+    @Test
+    void shouldNotTakeOldReplacedSettingsForThoseOfATopicWhoseSettingsAreLost() {
+        saveTopic(Map.of(), on(1));
+        saved.remove("/config/topics/t");
+        save(UnconfirmedZNode.path("t"), UnconfirmedZNode.encode(Map.of("retention.ms", "1")));
+        disk(1, log("t", 0, 0, 1));
+
+        plan();
+
+        assertFalse(has(UnconfirmedZNode.path("t")));
+        assertEquals(List.of("t: 1 partition"), plan.findings(Finding.NEW_TOPIC));
+    }
+
+    @Test
+    void shouldLeaveNoZnodeBelowADeletedTopic() {
+        saveTopic(Map.of(), on(1));
+        LeaderAndIsr old = new LeaderAndIsr(1, List.of(1));
+        save(TopicPartitionZNode.statePath(T0), TopicPartitionZNode.encode(new PartitionRegistration(old, 7)));
+        disk(1);
+
+        plan();
+
+        assertFalse(has(TopicPartitionZNode.statePath(T0)));
+    }
+
+    private void assertWarned(String text) {
+        String warnings = plan.findings(Finding.WARNING).toString();
+        assertTrue(warnings.contains(text), warnings);
+    }
+}
