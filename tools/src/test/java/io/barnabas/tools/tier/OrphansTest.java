@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Quantities;
 import io.barnabas.common.Uuid;
 import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.tier.MetadataRecord;
@@ -16,6 +17,7 @@ import io.barnabas.storage.tier.RemoteSegment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -174,5 +176,39 @@ class OrphansTest extends TierFixture {
         assertGone(segment);
         assertTrue(Files.exists(notes));
         assertSaid("no parts of segments: 1 object");
+    }
+
+    @Test
+    void shouldDeleteAnOrphanOnlyWhenItIsOlderThanADay() throws Exception {
+        RemoteSegment orphan = record(finish(copy(0, 9)), DELETE_STARTED);
+        Files.setLastModifiedTime(logOf(orphan), FileTime.fromMillis(1_000));
+        Files.setLastModifiedTime(indexesOf(orphan), FileTime.fromMillis(5_000));
+        long bytes = Files.size(logOf(orphan)) + Files.size(indexesOf(orphan));
+        nowMs = 5_000 + TimeUnit.DAYS.toMillis(1);
+
+        delete(false);
+        assertKept(orphan);
+        assertSaid("None of them can be deleted.");
+
+        nowMs++;
+        delete(false);
+        assertGone(orphan);
+        assertSaid("deleted: its deletion is recorded");
+        assertSaid("Deleted 1 segment with " + Quantities.bytes(bytes) + ".");
+
+        delete(false);
+        assertSaid("There are no orphans.");
+    }
+
+    @Test
+    void shouldLeaveAFinishedSegmentBelowTheLogStartToTheBrokers() throws Exception {
+        cluster.logStart = 20;
+        RemoteSegment expiring = finish(copy(0, 9));
+        record(copy(10, 19), COPY_STARTED);
+
+        delete(true);
+
+        assertKept(expiring);
+        assertSaid("deleted: a failed copy");
     }
 }

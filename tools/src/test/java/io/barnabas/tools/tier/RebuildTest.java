@@ -4,6 +4,7 @@ import static io.barnabas.storage.tier.RemoteSegment.State.COPY_FINISHED;
 import static io.barnabas.storage.tier.RemoteSegment.State.COPY_STARTED;
 import static io.barnabas.storage.tier.RemoteSegment.State.DELETE_FINISHED;
 import static io.barnabas.storage.tier.RemoteSegment.State.DELETE_STARTED;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RebuildTest extends TierFixture {
@@ -181,5 +183,43 @@ class RebuildTest extends TierFixture {
         cluster.hasTopic = false;
         assertEquals(List.of(), rebuild());
         assertSaid("left out: the topic does not exist");
+    }
+
+    @Test
+    void shouldRestoreASegmentThatEndsAtTheLogStart() throws Exception {
+        cluster.logStart = 9;
+        copy(0, 9);
+
+        assertEquals(restored("0-9"), rebuild());
+        assertSaid(" restored");
+        assertSaid("Restored 1 segment.");
+    }
+
+    @Test
+    void shouldFinishASegmentAgainThatSharesOneOffsetWithARestoredOne() throws Exception {
+        copy(0, 10);
+        finish(copy(10, 19));
+
+        assertEquals(List.of("0-10 COPY_STARTED", "0-10 COPY_FINISHED", "10-19 COPY_FINISHED"), rebuild());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "missing, half written or half deleted",
+        "deleted after the listing, half written or half deleted",
+        "overwritten, damaged",
+        "duplicate, other segments have its records"
+    })
+    void shouldSayWhyItLeavesASegmentOut(String fault, String reason) throws Exception {
+        RemoteSegment segment = copy(0, 9);
+        switch (fault) {
+            case "missing" -> Files.delete(indexesOf(segment));
+            case "overwritten" -> Files.write(indexesOf(segment), new byte[200]);
+            case "duplicate" -> finish(copy(0, 9));
+            default -> cluster.beforeOffsets = () -> assertDoesNotThrow(() -> store.delete(segment));
+        }
+
+        assertEquals(List.of(), rebuild());
+        assertSaid("left out: " + reason);
     }
 }
