@@ -1,10 +1,14 @@
 package io.barnabas.feature.tier.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
 import io.barnabas.feature.tier.rules.Expiry.Extent;
 import io.barnabas.feature.tier.rules.Expiry.Limits;
+import io.barnabas.storage.tier.RemoteSegment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -62,6 +66,9 @@ class ExpiryTest {
             a copy that may still arrive                  | 0@0      |  0 |  -1 | -1 | 0@0-59; 0@60-69 unfinished new; 0@60-79        | 0:
             a failed copy that two later ones cover       | 0@0      |  0 |  -1 | -1 | 0@0-59; 0@60-79 unfinished; 0@60-69; 0@70-79   | 0: 1
             a failed copy across a gap                    | 0@0      |  0 |  -1 | -1 | 0@0-59; 0@60-79 unfinished; 0@60-69; 0@71-79   | 0:
+            a time limit of zero                          | 0@0      |  0 |   0 | -1 | 0@0-29; 0@30-59 new                            | 30: 0
+            a size limit of zero                          | 0@0      |  0 |  -1 |  0 | 0@0-29; 0@30-59                                | 60: 0 1
+            the deletions go by start offset              | 0@30     | 30 |  99 | -1 | 0@0-59; 0@10-19                                | 60: 0 1
             a copy on which replicas may come to rely     | 0@0      |  0 |  -1 | -1 | 0@0-59; 0@60-79 unfinished; 0@60-69            | 0:
             """)
     void shouldDecideWhatHasExpired(
@@ -77,6 +84,45 @@ class ExpiryTest {
 
         assertEquals("0:", describe(decide(view, 95, -1, 70)));
         assertEquals("60: 0 1", describe(decide(view, 75, 99, -1)));
+    }
+
+    @Test
+    void shouldExpireASegmentOnlyWhenItsLastRecordIsCommitted() {
+        TierView view = PlayedTier.view("0@0", 0, 60, true, "0@0-59; 0@60-79");
+
+        assertEquals("60: 0", describe(decide(view, 79, 99, -1)));
+        assertEquals("80: 0 1", describe(decide(view, 80, 99, -1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, 0", "0, 60"})
+    void shouldTakeTheTimeOfTheCopyOnlyForASegmentWithoutTimestamps(long maxTimestampMs, long start) {
+        TierView view = PlayedTier.view("0@0", 0, 60, true, "");
+        var segment = new RemoteSegment(
+                MetadataReplayTest.TOPIC_ID,
+                new TopicPartition("orders", 0),
+                new Uuid(2, 0),
+                0,
+                59,
+                maxTimestampMs,
+                1,
+                100,
+                PlayedTier.epochs("0@0"),
+                60,
+                null,
+                RemoteSegment.State.COPY_FINISHED,
+                true);
+        var inventory = new Inventory(List.of(segment), List.of(), List.of(), List.of(), List.of());
+
+        assertEquals(start, Expiry.of(view, inventory, List.of(), 100, new Limits(99, -1, 50), 100).logStartOffset());
+    }
+
+    @Test
+    void shouldTakeACopyForFailedOnlyAfterItsTime() {
+        RemoteSegment copy = PlayedTier.view("0@0", 0, 0, true, "0@0-9 unfinished new").segments().all().get(0);
+
+        assertFalse(Expiry.hasFailed(copy, 50, 150));
+        assertTrue(Expiry.hasFailed(copy, 50, 151));
     }
 
     @Test

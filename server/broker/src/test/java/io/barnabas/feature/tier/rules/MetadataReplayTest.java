@@ -6,6 +6,7 @@ import static io.barnabas.storage.tier.RemoteSegment.State.DELETE_FINISHED;
 import static io.barnabas.storage.tier.RemoteSegment.State.DELETE_STARTED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
@@ -171,6 +172,43 @@ class MetadataReplayTest {
                             .toList(),
                     segments().finishedAt(offset));
         }
+    }
+
+    @Test
+    void shouldEstimateTheHeapOfAPartitionASegmentItsEpochsAndItsCustomMetadata() {
+        RemoteSegment segment = segment(1, 0, 9, PlayedTier.epochs("0@0 1@5"));
+
+        apply(replay, segment, COPY_STARTED);
+        assertEquals(600 + 220 + 2 * 28, replay.heapBytes());
+
+        replay.apply(MetadataRecord.of(segment.with(COPY_FINISHED, ByteBuffer.allocate(7), 1, 0)));
+        assertEquals(600 + 220 + 2 * 28 + 80 + 7, replay.heapBytes());
+    }
+
+    @Test
+    void shouldRememberTheLastFiveHundredDeletedSegments() {
+        for (int id = 0; id <= 500; id++) {
+            apply(replay, segment(id, 0, 9), COPY_STARTED, DELETE_STARTED, DELETE_FINISHED);
+        }
+
+        assertNull(replay.stateOf(segment(0, 0, 9).id()));
+        assertEquals(DELETE_FINISHED, replay.stateOf(segment(1, 0, 9).id()));
+    }
+
+    @Test
+    void shouldKeepTheProofOfTheLogStartForTheNewestSixteenEpochs() {
+        for (int epoch = 0; epoch <= 16; epoch++) {
+            apply(replay, segment(epoch, 0, 9, PlayedTier.epochs(epoch + "@0")), COPY_STARTED, COPY_FINISHED, DELETE_STARTED);
+        }
+
+        assertEquals(1, segments().expired().firstKey());
+    }
+
+    @Test
+    void shouldListEachPartitionThatARecordHasNamed() {
+        apply(replay, segment(1, 0, 9), COPY_STARTED);
+
+        assertEquals(List.of(PARTITION), replay.all().stream().map(PartitionSegments::partition).toList());
     }
 
     /** A tree that lost its balance would overflow the stack. */

@@ -20,6 +20,8 @@ class StartRepairTest {
             an epoch that begins with a segment  | 2@60 | 0@0-29; 1@30-59                     | 0@0 1@30      |  0
             an older history beside the log's    | 3@60 | 0@0-29; 1@30-59; 2@30-59; 1@30-69   | 0@0 2@30      |  0
             a newer history beside the log's     | 2@60 | 0@0-29; 1@30-59; 3@30-59            | 0@0 1@30      |  0
+            an epoch that begins in a segment    | 2@60 | 0@0 1@30 2@60-69                    | 0@0 1@30      |  0
+            a segment that reaches into the log  | 3@60 | 1@0 3@60-69; 2@0-59                 | 1@0           |  0
             a crash in the middle of an expiry   | 1@60 | 0@0-29 deleted; 1@30-59             | 1@30          | 30
             a crash after an expiry              | 1@60 | 0@0-29 deleted; 1@30-59 deleting    | ''            | 60
             the same beside the history of a lost disk | 5@30 | 5@0-29 deleted; 5@30-59; 0@0-29 | ''          | 30
@@ -60,5 +62,12 @@ class StartRepairTest {
     @Test
     void shouldNotGuessTheHistoryOfALogWithoutAnyEpoch() {
         assertEquals(Optional.empty(), StartRepair.of(PlayedTier.view("", 0, 60, true, "0@0-59")));
+    }
+
+    @Test
+    void shouldRestoreNoEpochBelowTheLogStart() {
+        assertEquals(
+                Optional.of(new StartRepair(PlayedTier.epochs("1@30"), 30)),
+                StartRepair.of(PlayedTier.view("2@60", 30, 60, true, "0@0-29; 1@30-59")));
     }
 }
