@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.tier.RemoteSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DeletedTopicsTest {
@@ -73,6 +76,89 @@ class DeletedTopicsTest {
         assertNull(broker.metric("RemoteCopyBytesPerSec"));
         assertNull(broker.metric("RemoteLogSizeBytes"));
         assertEquals(0, markers());
+    }
+
+    /** The first round records the deletion. */
+    @ParameterizedTest
+    @CsvSource({"1, 2, 2", "2, 2, 4", "2, 0, 5"})
+    void shouldTakeOverFromTheLeaderOfTheMetadataInTheOrderOfBrokerIds(int leader, int otherBroker, int rounds)
+            throws IOException {
+        // Given
+        broker.cluster.elect(leader);
+        broker.deleteTopic();
+        var live = new UpdateMetadataRequestData().setControllerId(1);
+        live.liveBrokers().add(new UpdateMetadataBroker().setId(1));
+        live.liveBrokers().add(new UpdateMetadataBroker().setId(otherBroker));
+        broker.cluster.cache.update(live);
+
+        // When / Then
+        broker.rounds(rounds - 1);
+        assertEquals(List.of(0L, 1L), store.offsets());
+        assertEquals(0, markers());
+        broker.rounds(1);
+        assertEquals(List.of(), store.offsets());
+    }
+
+    @Test
+    void shouldRecordNothingForATopicWithoutSegments() throws IOException {
+        // Given
+        replayWithoutSegments();
+
+        // When
+        broker.deleteTopic();
+        broker.rounds(2);
+
+        // Then
+        assertEquals(List.of(), broker.cluster.log);
+        assertEquals(0, markers());
+    }
+
+    @Test
+    void shouldForgetADeletionThatWasCancelled() throws IOException {
+        // Given
+        broker.announce(LeaderAndIsr.LEADER_DURING_DELETE, 0);
+        broker.rounds(2);
+        assertEquals(1, markers());
+
+        // When
+        broker.announce(1, 0);
+        broker.rounds(2);
+
+        // Then
+        assertEquals(0, markers());
+        assertEquals(4, broker.cluster.log.size());
+    }
+
+    @Test
+    void shouldAddUpThePartitionsOfAnUnknownTopicButNotReportOneThatIsBeingDeleted() {
+        // Given
+        Uuid unknown = new Uuid(3, 3);
+        for (int partition = 0; partition < 2; partition++) {
+            var segment = new RemoteSegment(
+                    unknown,
+                    new TopicPartition("gone", partition),
+                    new Uuid(4, partition),
+                    0,
+                    0,
+                    0,
+                    2,
+                    0,
+                    List.of(new EpochEntry(0, 0)),
+                    30,
+                    null,
+                    RemoteSegment.State.COPY_STARTED,
+                    true);
+            broker.write(segment, RemoteSegment.State.COPY_STARTED, RemoteSegment.State.COPY_FINISHED);
+        }
+
+        // When
+        broker.announce(LeaderAndIsr.LEADER_DURING_DELETE, 0);
+        broker.rounds(2);
+
+        // Then
+        assertEquals(
+                List.of(new TierStatus.UnknownTopic(unknown, "gone", 2, 60)),
+                broker.feature().status().unknownTopics());
     }
 
     @Test

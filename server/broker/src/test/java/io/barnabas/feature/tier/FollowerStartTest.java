@@ -5,11 +5,18 @@ import static io.barnabas.feature.tier.RemoteReadFixture.add;
 import static io.barnabas.feature.tier.RemoteReadFixture.assertError;
 import static io.barnabas.feature.tier.RemoteReadFixture.offsets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.message.ListOffsetsRequestData;
 import io.barnabas.common.message.ListOffsetsResponseData;
 import io.barnabas.common.message.OffsetForLeaderEpochRequestData;
 import io.barnabas.common.message.OffsetForLeaderEpochResponseData;
+import io.barnabas.common.metrics.Meter;
+import io.barnabas.common.metrics.MetricName;
+import io.barnabas.common.metrics.Metrics;
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.feature.tier.rules.MetadataReplay;
@@ -21,9 +28,11 @@ import io.barnabas.storage.tier.RemoteStore.Index;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,11 +45,18 @@ class FollowerStartTest {
     @TempDir
     Path root;
 
+    private final Metrics metrics = new Metrics();
+    /** The error with which the leader answers each kind of request. */
+    private Errors offsetsError = Errors.NONE;
+
+    private Errors epochError = Errors.NONE;
     private RemoteReadFixture tier;
+    private FollowerStart follower;
 
     @BeforeEach
     void setUp() throws IOException {
         tier = new RemoteReadFixture(root);
+        follower = new FollowerStart(1, this::respond, tier.loop, tier, tier, new TierMetrics(metrics));
     }
 
     @AfterEach
@@ -100,6 +116,72 @@ class FollowerStartTest {
         assertError(Errors.UNKNOWN_SERVER_ERROR, this::find);
     }
 
+    @Test
+    void shouldKeepAnEpochThatBeginsAtTheLastRemoteOffset() {
+        tier.append(2).nextEpoch().append(1).tier();
+
+        assertEquals(List.of(new EpochEntry(0, 0), new EpochEntry(1, 2)), find().epochs());
+    }
+
+    @Test
+    void shouldRefuseAnEpochIndexOfMoreThanFourMebibytes() {
+        // Given
+        tierTwoEpochs();
+        tier.damage(1, Index.LEADER_EPOCH, bytes -> Arrays.copyOf(bytes, (4 << 20) + 1));
+
+        // When
+        String message = assertThrows(ApiException.class, this::find).getMessage();
+
+        // Then
+        assertTrue(message.contains("has more than 4194304 bytes"), message);
+    }
+
+    @Test
+    void shouldNameTheOffsetThatNoSegmentHas() {
+        tierTwoEpochs();
+        tier.caughtUp = new MetadataReplay();
+
+        String message = assertThrows(ApiException.class, this::find).getMessage();
+
+        assertTrue(message.contains("No remote segment has offset 4 of orders-0"), message);
+    }
+
+    @Test
+    void shouldPassOnAndCountTheErrorsOfTheLeader() {
+        tierTwoEpochs();
+
+        epochError = Errors.FENCED_LEADER_EPOCH;
+        assertError(epochError, this::find);
+        offsetsError = Errors.NOT_LEADER_OR_FOLLOWER;
+        assertError(offsetsError, this::find);
+
+        assertEquals(2, count("BuildRemoteLogAuxStateRequestsPerSec"));
+        assertEquals(2, count("BuildRemoteLogAuxStateErrorsPerSec"));
+    }
+
+    @Test
+    void shouldRunEightSearchesAtATimeAndDropOneThatHasTimedOutWhileItWaited() {
+        // Given
+        tierTwoEpochs();
+        List<CompletableFuture<TierStart>> searches =
+                Stream.generate(() -> follower.find(tier.log, 0, 2)).limit(9).toList();
+        tier.pass(119_999);
+        assertEquals(8, tier.calls.size());
+        assertFalse(searches.stream().anyMatch(CompletableFuture::isDone));
+
+        // When
+        tier.pass(1);
+        tier.settle();
+
+        // Then
+        assertTrue(searches.stream().allMatch(CompletableFuture::isCompletedExceptionally));
+        assertEquals(8, tier.readsOf(Index.LEADER_EPOCH));
+    }
+
+    private long count(String meter) {
+        return ((Meter) metrics.get(MetricName.of("kafka.server", "BrokerTopicMetrics", meter))).count();
+    }
+
     /** A third epoch begins at the local start. */
     private void tierTwoEpochs() {
         tier.appendInTransaction(7)
@@ -113,8 +195,7 @@ class FollowerStartTest {
     }
 
     private TierStart find() {
-        CompletableFuture<TierStart> found =
-                new FollowerStart(1, this::respond, tier.loop, tier, tier, tier.metrics).find(tier.log, 0, 2);
+        CompletableFuture<TierStart> found = follower.find(tier.log, 0, 2);
         tier.settle();
         try {
             return found.getNow(null);
@@ -127,6 +208,7 @@ class FollowerStartTest {
         if (request instanceof ListOffsetsRequestData offsets) {
             long wanted = offsets.topics().get(0).partitions().get(0).timestamp();
             var partition = new ListOffsetsResponseData.ListOffsetsPartitionResponse()
+                    .setErrorCode(offsetsError.code())
                     .setOffset(tier.log.offsetForTimestamp(wanted).offset());
             var topic = new ListOffsetsResponseData.ListOffsetsTopicResponse().setPartitions(List.of(partition));
             return CompletableFuture.completedFuture(new ListOffsetsResponseData().setTopics(List.of(topic)));
@@ -138,6 +220,7 @@ class FollowerStartTest {
                 .get(0);
         EpochEndOffset end = tier.log.endOffsetForEpoch(wanted.leaderEpoch());
         var partition = new OffsetForLeaderEpochResponseData.EpochEndOffset()
+                .setErrorCode(epochError.code())
                 .setLeaderEpoch(end.epoch())
                 .setEndOffset(end.endOffset());
         var topic = new OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult().setPartitions(List.of(partition));

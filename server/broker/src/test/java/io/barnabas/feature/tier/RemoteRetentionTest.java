@@ -75,6 +75,7 @@ class RemoteRetentionTest {
         broker.rounds(6);
         assertEquals(4, broker.log().logStartOffset());
         assertEquals(4, broker.metric("RemoteDeleteLagSegments"));
+        assertEquals(400, broker.metric("RemoteDeleteLagBytes"));
         assertEquals(
                 "Could not delete a remote segment: Connection refused.",
                 broker.status().problem());
@@ -114,6 +115,7 @@ class RemoteRetentionTest {
         // Then
         assertEquals(0, broker.log().logStartOffset());
         assertEquals(4, store.objects.size());
+        assertNull(broker.status().problem());
     }
 
     @ParameterizedTest
@@ -316,5 +318,150 @@ class RemoteRetentionTest {
         assertEquals(0, broker.log().logStartOffset());
         assertEquals(List.of(0L, 1L, 2L, 3L), store.offsets());
         assertTrue(broker.status().problem().contains("remote.storage.enable=true"));
+    }
+
+    @Test
+    void shouldShowAnEmptiedTierWithoutWaitingForTheNextRound() {
+        // When
+        broker.log().maybeIncrementLogStartOffset(4);
+        broker.rounds(1);
+
+        // Then
+        assertEquals(0, broker.status().copiedEnd());
+        assertEquals(0, broker.metric("RemoteLogMetadataCount"));
+        assertEquals(0, broker.metric("RemoteLogSizeComputationTime"));
+    }
+
+    @Test
+    void shouldCopyOnWithoutAnErrorWhenLostEpochsAreRestored() throws IOException {
+        broker.append(0, 1);
+        restartWithoutEpochs();
+
+        broker.rounds(2);
+
+        assertEquals(List.of(new EpochEntry(1, 4)), store.attempts.get(4).epochs());
+        assertEquals(0, broker.metric("RemoteCopyErrorsPerSec"));
+    }
+
+    private void restartWithoutEpochs() throws IOException {
+        Path epochs = broker.log().directory().resolve("leader-epoch-checkpoint");
+        broker.close();
+        Files.delete(epochs);
+        Files.delete(epochs.resolveSibling("tier-epoch-checkpoint"));
+        broker.start();
+        broker.elect(1, 0);
+    }
+
+    @Test
+    void shouldWakeReadersAndShowTheTierAsSoonAsLostEpochsAreRestored() throws IOException {
+        // Given
+        restartWithoutEpochs();
+        List<Integer> epochsAtWakeUps = new ArrayList<>();
+        broker.log().setReadListener(() -> epochsAtWakeUps.add(broker.log().epochForOffset(0)));
+
+        // When
+        broker.cluster.run(TierBroker.ROUND_MS / 2);
+
+        // Then
+        assertEquals(List.of(0), epochsAtWakeUps);
+        assertEquals(4, broker.status().remoteSegments());
+    }
+
+    @Test
+    void shouldReportMissingMetadataOnlyForALogWithRemoteRecords() throws IOException {
+        // Given
+        broker.close();
+        broker.cluster.elect(-1);
+        broker.start();
+
+        // When
+        broker.elect(2, 0, 1);
+        broker.rounds(12);
+
+        // Then
+        assertEquals(
+                List.of(0),
+                broker.feature().status().partitions().stream()
+                        .filter(each -> String.valueOf(each.problem()).startsWith("Could not update the log start"))
+                        .map(each -> each.partition().partition())
+                        .toList());
+    }
+
+    @Test
+    void shouldExpireNothingIfTheRetentionIsRaisedWhileItReadsTheMetadata() {
+        // Given
+        broker.cluster.lag = 1;
+        broker.setTopic("retention.ms", "1");
+        broker.rounds(12);
+        assertTrue(broker.status().problem().startsWith("Could not update the log start offset"));
+
+        // When
+        broker.setTopic("retention.ms", "-1");
+        broker.cluster.lag = 0;
+        broker.rounds(1);
+
+        // Then
+        assertEquals(0, broker.log().logStartOffset());
+        assertEquals(4, store.objects.size());
+        assertNull(broker.status().problem());
+    }
+
+    @Test
+    void shouldForgetAFailedExpiryThatIsNoLongerDue() {
+        // Given
+        broker.cluster.lag = 1;
+        broker.setTopic("retention.ms", "1");
+        broker.rounds(2);
+
+        // When
+        broker.setTopic("retention.ms", "-1");
+        broker.rounds(12);
+
+        // Then
+        assertNull(broker.status().problem());
+    }
+
+    @Test
+    void shouldForgetAFailedDeletionThatAnotherBrokerHasFinished() {
+        // Given
+        store.isDown = true;
+        broker.log().maybeIncrementLogStartOffset(1);
+        broker.rounds(1);
+        assertTrue(broker.status().problem().startsWith("Could not delete a remote segment"));
+
+        // When
+        broker.write(store.attempts.get(0), State.DELETE_FINISHED);
+        broker.rounds(2);
+
+        // Then
+        assertNull(broker.status().problem());
+    }
+
+    @Test
+    void shouldNotTakeAForeignSegmentAtTheLogStartForASignThatTheStartWasRaised() {
+        // Given
+        var foreign = new RemoteSegment(
+                TierBroker.TOPIC_ID,
+                broker.log().topicPartition(),
+                new Uuid(2, 2),
+                0,
+                0,
+                0,
+                2,
+                0,
+                List.of(new EpochEntry(7, 0)),
+                100,
+                null,
+                State.COPY_STARTED,
+                true);
+        rebuild(foreign);
+
+        // When
+        broker.setTopic("remote.storage.enable", "false");
+        broker.rounds(2);
+
+        // Then
+        assertEquals(1, broker.status().foreignSegments());
+        assertTrue(broker.status().problem().contains("so nothing is copied"));
     }
 }

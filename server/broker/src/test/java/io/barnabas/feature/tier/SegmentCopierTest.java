@@ -11,6 +11,7 @@ import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -298,5 +299,115 @@ class SegmentCopierTest {
         // Then
         assertEquals(1, broker.log().localStartOffset());
         assertEquals(List.of(), store.attempts);
+    }
+
+    @Test
+    void shouldAcceptCustomMetadataUpToTheLimit() {
+        store.customBytes = 128;
+        broker.append(0, 2);
+
+        broker.rounds(1);
+
+        assertEquals(1, broker.status().copiedEnd());
+        assertEquals(true, store.attempts.get(0).txnIndexEmpty());
+    }
+
+    @Test
+    void shouldWaitWithASegmentThatIsNotCommitted() {
+        broker.append(0, 3);
+        broker.log().updateHighWatermark(1);
+
+        broker.rounds(2);
+
+        assertEquals(List.of(0L), store.offsets());
+        assertEquals(0, broker.metric("RemoteCopyErrorsPerSec"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldUploadNothingIfItIsDeposedWhileItWaitsForTheQuotaOrTheMetadata(boolean hasQuota) {
+        // Given
+        broker.setBroker("remote.log.manager.copy.max.bytes.per.second", "1");
+        broker.append(0, 3);
+        broker.rounds(1);
+        broker.cluster.lag = 1;
+        broker.setBroker("remote.log.manager.copy.max.bytes.per.second", hasQuota ? "1000" : "1");
+        broker.rounds(1);
+
+        // When
+        broker.elect(2, 0);
+        broker.cluster.lag = 0;
+        broker.setBroker("remote.log.manager.copy.max.bytes.per.second", "1000");
+        broker.rounds(3);
+
+        // Then
+        assertEquals(1, store.attempts.size());
+        assertEquals(hasQuota ? 3 : 2, broker.cluster.log.size());
+        assertEquals(0, broker.metric("RemoteCopyErrorsPerSec"));
+        assertEquals(0, broker.metric("RemoteLogSizeBytes"), "only the leader counts");
+    }
+
+    @Test
+    void shouldAllowABurstOfAllQuotaWindows() throws IOException {
+        // Given: 200 bytes, and then one segment on credit
+        broker.close();
+        broker.setBroker("remote.log.manager.copy.max.bytes.per.second", "10");
+        broker.setBroker("remote.log.manager.copy.quota.window.num", "4");
+        broker.setBroker("remote.log.manager.copy.quota.window.size.seconds", "5");
+        broker.start();
+        broker.elect(1, 0);
+        broker.append(0, 6);
+
+        // When
+        broker.rounds(1);
+
+        // Then
+        assertEquals(List.of(0L, 1L, 2L), store.offsets());
+    }
+
+    @Test
+    void shouldRetryADamagedSegmentLessAndLessOftenAndReportTheStall() throws IOException {
+        // Given
+        broker.append(0, 2);
+        Path file = broker.log().directory().resolve("00000000000000000000.log");
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length - 2] ^= 1;
+        Files.write(file, bytes);
+
+        // When
+        broker.rounds(10);
+
+        // Then: after 0, 0.5, 1.5, 3.5 and 7.5 s
+        assertEquals(5, broker.metric("RemoteCopyErrorsPerSec"));
+        assertEquals(10, Math.round(broker.status().stalledMs() / 1000.0));
+        assertEquals(List.of(), store.attempts);
+    }
+
+    @Test
+    void shouldRetryToDeleteTheUploadsOfADeposedLeaderWithOneBackoff() throws IOException {
+        // Given
+        broker.close();
+        broker.setBroker("remote.log.manager.copier.thread.pool.size", "2");
+        broker.start();
+        broker.elect(1, 0, 1);
+        store.holdsCopies = true;
+        broker.append(0, 2);
+        broker.append(1, 2);
+        broker.rounds(1);
+        store.held.forEach(upload -> upload.call().run());
+
+        // When
+        broker.elect(2, 0, 1);
+        store.isDown = true;
+        broker.rounds(4);
+
+        // Then: after 0, 0.5, 1.5 and 3.5 s
+        assertEquals(4, broker.metric("RemoteDeleteErrorsPerSec"));
+        assertEquals(List.of(0L, 0L), store.offsets());
+        store.isDown = false;
+        broker.rounds(4);
+        assertEquals(List.of(), store.offsets());
+        assertEquals(4, broker.metric("RemoteDeleteErrorsPerSec"));
+        assertEquals(0, broker.metric("RemoteCopyErrorsPerSec"));
     }
 }

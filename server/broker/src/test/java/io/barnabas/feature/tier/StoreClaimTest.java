@@ -1,0 +1,125 @@
+package io.barnabas.feature.tier;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.config.ConfigException;
+import io.barnabas.coordination.TierRegistry;
+import io.barnabas.coordination.TierRegistry.Entry;
+import io.barnabas.coordination.broker.StoreConfigStore;
+import io.barnabas.coordination.broker.StoreTierRegistry;
+import io.barnabas.coordination.memory.InMemoryMetadataServer;
+import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.storage.tier.BuiltInStore;
+import io.barnabas.storage.tier.StoreSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@link GuardedStoreCallsTest} has the histories of whole clusters. */
+class StoreClaimTest {
+    private final MetadataStore zooKeeper = new InMemoryMetadataServer(Runnable::run, () -> 0).connect();
+    private final TierRegistry registry = new StoreTierRegistry(zooKeeper);
+    private final StoreClaim claim = new StoreClaim(registry, new StoreConfigStore(zooKeeper, Time.SYSTEM), 1, 60_000);
+    private StoreSettings settings;
+    private BuiltInStore store;
+
+    @BeforeEach
+    void openStore(@TempDir Path folder) throws IOException {
+        settings = StoreSettings.parse(Map.of("url", folder.toUri()), "");
+        store = BuiltInStore.open(settings, "cluster");
+    }
+
+    @Test
+    void shouldKnowAStoreOnlyAfterItsClaim() throws IOException {
+        assertTrue(claim.isMissing());
+        assertFalse(claim.isKnown(settings));
+
+        claim.claim(store, settings);
+
+        assertFalse(claim.isMissing());
+        assertTrue(claim.isKnown(settings));
+    }
+
+    @Test
+    void shouldWriteOnlyBesideTheClaimedMarker() throws IOException {
+        store.deleteMarker(claim.claim(store, settings));
+        store.putMarker("another");
+
+        assertThrows(IOException.class, () -> store.putGeneration(1));
+    }
+
+    @Test
+    void shouldRaiseOnlyTheGenerationOfTheRecordedStoreAndNeverLowerIt() throws IOException {
+        String marker = claim.claim(store, settings);
+
+        assertEquals(OptionalLong.of(5), claim.raise(marker, 5));
+        assertEquals(OptionalLong.of(5), claim.raise(marker, 4));
+        assertEquals(OptionalLong.empty(), claim.raise("another", 9));
+        assertEquals(OptionalLong.of(5), claim.generation(marker));
+    }
+
+    @Test
+    void shouldTakeOnlyItselfOffTheBrokersThatReachTheStore() throws IOException {
+        registry.update(none -> Optional.of(new Entry("marker", List.of(), List.of(1, 2), 0))).join();
+
+        claim.report(Optional.of("another"));
+
+        assertEquals(List.of(2), registry.read().join().orElseThrow().brokers());
+    }
+
+    @Test
+    void shouldNameTheLastLocationAndTheMarkerOfTheStoreThatHasTheSegments() {
+        Optional<Entry> entry = Optional.of(new Entry("marker", List.of("s3://old", "s3://new"), List.of(), 0));
+
+        String refusal = assertThrows(
+                        ConfigException.class,
+                        () -> StoreClaim.choose(store, settings, entry, () -> Optional.of("orders")))
+                .getMessage();
+
+        assertTrue(refusal.contains("it lacks cluster/markers/marker. Its segments are in s3://new."), refusal);
+    }
+
+    @Test
+    void shouldAdoptTheMarkerOfAnotherStoreWhileNoTopicIsTiered() throws IOException {
+        claim.claim(store, settings);
+        registry.update(now -> Optional.of(new Entry("another", List.of("s3://old"), List.of(), 0))).join();
+        String marker = store.markers().first();
+
+        assertEquals(marker, claim.claim(store, settings));
+        assertEquals(Set.of(marker), store.markers());
+    }
+
+    @Test
+    void shouldWatchTheStoreForTwoRoundsAfterAMismatchBeforeItDeletesAgain() throws IOException {
+        // Given
+        String marker = claim.claim(store, settings);
+        StoreGeneration generation = new StoreGeneration(store, claim);
+        generation.round(marker);
+        assertTrue(generation.allowsDeletions(), "a new store has no past");
+        generation.round(marker);
+        store.putGeneration(2);
+        generation.round(marker);
+        assertEquals(StoreGeneration.State.AHEAD, generation.state());
+
+        // When
+        claim.raise(marker, 2);
+
+        // Then
+        generation.round(marker);
+        assertFalse(generation.allowsDeletions());
+        generation.round(marker);
+        assertTrue(generation.allowsDeletions());
+        assertEquals(Set.of(2L, 3L), store.generations());
+    }
+}
