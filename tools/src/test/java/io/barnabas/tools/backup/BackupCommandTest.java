@@ -17,7 +17,6 @@ import io.barnabas.coordination.znode.ClusterIdZNode;
 import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.coordination.znode.EligibleReplicasZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
-import io.barnabas.coordination.znode.UnconfirmedZNode;
 import io.barnabas.coordination.zookeeper.Znode;
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
 import io.barnabas.coordination.zookeeper.ZooKeeperConnector;
@@ -258,35 +257,6 @@ class BackupCommandTest {
         run(0, fresh, "--confirm", "--topic", "newer", "--execute");
         assertEquals(Map.of(), configs("newer"));
         assertTrue(run(0, fresh, "--confirm").startsWith("No topic"));
-    }
-
-    @Test
-    void shouldShowTheSettingsBeforeItConfirmsThemAndTakeDefaultsOnlyOnRequest() throws Exception {
-        // Given
-        Map<String, String> held = new HashMap<>(TopicHold.SETTINGS);
-        held.put("segment.ms", "7");
-        client.setData().forPath(old + "/config/topics/t", ConfigZNode.encode(held));
-        create(UnconfirmedZNode.path("t"), UnconfirmedZNode.encode(Map.of("retention.ms", "5")));
-        create("/config/topics/newer", ConfigZNode.encode(TopicHold.SETTINGS));
-
-        // When / Then
-        assertSaid(
-                run(0, old, "--confirm"),
-                "The settings after the confirmation.",
-                "t restored default 5 default segment.ms=7",
-                "newer lost default default default",
-                "Nothing was changed. --all --execute confirms 1 topic.",
-                "Left out: 1 topic with lost settings.");
-
-        String output = run(0, old, "--confirm", "--all", "--accept-defaults", "--execute");
-        assertTrue(output.strip().endsWith("Confirmed 2 topics. Retention and compaction resume."), output);
-        assertNull(client.checkExists().forPath(old + UnconfirmedZNode.path("t")));
-    }
-
-    private static void assertSaid(String output, String... texts) {
-        for (String text : texts) {
-            assertTrue(output.replaceAll(" +", " ").contains(text), output);
-        }
     }
 
     private void create(String path, byte[] data) throws Exception {

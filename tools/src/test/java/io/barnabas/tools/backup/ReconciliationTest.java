@@ -307,6 +307,9 @@ class ReconciliationTest extends PlanFixture {
         int epoch = state(new TopicPartition("u", 0)).leaderEpoch();
         assertTrue(epoch >= 4_999_999 && !RestoredEpochs.followsFork(epoch), "epoch " + epoch);
         assertEquals(1_000_007, ControllerEpochZNode.decode(data(ControllerEpochZNode.PATH)));
+        assertEquals(
+                1_000_007,
+                TopicPartitionZNode.decode(T0, data(TopicPartitionZNode.statePath(T0)), 0).controllerEpoch());
         ProducerIdBlock block =
                 ProducerIdBlockZNode.decode(data(ProducerIdBlockZNode.PATH)).orElseThrow();
         assertTrue(block.firstProducerId() > NOW * 2_000 + 1_000_000_000L);

@@ -29,12 +29,15 @@ class TopicReconciliationTest extends PlanFixture {
     @Test
     void shouldFindNothingInATopicThatIsAsInTheBackup() {
         saveTopic(Map.of(), on(2, 1));
+        save(ExtraTopicConfigZNode.path("t"), ExtraTopicConfigZNode.encode(ID, ENCRYPTION));
         disk(1, log("t", 0, 0, 1));
         disk(2, log("t", 0, 0, 1));
 
         plan();
 
         assertEquals(Map.of(0, on(2, 1)), topic("t").partitions());
+        assertTrue(has(ExtraTopicConfigZNode.path("t")));
+        assertFalse(plan.findings(Finding.WARNING).toString().contains("__remote_log_metadata"));
         assertEquals(
                 List.of(Finding.WARNING),
                 Stream.of(Finding.values()).filter(kind -> !plan.findings(kind).isEmpty()).toList());
