@@ -112,10 +112,10 @@ public final class Partition {
         return isAlive.test(brokerId);
     }
 
-    /** The same leadership, with another in-sync set. Returns whether the high watermark moved. */
-    boolean transitionTo(Leader next) {
+    /** The same leadership, with another in-sync set. */
+    void transitionTo(Leader next) {
         state = next;
-        return maybeAdvanceHighWatermark(next);
+        maybeAdvanceHighWatermark(next);
     }
 
     /** The log, null before the first role. */
