@@ -14,6 +14,7 @@ import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.log.OffsetQuery;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
+import io.barnabas.storage.producer.ProducerStateEntry;
 import io.barnabas.storage.producer.ProducerStateManager;
 import io.barnabas.storage.producer.VerificationGuard;
 import java.io.ByteArrayOutputStream;
@@ -51,6 +52,9 @@ public final class InMemoryLog extends FakePartitionLog {
     private volatile int groups;
     private volatile AppendContext lastContext;
     private ProducerStateManager producers;
+    private boolean isFull;
+    private List<Long> boundaries = List.of();
+    private final List<Long> setAside = new ArrayList<>();
 
     /** Sets what happens while an append of the leader waits for the disk. */
     public void beforeAppend(Runnable action) {
@@ -70,6 +74,11 @@ public final class InMemoryLog extends FakePartitionLog {
     @Override
     public int producerEntries() {
         return producers == null ? 0 : producers.entryCount();
+    }
+
+    @Override
+    public List<ProducerStateEntry> activeProducers() {
+        return producers == null ? List.of() : producers.activeProducers();
     }
 
     @Override
@@ -211,6 +220,35 @@ public final class InMemoryLog extends FakePartitionLog {
         epochs.clear();
         logStartOffset = offset;
         highWatermark = offset;
+    }
+
+    @Override
+    public void setAsideFrom(long offset) {
+        batches.stream().filter(batch -> batch.lastOffset() >= offset).forEach(batch -> setAside.add(batch.baseOffset()));
+    }
+
+    /** The base offsets of the batches that were set aside. */
+    public List<Long> setAside() {
+        return setAside;
+    }
+
+    public void full(boolean hasNoRoom) {
+        isFull = hasNoRoom;
+    }
+
+    @Override
+    public boolean isFull() {
+        return isFull;
+    }
+
+    /** Sets the result of {@link #boundariesBefore}. */
+    public void boundaries(Long... newestFirst) {
+        boundaries = List.of(newestFirst);
+    }
+
+    @Override
+    public List<Long> boundariesBefore(long timestamp) {
+        return boundaries;
     }
 
     /** Ends the log with an empty segment, which may lie above a gap of compaction. */

@@ -2,15 +2,14 @@ package io.barnabas.partition;
 
 import static io.barnabas.partition.InSyncSet.FetchOutcome.HIGH_WATERMARK_MOVED;
 import static io.barnabas.partition.InSyncSet.FetchOutcome.IGNORED;
+import static io.barnabas.partition.PartitionFixture.assertError;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.FetchIsolation;
@@ -19,7 +18,6 @@ import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
 
 class PartitionTest {
     private static final short ACKS_ONE = 1;
@@ -366,67 +364,5 @@ class PartitionTest {
     private static LeaderAndIsrState leaderAndIsr(
             int leader, int leaderEpoch, int partitionEpoch, List<Integer> isr, List<Integer> replicas) {
         return new LeaderAndIsrState(1, leader, leaderEpoch, partitionEpoch, isr, replicas);
-    }
-
-    private static void assertError(Errors expected, Executable action) {
-        assertEquals(expected, assertThrows(ApiException.class, action).error());
-    }
-
-    /** A read position with the defaults of a plain consumer. */
-    private static final class Position implements ReadPosition {
-        private final long fetchOffset;
-        private int currentLeaderEpoch = -1;
-        private int lastFetchedEpoch = -1;
-        private FetchIsolation isolation = FetchIsolation.HIGH_WATERMARK;
-        private boolean leaderOnly = true;
-
-        Position(long fetchOffset) {
-            this.fetchOffset = fetchOffset;
-        }
-
-        Position epoch(int epoch) {
-            currentLeaderEpoch = epoch;
-            return this;
-        }
-
-        Position lastFetched(int epoch) {
-            lastFetchedEpoch = epoch;
-            return this;
-        }
-
-        Position isolation(FetchIsolation newIsolation) {
-            isolation = newIsolation;
-            return this;
-        }
-
-        Position anyReplica() {
-            leaderOnly = false;
-            return this;
-        }
-
-        @Override
-        public long fetchOffset() {
-            return fetchOffset;
-        }
-
-        @Override
-        public int currentLeaderEpoch() {
-            return currentLeaderEpoch;
-        }
-
-        @Override
-        public int lastFetchedEpoch() {
-            return lastFetchedEpoch;
-        }
-
-        @Override
-        public FetchIsolation isolation() {
-            return isolation;
-        }
-
-        @Override
-        public boolean leaderOnly() {
-            return leaderOnly;
-        }
     }
 }
