@@ -2,6 +2,7 @@ package io.barnabas.common.acl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A test in tests/contract compares decisions with Apache Kafka's. */
 class AclsTest {
@@ -42,6 +46,37 @@ class AclsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "READ, READ DESCRIBE",
+        "WRITE, WRITE DESCRIBE",
+        "DELETE, DELETE DESCRIBE",
+        "ALTER, ALTER DESCRIBE",
+        "ALTER_CONFIGS, DESCRIBE_CONFIGS ALTER_CONFIGS",
+        "CREATE, CREATE",
+        "DESCRIBE, DESCRIBE",
+        "ALL, READ WRITE CREATE DELETE ALTER DESCRIBE DESCRIBE_CONFIGS ALTER_CONFIGS"
+    })
+    void shouldAllowTheOperationsThatAPermissionImplies(AclOperation granted, String allowed) {
+        Acls acls = Acls.of(List.of(allow("orders", PatternType.LITERAL, "User:alice", granted)));
+
+        assertEquals(
+                allowed,
+                ResourceType.TOPIC.operations().stream()
+                        .filter(operation -> acls.decide(ALICE, operation, ResourceType.TOPIC, "orders")
+                                .isAllowed(false))
+                        .sorted()
+                        .map(AclOperation::name)
+                        .collect(Collectors.joining(" ")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ALLOWED, true, true", "DENIED, false, false", "NOT_ALLOWED, false, false", "NO_ACLS, false, true"})
+    void shouldLetTheSettingDecideOnlyWithoutAcls(Outcome outcome, boolean ifClosed, boolean ifOpen) {
+        assertEquals(ifClosed, new AclDecision(outcome, null).isAllowed(false));
+        assertEquals(ifOpen, new AclDecision(outcome, null).isAllowed(true));
+    }
+
     @Test
     void shouldChangeOnlyTheCopy() {
         // Given
@@ -56,6 +91,7 @@ class AclsTest {
         assertEquals(Outcome.NO_ACLS, read(after, "orders"));
         assertTrue(before.allowSome(ALICE, AclOperation.READ, ResourceType.TOPIC, false));
         assertFalse(after.allowSome(ALICE, AclOperation.READ, ResourceType.TOPIC, false));
+        assertNotEquals(before.version(), after.version());
     }
 
     /** A decision takes about a microsecond, and a change about a tenth of a millisecond. The limits are for slow machines. */
