@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AclBinding;
+import io.barnabas.common.acl.AclBindingFilter;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.AclPermissionType;
 import io.barnabas.common.acl.Acls;
@@ -20,6 +21,7 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.log4j.AppenderSkeleton;
 import org.apache.log4j.Level;
 import org.apache.log4j.Logger;
@@ -100,6 +102,46 @@ class AclAuthorizerTest {
     void shouldHaveOneRulesVersionForEachSetOfAcls() {
         assertEquals(authorizer.rulesVersion(), authorizer.rulesVersion());
         assertNotEquals(authorizer.rulesVersion(), authorizer(log).rulesVersion());
+    }
+
+    @Test
+    void shouldAllowSomeResourceToSuperUsersAndToTheHostsThatAnAclNames() {
+        // Given
+        Acls acls = Acls.of(List.of(new AclBinding(
+                ResourcePattern.literal(ResourceType.TOPIC, "orders"),
+                new AccessControlEntry("User:alice", "127.0.0.1", AclOperation.WRITE, AclPermissionType.ALLOW))));
+        Authorizer byHost =
+                new AclAuthorizer(new AuthorizerConfig(Set.of("User:admin"), false, 60_000), new FixedAcls(acls), log);
+
+        // When
+        List<String> writers = Stream.of("admin", "alice", "bob")
+                .filter(name -> byHost.authorizeByResourceType(
+                        new Request(new KafkaPrincipal("User", name), ApiKeys.INIT_PRODUCER_ID),
+                        AclOperation.WRITE,
+                        ResourceType.TOPIC))
+                .toList();
+
+        // Then
+        assertEquals(List.of("admin", "alice"), writers);
+    }
+
+    @Test
+    void shouldOfferItsAclsToAdministratorsAndDecideOnNetworkThreads() {
+        assertEquals(1, authorizer.acls().orElseThrow().describe(AclBindingFilter.ANY).size());
+        assertFalse(authorizer.mayBlock());
+    }
+
+    @Test
+    void shouldAllowEverythingWithoutAnAuthorizer() {
+        Request request = new Request(ALICE, ApiKeys.PRODUCE);
+
+        assertTrue(Authorizer.ALLOW_ALL.authorize(request, AclOperation.WRITE, ResourceType.TOPIC, "a", Audit.ONCE));
+        assertTrue(Authorizer.ALLOW_ALL.authorizeByResourceType(request, AclOperation.WRITE, ResourceType.TOPIC));
+    }
+
+    @Test
+    void shouldNotLetDecisionsBeCachedByDefault() {
+        assertNotEquals(Authorizer.ALLOW_ALL.rulesVersion(), Authorizer.ALLOW_ALL.rulesVersion());
     }
 
     @Test

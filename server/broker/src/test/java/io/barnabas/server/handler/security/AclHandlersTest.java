@@ -26,6 +26,7 @@ import io.barnabas.coordination.AclStore;
 import io.barnabas.coordination.acl.StoreAclStore;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
+import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.handler.RequestHandler;
 import java.util.List;
@@ -140,6 +141,24 @@ class AclHandlersTest {
                 rest.resources().stream()
                         .map(DescribeAclsResource::resourceName)
                         .toList());
+    }
+
+    @Test
+    void shouldReportWhichAclTheStoreHasRefusedToDelete() {
+        // Given: ZooKeeper does not delete a znode with a child
+        AclCreation acl = creation(ResourceType.TOPIC, "orders", PatternType.LITERAL, "User:alice");
+        send(ApiKeys.CREATE_ACLS, new CreateAclsRequestData().setCreations(List.of(acl)));
+        connection.multi(List.of(Write.create("/kafka-acl/Topic/orders/child", null))).join();
+
+        // When
+        DeleteAclsResponseData deleted = send(
+                ApiKeys.DELETE_ACLS,
+                new DeleteAclsRequestData().setFilters(List.of(allOfTopics(PatternType.LITERAL, "orders"))));
+
+        // Then
+        var matching = deleted.filterResults().get(0).matchingAcls().get(0);
+        assertEquals("orders", matching.resourceName());
+        assertEquals(Errors.UNKNOWN_SERVER_ERROR.code(), matching.errorCode());
     }
 
     @Test
