@@ -80,6 +80,10 @@
         <configuration>
           <!-- Otherwise the tests of SQL run alone at the end of the build. -->
           <forkCount>2</forkCount>
+          <systemPropertyVariables>
+            <!-- On the disk, because these tests run scripts there, which a mount in memory may forbid. -->
+            <junit.jupiter.tempdir.factory.default>org.junit.jupiter.api.io.TempDirFactory$Standard</junit.jupiter.tempdir.factory.default>
+          </systemPropertyVariables>
           <environmentVariables>
             <!-- SQL makes its class-data archive in the background. With a low priority, that would end after the tests. -->
             <BARNABAS_CDS_NICE>0</BARNABAS_CDS_NICE>
