@@ -60,6 +60,16 @@ class LogTruncationTest extends FiveSegments {
     }
 
     @Test
+    void shouldAppendToASegmentThatItHasEmptied() {
+        log.truncateTo(4);
+        List<LogSegment> before = log.logSegments();
+
+        fixture.append(log, 1, 1);
+
+        assertEquals(before, log.logSegments());
+    }
+
+    @Test
     void shouldTruncateToZeroButNotBelow() {
         assertThrows(IllegalArgumentException.class, () -> log.truncateTo(-1));
         assertEquals(5, log.logEndOffset());

@@ -1,6 +1,7 @@
 package io.barnabas.storage.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -52,6 +53,23 @@ class StrayLogTest {
         assertEquals(!encrypted, logs.isOnDisk("SECRET"));
         assertEquals(1, strays().size());
         assertEquals(LongStream.range(offset, 40).boxed().toList(), logs.strayOffsets());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, true"})
+    void shouldEncryptATailIfItsSegmentOrItsTopicIsEncrypted(boolean segment, boolean topic) throws IOException {
+        // Given a restart, which gives the log its key
+        logs.encrypt(segment);
+        logs.start().append(2, "SECRET");
+        logs.encrypt(topic);
+        logs.kill().start().log().doubtTail();
+
+        // When
+        logs.log().setAsideFrom(0);
+
+        // Then
+        assertFalse(logs.isOnDisk("SECRET"));
+        assertEquals(List.of(0L, 1L), logs.strayOffsets());
     }
 
     @Test
