@@ -26,6 +26,7 @@ import io.barnabas.coordination.Timeline;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.znode.AclChangeZNode;
 import io.barnabas.coordination.znode.AclZNode;
 import java.io.StringWriter;
 import java.util.List;
@@ -83,6 +84,26 @@ class AclChangesTest {
         server.write(List.of(createZnode(ORDERS)));
 
         assertEquals(List.of(new Deletion(0, ORDERS, Optional.empty())), result(store.delete(List.of(only(ORDERS)))));
+        assertNull(server.peek(AclZNode.path(ORDERS.pattern())));
+    }
+
+    @Test
+    void shouldReadOnlyThePatternThatANotificationNames() {
+        ResourcePattern pattern = ORDERS.pattern();
+
+        server.write(List.of(
+                createZnode(ORDERS),
+                createZnode(aliceReads("invoices")),
+                Write.createSequential(AclChangeZNode.createPath(pattern), AclChangeZNode.encode(pattern))));
+        timeline.advance(TIMEOUT_MS);
+
+        assertEquals(List.of(ORDERS), store.acls().matching(AclBindingFilter.ANY));
+    }
+
+    @Test
+    void shouldDropAnExpiredChangeWithoutAnError() {
+        result(new AclWriter(connection).update(ORDERS.pattern(), before -> Set.of(ORDERS.entry()), () -> true));
+
         assertNull(server.peek(AclZNode.path(ORDERS.pattern())));
     }
 
@@ -156,6 +177,7 @@ class AclChangesTest {
 
         assertNull(AclRules.faultForAnyAuthorizer(aliceReads("a/b")));
         assertNull(AclRules.faultForAnyAuthorizer(withoutType));
+        assertTrue(AclRules.fault(withoutType).getMessage().endsWith("but it is " + withoutType));
         assertTrue(AclRules.faultForAnyAuthorizer(filterOnly).getMessage().endsWith("but it is " + filterOnly));
     }
 

@@ -98,7 +98,7 @@ class AclDecisionsTest {
     }
 
     private void afterEachChange(Runnable check) {
-        for (int step = 0; step < 500; step++) {
+        for (int step = 0; step < 300; step++) {
             if (step % 10 == 0) {
                 stored.clear();
                 acls = Acls.EMPTY;

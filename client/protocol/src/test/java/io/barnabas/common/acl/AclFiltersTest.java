@@ -6,10 +6,12 @@ import static io.barnabas.common.acl.PatternType.PREFIXED;
 import static io.barnabas.common.acl.ResourceType.GROUP;
 import static io.barnabas.common.acl.ResourceType.TOPIC;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,6 +49,14 @@ class AclFiltersTest {
                         .filter(i -> filter.matches(new AclBinding(PATTERNS.get(i), ENTRY)))
                         .mapToObj(Integer::toString)
                         .collect(Collectors.joining(" ")));
+    }
+
+    @Test
+    void shouldNameItsOnlyPatternIfItHasNoOpenPart() {
+        PATTERNS.forEach(pattern -> assertEquals(pattern, ResourcePatternFilter.of(pattern).onlyPattern()));
+        assertNull(new ResourcePatternFilter(ResourceType.ANY, "orders", PREFIXED).onlyPattern());
+        assertNull(new ResourcePatternFilter(TOPIC, null, PREFIXED).onlyPattern());
+        assertNull(new ResourcePatternFilter(TOPIC, "orders", PatternType.MATCH).onlyPattern());
     }
 
     @ParameterizedTest

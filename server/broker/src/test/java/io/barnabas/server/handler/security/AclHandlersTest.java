@@ -161,6 +161,14 @@ class AclHandlersTest {
         assertEquals(Errors.UNKNOWN_SERVER_ERROR.code(), matching.errorCode());
     }
 
+    /** KIP-373. */
+    @Test
+    void shouldServeTheVersionThatKnowsUsersAsResources() {
+        for (ApiKeys api : List.of(ApiKeys.DESCRIBE_ACLS, ApiKeys.CREATE_ACLS, ApiKeys.DELETE_ACLS)) {
+            assertEquals(3, handler(api).maxVersion());
+        }
+    }
+
     @Test
     void shouldAnswerForEachAclWhyItCannotBeCreated() {
         CreateAclsResponseData created = send(
