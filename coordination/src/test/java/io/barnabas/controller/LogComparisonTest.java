@@ -207,7 +207,8 @@ class LogComparisonTest extends EligibleReplicasFixture {
         beginWithoutBroker3();
         startUnclean(3);
 
-        String directoryFailed = transcript.on(new ControllerEvent.LeaderAndIsrResponseReceived(3, Set.of(), Set.of(T0)));
+        String directoryFailed =
+                transcript.on(new ControllerEvent.LeaderAndIsrResponseReceived(3, Set.of(), Set.of(T0)));
         String brokerFailed = transcript.on(new ControllerEvent.BrokerChange(List.of(live.get(1), live.get(2))));
 
         assertTrue(directoryFailed.contains("compare logs of [t-0]"), directoryFailed);

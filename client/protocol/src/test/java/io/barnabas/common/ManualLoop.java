@@ -63,7 +63,8 @@ public final class ManualLoop extends AbstractExecutorService implements Schedul
 
     private synchronized List<Timed> takeDueAfter(long ms) {
         nowMs += ms;
-        List<Timed> due = timers().filter(timer -> timer.dueMs <= nowMs).sorted().toList();
+        List<Timed> due =
+                timers().filter(timer -> timer.dueMs <= nowMs).sorted().toList();
         tasks.removeAll(due);
         return due;
     }

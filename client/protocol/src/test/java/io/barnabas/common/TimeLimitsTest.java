@@ -30,7 +30,8 @@ class TimeLimitsTest {
         };
 
         // When
-        assertThrows(AssertionError.class, () -> TimeLimits.interruptAfter(Duration.ofMillis(1), hanging, reports::add));
+        assertThrows(
+                AssertionError.class, () -> TimeLimits.interruptAfter(Duration.ofMillis(1), hanging, reports::add));
 
         // Then
         assertTrue(reports.get(0).contains("\"Reference Handler\""), reports::toString);
@@ -46,7 +47,9 @@ class TimeLimitsTest {
         };
 
         assertEquals("result", TimeLimits.interruptAfter(AMPLE, () -> "result", reports::add));
-        assertSame(failure, assertThrows(IOException.class, () -> TimeLimits.interruptAfter(AMPLE, failing, reports::add)));
+        assertSame(
+                failure,
+                assertThrows(IOException.class, () -> TimeLimits.interruptAfter(AMPLE, failing, reports::add)));
         assertEquals(List.of(), reports);
     }
 }

@@ -66,8 +66,8 @@ class AclChangesTest {
         AclBinding bobs = new AclBinding(ORDERS.pattern(), new AccessControlEntry("User:bob", "*", READ, ALLOW));
         AclBinding denial = new AclBinding(ORDERS.pattern(), new AccessControlEntry("User:eve", "*", READ, DENY));
         store.create(List.of(ORDERS, bobs, denial)).forEach(this::result);
-        var permissions = new AclBindingFilter(
-                ResourcePatternFilter.ANY, new AccessControlEntryFilter(null, null, READ, ALLOW));
+        var permissions =
+                new AclBindingFilter(ResourcePatternFilter.ANY, new AccessControlEntryFilter(null, null, READ, ALLOW));
 
         // When
         List<Deletion> deletions = result(store.delete(List.of(only(ORDERS), permissions)));
@@ -117,7 +117,8 @@ class AclChangesTest {
         Deletion deletion = result(store.delete(List.of(only(ORDERS)))).get(0);
 
         // Then
-        assertEquals(Errors.UNKNOWN_SERVER_ERROR, deletion.failure().orElseThrow().error());
+        assertEquals(
+                Errors.UNKNOWN_SERVER_ERROR, deletion.failure().orElseThrow().error());
         assertEquals(List.of(ORDERS), store.acls().matching(AclBindingFilter.ANY));
     }
 
@@ -190,7 +191,8 @@ class AclChangesTest {
         logger.setLevel(Level.WARN);
         logger.addAppender(appender);
         try {
-            List<String> warning = List.of("WARN - " + mistake.pattern().warning().orElseThrow());
+            List<String> warning =
+                    List.of("WARN - " + mistake.pattern().warning().orElseThrow());
 
             result(create(mistake));
             assertEquals(warning, lines.toString().lines().toList());

@@ -167,7 +167,8 @@ class FollowerLogTest {
         log.useTier(() -> CompletableFuture.completedFuture(new TierStart(20, List.of(), ByteBuffer.allocate(0))));
 
         // When
-        Truncation truncation = follower.startFromTier(0, follower.findTierStart().join());
+        Truncation truncation =
+                follower.startFromTier(0, follower.findTierStart().join());
 
         // Then
         assertEquals(new Truncation(3, 20, 1, true), truncation);

@@ -89,8 +89,7 @@ class FollowerProgressTest {
     void shouldNotMoveTheHighWatermarkBelowTheMinimumOfInSyncReplicas() {
         replica.log.minInSyncReplicas(3);
 
-        assertEquals(
-                InSyncSet.FetchOutcome.NOTED, inSyncSet.onFollowerFetch(new FollowerFetch(0, EPOCH, 0, -1, 0, 3)));
+        assertEquals(InSyncSet.FetchOutcome.NOTED, inSyncSet.onFollowerFetch(new FollowerFetch(0, EPOCH, 0, -1, 0, 3)));
         assertEquals(0, replica.log.highWatermark());
     }
 
@@ -106,7 +105,8 @@ class FollowerProgressTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 0, 0, 0, true", "1, 5, 2, 6, true", "1, 5, 1, 4, false", "1, 5, 0, 5, false", "-1, -1, 0, 0, false"})
+    @CsvSource({"0, 0, 0, 0, true", "1, 5, 2, 6, true", "1, 5, 1, 4, false", "1, 5, 0, 5, false", "-1, -1, 0, 0, false"
+    })
     void shouldContinueOnlyFromAKnownPositionThatIsNotAhead(
             long earlierStart, long earlierEnd, long start, long end, boolean continues) {
         Progress earlier = new Progress(earlierStart, earlierEnd, 0, 0, 0, EPOCH);

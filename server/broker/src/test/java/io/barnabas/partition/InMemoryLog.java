@@ -224,7 +224,9 @@ public final class InMemoryLog extends FakePartitionLog {
 
     @Override
     public void setAsideFrom(long offset) {
-        batches.stream().filter(batch -> batch.lastOffset() >= offset).forEach(batch -> setAside.add(batch.baseOffset()));
+        batches.stream()
+                .filter(batch -> batch.lastOffset() >= offset)
+                .forEach(batch -> setAside.add(batch.baseOffset()));
     }
 
     /** The base offsets of the batches that were set aside. */

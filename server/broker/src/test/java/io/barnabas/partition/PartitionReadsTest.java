@@ -111,8 +111,7 @@ class PartitionReadsTest {
         log.assignEpochStartOffset(0, 0);
         replica.lead(1, 0, 1);
 
-        assertEquals(
-                new LogReadInfo(null, new EpochEndOffset(0, 0), 0, 0, 0), read(new Position(1).lastFetched(0)));
+        assertEquals(new LogReadInfo(null, new EpochEndOffset(0, 0), 0, 0, 0), read(new Position(1).lastFetched(0)));
     }
 
     @Test

@@ -14,7 +14,8 @@ class WatchdogTest {
     @Test
     void shouldFailARunThatIsStuck() {
         // When
-        InvariantViolation stuck = assertThrows(InvariantViolation.class, () -> Watchdog.run(end::join, () -> 7, 1, 10));
+        InvariantViolation stuck =
+                assertThrows(InvariantViolation.class, () -> Watchdog.run(end::join, () -> 7, 1, 10));
         end.complete(null);
 
         // Then

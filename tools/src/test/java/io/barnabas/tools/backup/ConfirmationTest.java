@@ -114,7 +114,9 @@ class ConfirmationTest {
     }
 
     private Map<String, String> configs(String topic) {
-        byte[] data = zooKeeper.await(zooKeeper.store().get("/config/topics/" + topic)).data();
+        byte[] data = zooKeeper
+                .await(zooKeeper.store().get("/config/topics/" + topic))
+                .data();
         return ConfigZNode.decode(ConfigEntity.topic(topic), data);
     }
 

@@ -231,8 +231,8 @@ class DiskScanTest {
         Inventory.Broker broker = DiskScan.of(config, 9_000).broker();
 
         // Then
-        Inventory.Settings settings =
-                new Inventory.Settings(1, 50, false, false, false, broker.settings().internalTopics());
+        Inventory.Settings settings = new Inventory.Settings(
+                1, 50, false, false, false, broker.settings().internalTopics());
         assertEquals(new Inventory.Broker(4, "c", 9_000, 5_000, 0, List.of(dir.toString()), settings), broker);
     }
 
@@ -241,7 +241,8 @@ class DiskScanTest {
         Files.writeString(other.resolve("meta.properties"), "version=0\nbroker.id=4\ncluster.id=d\n");
         KafkaConfig config = config().with(Map.of("log.dirs", dir + "," + other));
 
-        String message = assertThrows(StartupException.class, () -> DiskScan.of(config, 1)).getMessage();
+        String message = assertThrows(StartupException.class, () -> DiskScan.of(config, 1))
+                .getMessage();
 
         assertTrue(message.contains("Expected d, but read c"), message);
     }

@@ -309,7 +309,8 @@ class ReconciliationTest extends PlanFixture {
         assertEquals(1_000_007, ControllerEpochZNode.decode(data(ControllerEpochZNode.PATH)));
         assertEquals(
                 1_000_007,
-                TopicPartitionZNode.decode(T0, data(TopicPartitionZNode.statePath(T0)), 0).controllerEpoch());
+                TopicPartitionZNode.decode(T0, data(TopicPartitionZNode.statePath(T0)), 0)
+                        .controllerEpoch());
         ProducerIdBlock block =
                 ProducerIdBlockZNode.decode(data(ProducerIdBlockZNode.PATH)).orElseThrow();
         assertTrue(block.firstProducerId() > NOW * 2_000 + 1_000_000_000L);
@@ -411,11 +412,13 @@ class ReconciliationTest extends PlanFixture {
     @Test
     void shouldAcceptInventoriesThatAreJustCurrent() {
         long dayAgo = NOW - TimeUnit.DAYS.toMillis(1);
-        inventories.add(new Inventory(new Inventory.Broker(1, CLUSTER, dayAgo, dayAgo, 1, List.of(), SETTINGS), List.of()));
+        inventories.add(
+                new Inventory(new Inventory.Broker(1, CLUSTER, dayAgo, dayAgo, 1, List.of(), SETTINGS), List.of()));
         save(ControllerEpochZNode.PATH, ControllerEpochZNode.encode(7));
         Backup backup = new Backup(new Backup.Header(CLUSTER, dayAgo, Set.of(1)), saved);
 
-        assertEquals(CLUSTER, Evidence.of(backup, inventories, Set.of(), lost, NOW).clusterId());
+        assertEquals(
+                CLUSTER, Evidence.of(backup, inventories, Set.of(), lost, NOW).clusterId());
         assertEquals(
                 "The inventory of broker 1 may be outdated: it was taken at 2027-01-14T08:00:00Z, more than a day ago.",
                 assertThrows(TerseException.class, () -> Evidence.of(backup, inventories, Set.of(), lost, NOW + 1))

@@ -40,7 +40,9 @@ class TopicReconciliationTest extends PlanFixture {
         assertFalse(plan.findings(Finding.WARNING).toString().contains("__remote_log_metadata"));
         assertEquals(
                 List.of(Finding.WARNING),
-                Stream.of(Finding.values()).filter(kind -> !plan.findings(kind).isEmpty()).toList());
+                Stream.of(Finding.values())
+                        .filter(kind -> !plan.findings(kind).isEmpty())
+                        .toList());
     }
 
     @Test
@@ -51,7 +53,9 @@ class TopicReconciliationTest extends PlanFixture {
 
         plan();
 
-        assertEquals(Map.of(0, on(3, 1, 2), 1, on(1, 2, 3), 2, on(2, 3, 1)), topic("t").partitions());
+        assertEquals(
+                Map.of(0, on(3, 1, 2), 1, on(1, 2, 3), 2, on(2, 3, 1)),
+                topic("t").partitions());
         assertEquals(List.of("t: 3 partitions"), plan.findings(Finding.NEW_TOPIC));
     }
 
@@ -125,7 +129,9 @@ class TopicReconciliationTest extends PlanFixture {
     @Test
     void shouldNotOverrideTheEncryptionThatATopicHasByDefault() {
         saveTopic(Map.of(), on(1));
-        save(ExtraTopicConfigZNode.path(ConfigEntity.DEFAULT), ExtraTopicConfigZNode.encode(Uuid.ZERO_UUID, ENCRYPTION));
+        save(
+                ExtraTopicConfigZNode.path(ConfigEntity.DEFAULT),
+                ExtraTopicConfigZNode.encode(Uuid.ZERO_UUID, ENCRYPTION));
         disk(1, new Inventory.Log("t", 0, ID.toString(), END, true, false, 0, null));
 
         plan();

@@ -200,7 +200,8 @@ final class StoppedFixture {
     }
 
     Run broker(int broker, String... further) {
-        return run(List.of("--broker", settingsDir.resolve(broker + ".properties").toString()), further);
+        return run(
+                List.of("--broker", settingsDir.resolve(broker + ".properties").toString()), further);
     }
 
     Run release(String... further) {

@@ -39,10 +39,12 @@ class AclDecisionsTest {
         afterEachChange(() -> NAMES.forEach(topic -> {
             List<AclBinding> applying =
                     scan(acl -> appliesTo(acl.pattern(), topic)).toList();
-            List<AclBinding> denials =
-                    applying.stream().filter(acl -> concernsAliceReading(acl, DENY)).toList();
-            List<AclBinding> permissions =
-                    applying.stream().filter(acl -> concernsAliceReading(acl, ALLOW)).toList();
+            List<AclBinding> denials = applying.stream()
+                    .filter(acl -> concernsAliceReading(acl, DENY))
+                    .toList();
+            List<AclBinding> permissions = applying.stream()
+                    .filter(acl -> concernsAliceReading(acl, ALLOW))
+                    .toList();
 
             AclDecision decision = acls.decide(ALICE, READ, TOPIC, topic);
 
@@ -53,7 +55,8 @@ class AclDecisionsTest {
                 assertEquals(Outcome.ALLOWED, decision.outcome());
                 assertTrue(permissions.contains(decision.acl()));
             } else {
-                assertEquals(new AclDecision(applying.isEmpty() ? Outcome.NO_ACLS : Outcome.NOT_ALLOWED, null), decision);
+                assertEquals(
+                        new AclDecision(applying.isEmpty() ? Outcome.NO_ACLS : Outcome.NOT_ALLOWED, null), decision);
             }
         }));
     }

@@ -53,7 +53,8 @@ class AclFiltersTest {
 
     @Test
     void shouldNameItsOnlyPatternIfItHasNoOpenPart() {
-        PATTERNS.forEach(pattern -> assertEquals(pattern, ResourcePatternFilter.of(pattern).onlyPattern()));
+        PATTERNS.forEach(pattern ->
+                assertEquals(pattern, ResourcePatternFilter.of(pattern).onlyPattern()));
         assertNull(new ResourcePatternFilter(ResourceType.ANY, "orders", PREFIXED).onlyPattern());
         assertNull(new ResourcePatternFilter(TOPIC, null, PREFIXED).onlyPattern());
         assertNull(new ResourcePatternFilter(TOPIC, "orders", PatternType.MATCH).onlyPattern());

@@ -71,7 +71,8 @@ class StoreClaimTest {
 
     @Test
     void shouldTakeOnlyItselfOffTheBrokersThatReachTheStore() throws IOException {
-        registry.update(none -> Optional.of(new Entry("marker", List.of(), List.of(1, 2), 0))).join();
+        registry.update(none -> Optional.of(new Entry("marker", List.of(), List.of(1, 2), 0)))
+                .join();
 
         claim.report(Optional.of("another"));
 
@@ -93,7 +94,8 @@ class StoreClaimTest {
     @Test
     void shouldAdoptTheMarkerOfAnotherStoreWhileNoTopicIsTiered() throws IOException {
         claim.claim(store, settings);
-        registry.update(now -> Optional.of(new Entry("another", List.of("s3://old"), List.of(), 0))).join();
+        registry.update(now -> Optional.of(new Entry("another", List.of("s3://old"), List.of(), 0)))
+                .join();
         String marker = store.markers().first();
 
         assertEquals(marker, claim.claim(store, settings));

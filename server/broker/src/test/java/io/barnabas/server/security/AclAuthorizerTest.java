@@ -127,7 +127,9 @@ class AclAuthorizerTest {
 
     @Test
     void shouldOfferItsAclsToAdministratorsAndDecideOnNetworkThreads() {
-        assertEquals(1, authorizer.acls().orElseThrow().describe(AclBindingFilter.ANY).size());
+        assertEquals(
+                1,
+                authorizer.acls().orElseThrow().describe(AclBindingFilter.ANY).size());
         assertFalse(authorizer.mayBlock());
     }
 

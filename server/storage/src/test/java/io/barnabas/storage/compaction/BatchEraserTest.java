@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BatchEraserTest {
     private final CompactedLog log = new CompactedLog();
     private final BatchEraser eraser = new BatchEraser(
-            KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], List.of("alice".getBytes(UTF_8))).newMatcher(),
+            KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], List.of("alice".getBytes(UTF_8)))
+                    .newMatcher(),
             Long.MAX_VALUE,
             Long.MAX_VALUE,
             new BufferSupplier(1));
@@ -61,6 +62,8 @@ class BatchEraserTest {
         eraser.leave(3, new IllegalStateException("second"));
         eraser.leave(9, new IllegalStateException("highest"));
 
-        assertEquals("The records at offset 3 cannot be rewritten: first.", eraser.left().sentence());
+        assertEquals(
+                "The records at offset 3 cannot be rewritten: first.",
+                eraser.left().sentence());
     }
 }

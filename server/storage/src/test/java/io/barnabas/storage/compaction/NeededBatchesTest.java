@@ -28,7 +28,10 @@ class NeededBatchesTest {
 
     private List<Long> needed(NeededBatches needed) {
         log.batches.forEach(needed::count);
-        return log.batches.stream().filter(needed::isNeeded).map(RecordBatch::baseOffset).toList();
+        return log.batches.stream()
+                .filter(needed::isNeeded)
+                .map(RecordBatch::baseOffset)
+                .toList();
     }
 
     @Test

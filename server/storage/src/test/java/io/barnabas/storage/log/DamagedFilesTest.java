@@ -328,8 +328,7 @@ class DamagedFilesTest {
     }
 
     /** Recovery may end the log at a damaged segment, but only if that is the last one or unflushed. */
-    private static void assertKeepsSegments(Map<String, String> before, Path folder, Damage damage)
-            throws IOException {
+    private static void assertKeepsSegments(Map<String, String> before, Path folder, Damage damage) throws IOException {
         long damaged = damage.isInSegment() ? LogFileNames.offset(damage.file().substring(FOLDER.length())) : -1;
         long end = damaged >= BATCHES.indexOf(' ') / 6 * 6L ? damaged : Long.MAX_VALUE;
         for (Map.Entry<String, String> file : before.entrySet()) {

@@ -65,8 +65,8 @@ class FsyncTest {
     @BeforeEach
     void setUp() throws IOException {
         fixture = new LogFixture(first);
-        manager = new LogManager(
-                LogManagers.settings(List.of(first, second)), defaults, fixture.scheduler, fixture.time);
+        manager =
+                new LogManager(LogManagers.settings(List.of(first, second)), defaults, fixture.scheduler, fixture.time);
         LogManagers.start(manager, topic -> settings);
         createLog();
         volume.flushAll();
@@ -185,7 +185,8 @@ class FsyncTest {
 
     @Test
     void shouldKeepTheEpochsOfAStartFromTheTier() throws IOException {
-        log.startFromTier(1, new TierStart(3, log.tier().epochs(), log.tier().start().producerSnapshot()));
+        log.startFromTier(
+                1, new TierStart(3, log.tier().epochs(), log.tier().start().producerSnapshot()));
 
         assertPowerCutKeeps(EPOCHS, TIER_EPOCHS, ".*\\.snapshot");
     }
@@ -194,7 +195,8 @@ class FsyncTest {
     void shouldKeepEpochsThatWereRestoredFromTheTier() throws IOException {
         // Given
         List<EpochEntry> epochs = log.tier().epochs();
-        log.startFromTier(0, new TierStart(3, epochs.subList(2, 3), log.tier().start().producerSnapshot()));
+        log.startFromTier(
+                0, new TierStart(3, epochs.subList(2, 3), log.tier().start().producerSnapshot()));
 
         // When
         log.tier().restoreEpochs(epochs.subList(0, 2), log.truncations());
@@ -480,7 +482,8 @@ class FsyncTest {
     private Map<String, String> files(String pattern) throws IOException {
         Map<String, String> contents = new TreeMap<>();
         try (Stream<Path> paths = Files.walk(root)) {
-            for (Path file : paths.filter(path -> path.toString().matches(pattern)).toList()) {
+            for (Path file :
+                    paths.filter(path -> path.toString().matches(pattern)).toList()) {
                 contents.put(file.toString(), HexFormat.of().formatHex(Files.readAllBytes(file)));
             }
         }

@@ -192,7 +192,10 @@ class LogAppenderTest extends FiveSegments {
     void shouldWriteContinuedSequencesAtOnceEvenIfTheyWrap() {
         set("segment.bytes", "1000");
 
-        assertEquals(1, writesFor(group(idempotent(9, Integer.MAX_VALUE), idempotent(8, 0), idempotent(9, 0), idempotent(9, 1))));
+        assertEquals(
+                1,
+                writesFor(
+                        group(idempotent(9, Integer.MAX_VALUE), idempotent(8, 0), idempotent(9, 0), idempotent(9, 1))));
 
         assertEquals(9, log.logEndOffset());
     }

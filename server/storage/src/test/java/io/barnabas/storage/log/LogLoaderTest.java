@@ -51,7 +51,10 @@ class LogLoaderTest {
     }
 
     private List<Long> offsetsOf(String suffix) throws IOException {
-        return fixture.files().stream().filter(name -> name.endsWith(suffix)).map(LogFileNames::offset).toList();
+        return fixture.files().stream()
+                .filter(name -> name.endsWith(suffix))
+                .map(LogFileNames::offset)
+                .toList();
     }
 
     @Test
@@ -136,7 +139,11 @@ class LogLoaderTest {
         load(0, 0, false);
 
         assertEquals(1, log.logEndOffset());
-        assertEquals(List.of(), fixture.files().stream().filter(name -> LogFileNames.offset(name) > 1).toList());
+        assertEquals(
+                List.of(),
+                fixture.files().stream()
+                        .filter(name -> LogFileNames.offset(name) > 1)
+                        .toList());
     }
 
     @ParameterizedTest

@@ -169,7 +169,9 @@ class LogRepairTest {
         // Then
         assertEquals(
                 List.of(LogFileNames.prefix(1) + LogFileNames.MISSING),
-                fixture.files().stream().filter(name -> LogFileNames.offset(name) == 1).toList());
+                fixture.files().stream()
+                        .filter(name -> LogFileNames.offset(name) == 1)
+                        .toList());
         assertEquals(4, log.recoveryPoint());
         assertEquals(-1, log.repair().lastOffsetOfMissingStart());
         assertTrue(hasRequestedRole());

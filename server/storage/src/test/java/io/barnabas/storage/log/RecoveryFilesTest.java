@@ -89,12 +89,14 @@ class RecoveryFilesTest {
     void shouldChangeNothingIfAKeyDoesNotFit(String name) throws IOException {
         create("0.log", "5.log.swap", "7.log.deleted");
 
-        assertThrows(IOException.class, () -> settle(file -> {
-            if (file.equals(file(name))) {
-                throw new IOException("The key does not fit");
-            }
-            return null;
-        }));
+        assertThrows(
+                IOException.class,
+                () -> settle(file -> {
+                    if (file.equals(file(name))) {
+                        throw new IOException("The key does not fit");
+                    }
+                    return null;
+                }));
 
         assertTrue(Files.exists(file("7.log.deleted")));
     }

@@ -46,7 +46,10 @@ class SetAsideLogsTest {
     private StrayDir replace(int... epochs) throws IOException {
         Path path = logs.manager.setAside(logs.append(logs.log(), epochs));
         new ReplacedLog(0, epochs.length, epochs[epochs.length - 1]).write(path, ID);
-        return strays().all().stream().filter(stray -> stray.path().equals(path)).findFirst().orElseThrow();
+        return strays().all().stream()
+                .filter(stray -> stray.path().equals(path))
+                .findFirst()
+                .orElseThrow();
     }
 
     private void expectKept(StrayDir stray) throws IOException {
@@ -146,7 +149,8 @@ class SetAsideLogsTest {
         logs.log().truncateFullyAndStartAt(1);
         logs.append(logs.log(), 0).maybeIncrementLogStartOffset(2);
         logs.manager.checkpointLogStartOffsets();
-        OffsetCheckpointFile starts = new OffsetCheckpointFile(logs.dir("a").path(), OffsetCheckpointFile.LOG_START_OFFSET);
+        OffsetCheckpointFile starts =
+                new OffsetCheckpointFile(logs.dir("a").path(), OffsetCheckpointFile.LOG_START_OFFSET);
         assertEquals(Map.of(TP, 2L), starts.read());
 
         // When

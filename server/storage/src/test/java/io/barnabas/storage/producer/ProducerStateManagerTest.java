@@ -79,7 +79,10 @@ class ProducerStateManagerTest {
         nextOffset = 0;
         append(data(1, 0, 1));
         for (int sequence = 1; sequence <= 5; sequence++) {
-            append(builder(PRODUCER, 1, sequence, 1).partitionLeaderEpoch(7).build().firstBatch());
+            append(builder(PRODUCER, 1, sequence, 1)
+                    .partitionLeaderEpoch(7)
+                    .build()
+                    .firstBatch());
         }
 
         assertThrows(ForgottenBatchException.class, () -> append(data(1, 0, 1)));

@@ -37,7 +37,8 @@ public final class Mutate implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "PACKAGE",
-            description = "A package, a class, or an area of tests/mutation/areas.properties. The end of a name is enough.")
+            description =
+                    "A package, a class, or an area of tests/mutation/areas.properties. The end of a name is enough.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -50,7 +51,8 @@ public final class Mutate implements Callable<Integer> {
             names = "--tests",
             paramLabel = "PATTERN",
             split = ",",
-            description = "The test classes to run, such as '*LogTest' or '*'. Default: those in the packages of the code.")
+            description =
+                    "The test classes to run, such as '*LogTest' or '*'. Default: those in the packages of the code.")
     private List<String> tests;
 
     @Option(names = "--survivors", description = "Skip the mutants that an earlier run has killed.")
@@ -59,7 +61,8 @@ public final class Mutate implements Callable<Integer> {
     @Option(
             names = "--seconds",
             paramLabel = "N",
-            description = "The time for the tests of one mutant. Slow tests are left out first. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "The time for the tests of one mutant. Slow tests are left out first. Default: ${DEFAULT-VALUE}.")
     private int seconds = 3;
 
     @Option(names = "--threads", paramLabel = "N", description = "Default: one for each processor.")
@@ -120,7 +123,8 @@ public final class Mutate implements Callable<Integer> {
         List<Selection> selections = new ArrayList<>();
         names.forEach(name -> selections.add(Selection.named(name, areas, sources)));
         if (since != null) {
-            List<String> diff = output("git", "diff", "-U0", "--no-color", "--no-ext-diff", "--dst-prefix=b/", since, "--");
+            List<String> diff =
+                    output("git", "diff", "-U0", "--no-color", "--no-ext-diff", "--dst-prefix=b/", since, "--");
             selections.add(Selection.changed("since " + since, diff, sources));
         }
         return selections;
@@ -131,16 +135,29 @@ public final class Mutate implements Callable<Integer> {
         if (!noBuild || !Files.exists(folder.resolve(CLASS_PATH_FILE))) {
             System.err.println("Compiling " + module);
             output(
-                    "mvn", "-B", "-ntp", "-q", "-P!checks", "-pl", module, "-am", "test-compile",
-                    "dependency:build-classpath", "-Dmdep.outputFile=" + CLASS_PATH_FILE);
+                    "mvn",
+                    "-B",
+                    "-ntp",
+                    "-q",
+                    "-P!checks",
+                    "-pl",
+                    module,
+                    "-am",
+                    "test-compile",
+                    "dependency:build-classpath",
+                    "-Dmdep.outputFile=" + CLASS_PATH_FILE);
         }
         List<String> classPath = new ArrayList<>(List.of(
                 folder.resolve("target/test-classes").toString(),
                 folder.resolve("target/classes").toString()));
-        classPath.addAll(List.of(Files.readString(folder.resolve(CLASS_PATH_FILE)).strip().split(File.pathSeparator)));
+        classPath.addAll(List.of(
+                Files.readString(folder.resolve(CLASS_PATH_FILE)).strip().split(File.pathSeparator)));
         for (String own : System.getProperty("java.class.path").split(File.pathSeparator)) {
             // What PIT's JVMs need of this program.
-            if (Path.of(own).getFileName().toString().matches("classes|(junit-platform-launcher|pitest-junit5-plugin|pitest)-\\d.*")) {
+            if (Path.of(own)
+                    .getFileName()
+                    .toString()
+                    .matches("classes|(junit-platform-launcher|pitest-junit5-plugin|pitest)-\\d.*")) {
                 classPath.add(top.resolve(own).toString());
             }
         }

@@ -12,17 +12,16 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.Properties;
-import org.pitest.classpath.CodeSource;
-import org.pitest.coverage.CoverageDatabase;
-import org.pitest.mutationtest.ListenerArguments;
-import org.pitest.mutationtest.config.Services;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.pitest.bytecode.analysis.ClassTree;
+import org.pitest.classpath.CodeSource;
+import org.pitest.coverage.CoverageDatabase;
 import org.pitest.coverage.TestInfo;
 import org.pitest.mutationtest.ClassMutationResults;
 import org.pitest.mutationtest.DetectionStatus;
+import org.pitest.mutationtest.ListenerArguments;
 import org.pitest.mutationtest.MutationResult;
 import org.pitest.mutationtest.MutationResultListener;
 import org.pitest.mutationtest.MutationResultListenerFactory;
@@ -35,6 +34,7 @@ import org.pitest.mutationtest.build.TestPrioritiser;
 import org.pitest.mutationtest.build.TestPrioritiserFactory;
 import org.pitest.mutationtest.config.PluginServices;
 import org.pitest.mutationtest.config.ReportOptions;
+import org.pitest.mutationtest.config.Services;
 import org.pitest.mutationtest.config.ServicesFromClassLoader;
 import org.pitest.mutationtest.engine.Mutater;
 import org.pitest.mutationtest.engine.MutationDetails;
@@ -203,10 +203,7 @@ final class PitRun {
         }
 
         @Override
-        public TestPrioritiser makeTestPrioritiser(
-                Properties settings,
-                CodeSource code,
-                CoverageDatabase coverage) {
+        public TestPrioritiser makeTestPrioritiser(Properties settings, CodeSource code, CoverageDatabase coverage) {
             TestPrioritiser all = new DefaultTestPrioritiser(coverage);
             Set<String> known = new HashSet<>();
             return mutant -> {
@@ -215,7 +212,10 @@ final class PitRun {
                 List<TestInfo> tests = new ArrayList<>(all.assignTests(mutant));
                 tests.sort(Comparator.comparing(test -> !test.getName().startsWith(own)));
                 tests = withinBudget(tests, budgetMs);
-                List<String> added = tests.stream().map(TestInfo::getName).filter(name -> !known.contains(name)).toList();
+                List<String> added = tests.stream()
+                        .map(TestInfo::getName)
+                        .filter(name -> !known.contains(name))
+                        .toList();
                 known.addAll(added);
                 append(top.resolve(module).resolve(KnownTests.FILE), added);
                 return tests;
@@ -265,8 +265,7 @@ final class PitRun {
         }
 
         @Override
-        public MutationResultListener getListener(
-                Properties settings, ListenerArguments arguments) {
+        public MutationResultListener getListener(Properties settings, ListenerArguments arguments) {
             return this;
         }
 

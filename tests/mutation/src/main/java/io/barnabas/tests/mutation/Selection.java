@@ -31,9 +31,11 @@ record Selection(String name, Map<Source, BitSet> lines, List<String> tests) {
             if (found.isEmpty()) {
                 throw new IllegalArgumentException("no area, package or class is named " + part + ".");
             }
-            List<String> packages = found.stream().map(Source::packageName).distinct().toList();
+            List<String> packages =
+                    found.stream().map(Source::packageName).distinct().toList();
             if (packages.size() > 1) {
-                throw new IllegalArgumentException("add more of the name, because " + part + " is in " + packages + ".");
+                throw new IllegalArgumentException(
+                        "add more of the name, because " + part + " is in " + packages + ".");
             }
             found.forEach(source -> lines.put(source, new BitSet()));
         }

@@ -15,7 +15,8 @@ class ScoresTest {
         // When
         scores.addKilled();
         scores.add(new Scores.Survivor("Log", 7, "removed call to io/log/Log::trim", "    trim();", true));
-        scores.add(new Scores.Survivor("Log", 12, "replaced int return with 0 for io/log/Log::size", "return n;", false));
+        scores.add(
+                new Scores.Survivor("Log", 12, "replaced int return with 0 for io/log/Log::size", "return n;", false));
 
         // Then
         assertEquals(List.of("not run  line  12: Log | replaced int return with 0 | return n;"), scores.unexplained());

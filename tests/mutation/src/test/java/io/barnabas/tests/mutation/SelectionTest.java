@@ -29,7 +29,9 @@ class SelectionTest {
     void shouldSelectAPackageOrAClassByWholeWordsAtTheEndOfItsName() {
         assertEquals(Set.of(LOG), Selection.named("log", areas, SOURCES).lines().keySet());
         assertEquals(Set.of(LOG), Selection.named("Log", areas, SOURCES).lines().keySet());
-        assertEquals(Set.of(INDEX), Selection.named("io.log.index", areas, SOURCES).lines().keySet());
+        assertEquals(
+                Set.of(INDEX),
+                Selection.named("io.log.index", areas, SOURCES).lines().keySet());
         assertThrows(IllegalArgumentException.class, () -> Selection.named("og", areas, SOURCES));
     }
 
@@ -74,7 +76,10 @@ class SelectionTest {
         assertEquals(Set.of(LOG), changed.lines().keySet());
         assertEquals(
                 List.of(3, 6, 7),
-                IntStream.range(1, 12).filter(line -> changed.contains(LOG, line)).boxed().toList());
+                IntStream.range(1, 12)
+                        .filter(line -> changed.contains(LOG, line))
+                        .boxed()
+                        .toList());
     }
 
     /** CI does not run scripts/mutate, so nothing else notices a renamed class. */

@@ -97,7 +97,8 @@ public final class Summary {
                     case "testsuite" ->
                         seconds.merge(
                                 xml.getAttributeValue(null, "name").replaceFirst("\\$.*", ""),
-                                Double.parseDouble(xml.getAttributeValue(null, "time").replace(",", "")),
+                                Double.parseDouble(
+                                        xml.getAttributeValue(null, "time").replace(",", "")),
                                 Double::sum);
                     case "testcase" -> {
                         tests++;

@@ -118,7 +118,8 @@ class SummaryTest {
         Path reports = Files.createDirectories(top.resolve("tests/target/failsafe-reports"));
         Files.writeString(top.resolve("pom.xml"), "<module>tests</module>");
         Files.writeString(top.resolve("tests/pom.xml"), "");
-        Files.writeString(reports.resolve("TEST-p.AIT.xml"), "<testsuite name='p.AIT' time='1.5'>" + testCases + "</testsuite>");
+        Files.writeString(
+                reports.resolve("TEST-p.AIT.xml"), "<testsuite name='p.AIT' time='1.5'>" + testCases + "</testsuite>");
         return new Summary(top);
     }
 }

@@ -44,9 +44,8 @@ class TierStartCrashTest {
     @TestFactory
     Stream<DynamicTest> shouldLoadAnOldAnEmptyOrTheNewLog() {
         return IntStream.range(0, 200)
-                .mapToObj(run -> DynamicTest.dynamicTest(
-                        "run " + run,
-                        () -> new Machine(run, SMALL_INDEX_BYTES).startFromTier(1 + run / 2, run % 2 == 0)));
+                .mapToObj(run -> DynamicTest.dynamicTest("run " + run, () -> new Machine(run, SMALL_INDEX_BYTES)
+                        .startFromTier(1 + run / 2, run % 2 == 0)));
     }
 
     @Test

@@ -114,12 +114,18 @@ class ExpiryTest {
                 true);
         var inventory = new Inventory(List.of(segment), List.of(), List.of(), List.of(), List.of());
 
-        assertEquals(start, Expiry.of(view, inventory, List.of(), 100, new Limits(99, -1, 50), 100).logStartOffset());
+        assertEquals(
+                start,
+                Expiry.of(view, inventory, List.of(), 100, new Limits(99, -1, 50), 100)
+                        .logStartOffset());
     }
 
     @Test
     void shouldTakeACopyForFailedOnlyAfterItsTime() {
-        RemoteSegment copy = PlayedTier.view("0@0", 0, 0, true, "0@0-9 unfinished new").segments().all().get(0);
+        RemoteSegment copy = PlayedTier.view("0@0", 0, 0, true, "0@0-9 unfinished new")
+                .segments()
+                .all()
+                .get(0);
 
         assertFalse(Expiry.hasFailed(copy, 50, 150));
         assertTrue(Expiry.hasFailed(copy, 50, 151));

@@ -38,11 +38,16 @@ class InventoryTest {
     void shouldMarkTheLastSegmentBelowTheStartOnceWhileTieringIsOff(boolean isEnabled, String segments, String marked) {
         TierView view = PlayedTier.view("0@30", 30, 30, isEnabled, segments);
 
-        assertEquals(marked, PlayedTier.positions(Inventory.toRetain(view).stream().toList()));
+        assertEquals(
+                marked, PlayedTier.positions(Inventory.toRetain(view).stream().toList()));
     }
 
     @Test
     void shouldAddUpTheSizesOfSegments() {
-        assertEquals(40, Inventory.bytes(PlayedTier.view("0@0", 0, 60, true, "0@0-9; 0@10-39").segments().all()));
+        assertEquals(
+                40,
+                Inventory.bytes(PlayedTier.view("0@0", 0, 60, true, "0@0-9; 0@10-39")
+                        .segments()
+                        .all()));
     }
 }

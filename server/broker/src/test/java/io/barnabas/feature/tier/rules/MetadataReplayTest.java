@@ -198,7 +198,12 @@ class MetadataReplayTest {
     @Test
     void shouldKeepTheProofOfTheLogStartForTheNewestSixteenEpochs() {
         for (int epoch = 0; epoch <= 16; epoch++) {
-            apply(replay, segment(epoch, 0, 9, PlayedTier.epochs(epoch + "@0")), COPY_STARTED, COPY_FINISHED, DELETE_STARTED);
+            apply(
+                    replay,
+                    segment(epoch, 0, 9, PlayedTier.epochs(epoch + "@0")),
+                    COPY_STARTED,
+                    COPY_FINISHED,
+                    DELETE_STARTED);
         }
 
         assertEquals(1, segments().expired().firstKey());
@@ -208,7 +213,9 @@ class MetadataReplayTest {
     void shouldListEachPartitionThatARecordHasNamed() {
         apply(replay, segment(1, 0, 9), COPY_STARTED);
 
-        assertEquals(List.of(PARTITION), replay.all().stream().map(PartitionSegments::partition).toList());
+        assertEquals(
+                List.of(PARTITION),
+                replay.all().stream().map(PartitionSegments::partition).toList());
     }
 
     /** A tree that lost its balance would overflow the stack. */

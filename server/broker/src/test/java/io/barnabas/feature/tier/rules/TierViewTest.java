@@ -33,6 +33,7 @@ class TierViewTest {
     @ParameterizedTest
     @CsvSource({"0@30, 60, false", "0@31, 60, true", "'', 60, true", "'', 30, false"})
     void shouldLackEpochsOnlyForRemoteRecords(String epochs, long localStart, boolean lacksEpochs) {
-        assertEquals(lacksEpochs, PlayedTier.view(epochs, 30, localStart, true, "").lacksEpochs());
+        assertEquals(
+                lacksEpochs, PlayedTier.view(epochs, 30, localStart, true, "").lacksEpochs());
     }
 }

@@ -53,7 +53,11 @@ final class CoordinatorFixture implements ProducerIdAllocator {
             threads,
             this,
             new TransactionMarkerSender(
-                    new TransactionMarkerSender.Settings(0, (short) 1, 30_000), links, id -> null, metadata, links.loop),
+                    new TransactionMarkerSender.Settings(0, (short) 1, 30_000),
+                    links,
+                    id -> null,
+                    metadata,
+                    links.loop),
             memory,
             new Metrics());
 

@@ -55,7 +55,9 @@ class ProducerRequestsTest {
 
     @Test
     void shouldNotFenceAProducerForAClientThatMayNotUseItsId() {
-        assertEquals("TRANSACTIONAL_ID_AUTHORIZATION_FAILED -1/-1", init(initContext(5).deniedOn("tx"), "tx", -1, -1));
+        assertEquals(
+                "TRANSACTIONAL_ID_AUTHORIZATION_FAILED -1/-1",
+                init(initContext(5).deniedOn("tx"), "tx", -1, -1));
 
         assertEquals(List.of(Errors.NONE), add(addContext(3), "tx", "orders"));
     }
@@ -118,7 +120,8 @@ class ProducerRequestsTest {
         Errors refusal = Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
         assertEquals(List.of(refusal), add(addContext(3).deniedOn("tx"), "tx", "bills"));
         assertEquals(refusal, addOffsets(offsetsContext(4).deniedOn("tx"), "tx"));
-        assertEquals(Errors.GROUP_AUTHORIZATION_FAILED, addOffsets(offsetsContext(4).deniedOn("g"), "tx"));
+        assertEquals(
+                Errors.GROUP_AUTHORIZATION_FAILED, addOffsets(offsetsContext(4).deniedOn("g"), "tx"));
         assertEquals(refusal, end(endContext(4).deniedOn("tx"), "tx", true));
         assertEquals("Ongoing orders[0]", fixture.describe("tx"));
     }

@@ -148,7 +148,9 @@ class AclHandlersTest {
         // Given: ZooKeeper does not delete a znode with a child
         AclCreation acl = creation(ResourceType.TOPIC, "orders", PatternType.LITERAL, "User:alice");
         send(ApiKeys.CREATE_ACLS, new CreateAclsRequestData().setCreations(List.of(acl)));
-        connection.multi(List.of(Write.create("/kafka-acl/Topic/orders/child", null))).join();
+        connection
+                .multi(List.of(Write.create("/kafka-acl/Topic/orders/child", null)))
+                .join();
 
         // When
         DeleteAclsResponseData deleted = send(

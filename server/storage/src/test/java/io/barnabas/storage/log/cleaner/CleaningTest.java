@@ -98,8 +98,9 @@ class CleaningTest {
     void shouldKeepTheValueThatAnAbortedTransactionWouldHaveReplaced() throws IOException {
         // Given
         keyed.appendSegments("a");
-        RecordBatchBuilder transactional =
-                new RecordBatchBuilder(Compression.NONE).producerState(7, (short) 0, 0).transactional(true);
+        RecordBatchBuilder transactional = new RecordBatchBuilder(Compression.NONE)
+                .producerState(7, (short) 0, 0)
+                .transactional(true);
         keyed.append(transactional, "a", KeyedLog.LARGE);
         MemoryRecords abort = MemoryRecords.withEndTransactionMarker(
                 0, keyed.fixture.now, 7, (short) 0, new EndTransactionMarker(ControlRecordType.ABORT, 0));

@@ -84,7 +84,8 @@ class SegmentRewriterTest {
         assertEquals(List.of("1:b", "3:a"), keyed.records());
         assertEquals(List.of(1L, 1L), removed);
         assertSame(withoutKey, keyed.segment(1));
-        assertEquals(new SegmentRewriter.Erased(keyed.log.size() - keyed.segment(3).size(), false, null), erased);
+        assertEquals(
+                new SegmentRewriter.Erased(keyed.log.size() - keyed.segment(3).size(), false, null), erased);
     }
 
     @Test
@@ -248,7 +249,9 @@ class SegmentRewriterTest {
         assertEquals(-1, all.nextOffset());
         assertEquals(1, all.found().firstMatch());
         assertEquals(0, all.found().left().offset());
-        assertNull(SegmentRewriter.inspect(keyed.log, A, 1, Integer.MAX_VALUE).found().left());
+        assertNull(SegmentRewriter.inspect(keyed.log, A, 1, Integer.MAX_VALUE)
+                .found()
+                .left());
     }
 
     @Test
