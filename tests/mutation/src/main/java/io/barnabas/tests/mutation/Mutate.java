@@ -75,7 +75,7 @@ public final class Mutate implements Callable<Integer> {
             names = {"-h", "--help"},
             usageHelp = true,
             description = "Show this help.")
-    private boolean help;
+    boolean help;
 
     private final Path top = Path.of("").toAbsolutePath();
 
@@ -121,7 +121,15 @@ public final class Mutate implements Callable<Integer> {
             areas.load(file);
         }
         List<Selection> selections = new ArrayList<>();
-        names.forEach(name -> selections.add(Selection.named(name, areas, sources)));
+        names.stream()
+                .filter(areas::containsKey)
+                .forEach(area -> selections.add(Selection.named(area, areas, sources)));
+        // Together, because each selection begins with a run of all its tests.
+        List<String> others =
+                names.stream().filter(name -> !areas.containsKey(name)).toList();
+        if (!others.isEmpty()) {
+            selections.add(Selection.named(String.join(" ", others), areas, sources));
+        }
         if (since != null) {
             List<String> diff =
                     output("git", "diff", "-U0", "--no-color", "--no-ext-diff", "--dst-prefix=b/", since, "--");

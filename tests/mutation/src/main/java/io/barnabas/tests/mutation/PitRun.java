@@ -97,6 +97,8 @@ final class PitRun {
         List<String> classes = new ArrayList<>();
         sources.keySet().forEach(name -> classes.addAll(List.of(name, name + "$*")));
         options.setTargetClasses(classes);
+        // The compiler copies a finally block to each exit. One mutant changes all copies.
+        options.setDetectInlinedCode(true);
         options.setExcludedMethods(List.of("toString"));
         // The class path also has the test classes of other modules.
         Path own = folder.resolve("target/test-classes");

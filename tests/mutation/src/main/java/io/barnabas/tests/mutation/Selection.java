@@ -19,7 +19,7 @@ record Selection(String name, Map<Source, BitSet> lines, List<String> tests) {
     private static final Pattern HUNK = Pattern.compile("@@ -\\S+ \\+(\\d+)(?:,(\\d+))? @@.*");
 
     /**
-     * Selects an area of {@code areas.properties}, or else a package without its subpackages, or a class.
+     * Selects an area of {@code areas.properties}, or else packages and classes, separated by spaces. Subpackages do not count.
      *
      * @throws IllegalArgumentException if a name matches no source, or sources of several packages
      */
