@@ -129,7 +129,7 @@ class SegmentRewriterTest {
     void shouldNeedRoomForTheCopyOfASegment() throws IOException {
         keyed.appendSegments("a", "b");
 
-        keyed.usableBytes = keyed.segment(0).size() - 1;
+        keyed.usableBytes = keyed.segment(0).size() - 1L;
         assertThrows(IOException.class, () -> erase(2));
         keyed.usableBytes++;
         erase(2);
