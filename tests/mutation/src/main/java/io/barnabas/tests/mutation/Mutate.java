@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -97,7 +96,7 @@ public final class Mutate implements Callable<Integer> {
             CommandLine.usage(this, System.err);
             return 2;
         }
-        Set<String> harmless = Set.copyOf(Files.readAllLines(top.resolve("tests/mutation/harmless.txt")));
+        List<String> harmless = Files.readAllLines(top.resolve("tests/mutation/harmless.txt"));
         List<Scores> all = new ArrayList<>();
         for (Selection selection : select()) {
             Scores scores = new Scores(selection.name(), harmless);

@@ -1,9 +1,9 @@
 package io.barnabas.tests.mutation;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 
 /** The mutants of one selection, and what the tests made of them. */
 final class Scores {
@@ -23,12 +23,12 @@ final class Scores {
     }
 
     private final String name;
-    private final Set<String> harmless;
+    private final List<String> harmless;
     private final List<Survivor> survivors = new ArrayList<>();
     private int killed;
 
     /** @param harmless the lines of {@code harmless.txt} */
-    Scores(String name, Set<String> harmless) {
+    Scores(String name, List<String> harmless) {
         this.name = name;
         this.harmless = harmless;
     }
@@ -43,8 +43,11 @@ final class Scores {
 
     /** Returns a line for each survivor that {@code harmless.txt} does not explain. */
     List<String> unexplained() {
+        List<String> entries = survivors.stream().map(Survivor::entry).toList();
+        // Two lines of a class can have the same text. One entry must not hide the mutants of both.
         return survivors.stream()
-                .filter(survivor -> !harmless.contains(survivor.entry()))
+                .filter(survivor -> Collections.frequency(entries, survivor.entry())
+                        > Collections.frequency(harmless, survivor.entry()))
                 .sorted(Comparator.comparing(Survivor::className).thenComparing(Survivor::line))
                 .map(survivor -> "%-8s line %3s: %s"
                         .formatted(survivor.covered() ? "survived" : "not run", survivor.line(), survivor.entry()))
