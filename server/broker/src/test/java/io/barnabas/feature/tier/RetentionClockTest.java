@@ -24,7 +24,8 @@ class RetentionClockTest {
 
         @Override
         public long nanoseconds() {
-            return real.nanoseconds();
+            // The two clocks have nothing in common but their pace.
+            return real.nanoseconds() + TimeUnit.DAYS.toNanos(5);
         }
     });
 

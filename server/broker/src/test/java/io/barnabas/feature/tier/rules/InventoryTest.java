@@ -2,6 +2,7 @@ package io.barnabas.feature.tier.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,7 +14,7 @@ class InventoryTest {
             delimiter = '|',
             textBlock =
                     """
-            a history through the log start         | 5@30     |  30 | 0@0-19; 0@20-39                            | ''  | 0 1
+            a history through the log start         | 5@30     |  30 | 1@0-19; 1@20-39                            | ''  | 0 1
             a copy beyond the end of an empty log   | 0@100    | 100 | 0@0-49; 0@50-100                           | 0   | 1
             an own segment with a compacted border  | 0@0 2@57 |  52 | 0@0-19; 0@20 2@50-79                       | 0   | ''
             a mark                                  | 0@40     |  40 | 0@0-9; 0@10-29 retained; 0@30-39           | 2   | 0 1
@@ -40,6 +41,11 @@ class InventoryTest {
 
         assertEquals(
                 marked, PlayedTier.positions(Inventory.toRetain(view).stream().toList()));
+    }
+
+    @Test
+    void shouldTakeNoSegmentForObsoleteWhileTieringIsOff() {
+        assertEquals(List.of(), Inventory.of(PlayedTier.view("1@30", 30, 30, false, "1@0-29")).obsolete());
     }
 
     @Test
