@@ -262,6 +262,7 @@ class CoordinatorVerifierTest {
     @Test
     void shouldMeasureOnlyVerificationsThatHaveACoordinator() {
         // Given
+        time.pass(1, TimeUnit.SECONDS);
         sendRequest("a", 1, 0, ORDERS_0);
         coordinator(7);
         sendRequest("a", 1, 0, ORDERS_0);
