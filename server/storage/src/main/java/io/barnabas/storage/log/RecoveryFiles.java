@@ -72,6 +72,7 @@ final class RecoveryFiles {
         long minCleaned = names.stream()
                 .filter(name -> name.endsWith(LogFileNames.CLEANED))
                 .mapToLong(RecoveryFiles::offsetOf)
+                .filter(offset -> offset >= 0)
                 .min()
                 .orElse(Long.MAX_VALUE);
         for (String name : names) {
@@ -84,7 +85,10 @@ final class RecoveryFiles {
                 PlatformFiles.deleteIfExists(directory.resolve(name));
             }
         }
-        names = LogFileNames.list(directory);
+        // A file without an offset replaces no segment, and no swap replaces it.
+        names = LogFileNames.list(directory).stream()
+                .filter(name -> offsetOf(name) >= 0)
+                .toList();
         completeSwaps();
         return LogFileNames.list(directory);
     }

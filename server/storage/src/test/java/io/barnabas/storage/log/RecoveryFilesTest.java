@@ -70,6 +70,27 @@ class RecoveryFilesTest {
     }
 
     @Test
+    void shouldCompleteASwapBesideAForeignFileThatLooksUnfinished() throws IOException {
+        // Given the only copy of segment 0
+        create("0.log.deleted", "0.log.swap");
+        Files.createFile(directory.resolve("notes.cleaned"));
+
+        // When, then
+        assertEquals(List.of("0.log"), settle());
+    }
+
+    @Test
+    void shouldNotTakeAForeignFileForASwap() throws IOException {
+        // Given
+        create("0.log");
+        Files.createFile(directory.resolve("copy.log.swap"));
+        Files.createFile(directory.resolve("partition.metadata"));
+
+        // When, then
+        assertEquals(List.of("0.log", "copy.log.swap", "partition.metadata"), settle());
+    }
+
+    @Test
     void shouldReplaceTheSegmentsThatASwapCoversAndKeepTheirSnapshots() throws IOException {
         // Given a swap with the offsets 2 to 5
         create("0.log", "2.log", "2.txnindex", "2.index.swap", "5.log", "5.snapshot", "6.log");
