@@ -72,14 +72,6 @@
       <artifactId>slf4j-reload4j</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Shared fixtures and TimeLimits. -->
-    <dependency>
-      <groupId>io.barnabas</groupId>
-      <artifactId>barnabas-protocol</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
