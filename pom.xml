@@ -436,6 +436,7 @@
             <excludedGroups>${tests.without}</excludedGroups>
             <argLine>${tests.unit.options} -XX:+UseSerialGC @{coverage.agent}</argLine>
             <systemPropertyVariables>
+              <barnabas.test.minutes>${tests.unit.minutes}</barnabas.test.minutes>
               <junit.jupiter.execution.timeout.default>${tests.unit.minutes} m</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
@@ -455,6 +456,7 @@
             <groups>${tests.only}</groups>
             <excludedGroups>${tests.without}</excludedGroups>
             <systemPropertyVariables>
+              <barnabas.test.minutes>${tests.integration.minutes}</barnabas.test.minutes>
               <junit.jupiter.execution.timeout.default>${tests.integration.minutes} m</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>

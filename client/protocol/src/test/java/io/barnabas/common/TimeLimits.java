@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
  * as a service.
  */
 public final class TimeLimits implements InvocationInterceptor {
-    private static final String LIMIT = "junit.jupiter.execution.timeout.default";
+    private static final String MINUTES = "barnabas.test.minutes";
     private static final String MODE = "junit.jupiter.execution.timeout.mode";
 
     /** The time that an interrupted test has to end. */
@@ -89,9 +90,9 @@ public final class TimeLimits implements InvocationInterceptor {
 
     /** Returns zero if there is no limit, as in an IDE. */
     private static Duration limit(ExtensionContext context) {
-        return context.getConfigurationParameter(LIMIT)
-                .filter(limit -> context.getConfigurationParameter(MODE).isEmpty())
-                .map(limit -> Duration.ofMinutes(Long.parseLong(limit.replace(" m", ""))))
+        return context.getConfigurationParameter(MINUTES)
+                .filter(minutes -> !context.getConfigurationParameter(MODE).equals(Optional.of("disabled")))
+                .map(minutes -> Duration.ofMinutes(Long.parseLong(minutes)))
                 .orElse(Duration.ZERO);
     }
 
