@@ -35,7 +35,15 @@ final class Watchdog {
                 throw violation("EventsEnd", "one event has run for " + eventLimitMs + " ms", thread);
             }
         }
-        throw violation("RunsEnd", "the run has not ended after " + runLimitMs + " ms", thread);
+        InvariantViolation endless = violation("RunsEnd", "the run has not ended after " + runLimitMs + " ms", thread);
+        // The next event ends the thread. Until then it changes the events that the report shows.
+        thread.interrupt();
+        try {
+            await(task, eventLimitMs);
+        } catch (RuntimeException expected) {
+            endless.addSuppressed(expected);
+        }
+        throw endless;
     }
 
     private static InvariantViolation violation(String invariant, String message, Thread thread) {

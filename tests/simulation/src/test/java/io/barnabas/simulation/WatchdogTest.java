@@ -3,7 +3,10 @@ package io.barnabas.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.barnabas.common.Await;
 import io.barnabas.simulation.invariant.InvariantViolation;
+import io.barnabas.simulation.world.EventQueue;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -38,13 +41,26 @@ class WatchdogTest {
     }
 
     @Test
-    void shouldFailARunWhoseEventsNeverEnd() {
+    void shouldEndARunWhoseEventsNeverEnd() {
+        // Given
+        EventQueue queue = new EventQueue(new Random(1));
+        Runnable endless = () -> {
+            try {
+                while (true) {
+                    queue.afterMs(0, "again", () -> {});
+                    queue.step();
+                }
+            } finally {
+                end.complete(null);
+            }
+        };
+
         // When
-        InvariantViolation endless = assertThrows(
-                InvariantViolation.class, () -> Watchdog.run(end::join, new AtomicLong()::incrementAndGet, 1, 10));
-        end.complete(null);
+        InvariantViolation violation = assertThrows(
+                InvariantViolation.class, () -> Watchdog.run(endless, new AtomicLong()::incrementAndGet, 1, 10));
 
         // Then
-        assertEquals("RunsEnd", endless.invariant());
+        assertEquals("RunsEnd", violation.invariant());
+        Await.value(end);
     }
 }

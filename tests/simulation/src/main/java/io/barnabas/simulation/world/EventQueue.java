@@ -140,6 +140,9 @@ public final class EventQueue {
      * @return its process, null if it has none, or {@link #NOTHING} if the event did not run
      */
     public SimProcess step() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new IllegalStateException("interrupted");
+        }
         Event event = events.poll();
         if (event == null) {
             throw new IllegalStateException("nothing will ever happen again");
