@@ -96,11 +96,13 @@ public final class SingleTest {
             Files.createSymbolicLink(copy.resolve(CLIENTS), top.resolve(CLIENTS));
         }
 
+        // A method may be in a nested class.
+        String pattern = test.contains("#") ? selection + "," + selection.replace("#", "$*#") : selection;
         List<String> command = new ArrayList<>(List.of("mvn", "-B", "-ntp", "-q", "-pl", module(source), "-am"));
         command.addAll(
                 integration
-                        ? List.of("verify", "-Dtest=None", "-Dit.test=" + selection)
-                        : List.of("test", "-Dtest=" + selection));
+                        ? List.of("verify", "-Dtest=None", "-Dit.test=" + pattern)
+                        : List.of("test", "-Dtest=" + pattern));
         command.addAll(List.of(
                 "-P!checks",
                 "-Dmaven.compiler.useIncrementalCompilation=false",
