@@ -37,7 +37,8 @@ public final class Mutate implements Callable<Integer> {
     @Parameters(
             paramLabel = "PACKAGE",
             description =
-                    "A package, a class, or an area of tests/mutation/areas.properties. The end of a name is enough.")
+                    "An area of tests/mutation/areas.properties, or else a package (without its subpackages) or a class."
+ + " The end of a name is enough.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -51,7 +52,7 @@ public final class Mutate implements Callable<Integer> {
             paramLabel = "PATTERN",
             split = ",",
             description =
-                    "The test classes to run, such as '*LogTest' or '*'. Default: those in the packages of the code.")
+                    "The test classes to run, such as '*LogTest' or '*'. Default: those of the code's packages and areas.")
     private List<String> tests;
 
     @Option(names = "--survivors", description = "Skip the mutants that an earlier run has killed.")
@@ -134,7 +135,8 @@ public final class Mutate implements Callable<Integer> {
                     output("git", "diff", "-U0", "--no-color", "--no-ext-diff", "--dst-prefix=b/", since, "--");
             selections.add(Selection.changed("since " + since, diff, sources));
         }
-        return selections;
+        List<Selection> allAreas = Selection.areas(areas, sources);
+        return selections.stream().map(each -> each.withTestsOf(allAreas)).toList();
     }
 
     private void mutate(String module, Selection selection, Scores scores) throws IOException, InterruptedException {

@@ -2,6 +2,7 @@ package io.barnabas.tests.mutation;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,14 @@ record Selection(String name, Map<Source, BitSet> lines, List<String> tests) {
         return new Selection(name, lines, words(areas.getProperty(name + ".tests", "")));
     }
 
+    /** Selects each area of {@code areas.properties}. */
+    static List<Selection> areas(Properties areas, List<Source> sources) {
+        return areas.stringPropertyNames().stream()
+                .filter(name -> !name.endsWith(".tests"))
+                .map(name -> named(name, areas, sources))
+                .toList();
+    }
+
     /** Selects the lines that a diff without context ({@code git diff -U0}) adds or changes. */
     static Selection changed(String name, List<String> diff, List<Source> sources) {
         Map<String, Source> byHeader = new HashMap<>();
@@ -59,6 +68,15 @@ record Selection(String name, Map<Source, BitSet> lines, List<String> tests) {
             }
         }
         return new Selection(name, lines, List.of());
+    }
+
+    /** Adds the tests of each area that has some of this code, so that a part of an area has no more survivors than the whole. */
+    Selection withTestsOf(List<Selection> areas) {
+        List<String> all = new ArrayList<>(tests);
+        areas.stream()
+                .filter(area -> !Collections.disjoint(area.lines.keySet(), lines.keySet()))
+                .forEach(area -> all.addAll(area.tests));
+        return new Selection(name, lines, all);
     }
 
     private static List<String> words(String text) {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -58,6 +59,18 @@ class SelectionTest {
     }
 
     @Test
+    void shouldRunTheTestsOfAnAreaForAPartOfIt() {
+        // Given
+        areas.putAll(Map.of("files", "Log Index", "files.tests", "*.FilesTest", "dumps", "DumpLog", "dumps.tests", "*.DumpTest"));
+
+        // When
+        Selection log = Selection.named("Log", areas, SOURCES).withTestsOf(Selection.areas(areas, SOURCES));
+
+        // Then
+        assertEquals(List.of("*.FilesTest"), log.tests());
+    }
+
+    @Test
     void shouldSelectTheAddedAndChangedLinesOfTheProduct() {
         // When
         Selection changed = Selection.changed(
@@ -100,9 +113,6 @@ class SelectionTest {
         }
 
         // Then
-        assertTrue(areas.containsKey("storage"));
-        areas.stringPropertyNames().stream()
-                .filter(name -> !name.endsWith(".tests"))
-                .forEach(area -> Selection.named(area, areas, sources));
+        assertFalse(Selection.areas(areas, sources).isEmpty());
     }
 }
