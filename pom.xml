@@ -871,7 +871,7 @@
     </profile>
     <!--
       Checks of the code. They run on one JDK only, because other releases of javac have other warnings, which must not break a
-      user's build. Error Prone and the check of the format also need the profile "thorough" or "slow-checks".
+      user's build. The check of the format also needs the profile "thorough", and Error Prone that or "slow-checks".
     -->
     <profile>
       <id>checks</id>
