@@ -38,7 +38,7 @@ public final class Mutate implements Callable<Integer> {
             paramLabel = "PACKAGE",
             description =
                     "An area of tests/mutation/areas.properties, or else a package (without its subpackages) or a class."
- + " The end of a name is enough.")
+                            + " The end of a name is enough.")
     private List<String> names = new ArrayList<>();
 
     @Option(

@@ -61,7 +61,8 @@ class SelectionTest {
     @Test
     void shouldRunTheTestsOfAnAreaForAPartOfIt() {
         // Given
-        areas.putAll(Map.of("files", "Log Index", "files.tests", "*.FilesTest", "dumps", "DumpLog", "dumps.tests", "*.DumpTest"));
+        areas.putAll(Map.of(
+                "files", "Log Index", "files.tests", "*.FilesTest", "dumps", "DumpLog", "dumps.tests", "*.DumpTest"));
 
         // When
         Selection log = Selection.named("Log", areas, SOURCES).withTestsOf(Selection.areas(areas, SOURCES));
