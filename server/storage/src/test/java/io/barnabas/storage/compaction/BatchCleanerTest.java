@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.CompressionType;
+import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalLong;
@@ -330,5 +332,48 @@ class BatchCleanerTest {
         // When, then
         assertEquals(4, log.clean(1, log.end, small, NOW));
         assertEquals(List.of("3:b=2", "4:c=1"), log.records());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 2", "1, 5"})
+    void shouldCountBatchesWithoutLiveKeysAsCleanWhenTheMapIsFull(int keys, long end) {
+        log.append(7, true, Compression.NONE, "a=1");
+        log.endTransaction(7, false);
+        log.append("b=1");
+        log.append(7, true, Compression.NONE, "c=1");
+        log.endTransaction(7, false);
+        log.append("d=1");
+        OffsetMap small = new OffsetMap((2L * keys + 1) * OffsetMap.BYTES_PER_ENTRY, 0.5, 1, 1);
+
+        assertEquals(end, log.clean(1, log.end, small, NOW));
+    }
+
+    @Test
+    void shouldKeepACommitMarkerAsLongAsItsData() {
+        log.append(7, true, Compression.NONE, "a=1");
+        log.endTransaction(7, true);
+        log.append("b=1");
+
+        assertKeepsAllBatchesBeyondTheHorizon();
+    }
+
+    @Test
+    void shouldKeepAControlBatchOfAnUnknownType() {
+        log.batches.add(new RecordBatchBuilder(Compression.NONE)
+                .control(true)
+                .appendControlRecord(1, ControlRecordType.UNKNOWN, ByteBuffer.allocate(1))
+                .build()
+                .firstBatch());
+        log.end = 1;
+        log.append("a=1");
+
+        assertKeepsAllBatchesBeyondTheHorizon();
+    }
+
+    private void assertKeepsAllBatchesBeyondTheHorizon() {
+        List<RecordBatch> before = List.copyOf(log.batches);
+        clean(0);
+        log.clean(log.end, log.end, map, NOW + CompactedLog.DELETE_RETENTION_MS);
+        assertEquals(before, log.batches);
     }
 }

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.CompressionType;
 import io.barnabas.common.record.KeyHashes;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.BufferSupplier;
@@ -16,13 +18,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BatchEraserTest {
+    private static final KeyHashes ALICE =
+            KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], List.of("alice".getBytes(UTF_8)));
+    private static final int CRC_POSITION = 17;
+
     private final CompactedLog log = new CompactedLog();
-    private final BatchEraser eraser = new BatchEraser(
-            KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], List.of("alice".getBytes(UTF_8)))
-                    .newMatcher(),
-            Long.MAX_VALUE,
-            Long.MAX_VALUE,
-            new BufferSupplier(1));
+    private final BatchEraser eraser = eraser(Long.MAX_VALUE);
+
+    private static BatchEraser eraser(long logEndOffset) {
+        return new BatchEraser(ALICE.newMatcher(), Long.MAX_VALUE, logEndOffset, new BufferSupplier(1));
+    }
 
     @ParameterizedTest
     @ValueSource(longs = {0, 5})
@@ -65,5 +70,30 @@ class BatchEraserTest {
         assertEquals(
                 "The records at offset 3 cannot be rewritten: first.",
                 eraser.left().sentence());
+    }
+
+    @Test
+    void shouldFindAKeyBehindARecordThatDoesNotParse() {
+        // Given a valid checksum, and a negative number of headers behind the key
+        RecordBatch malformed = log.append("bob=1");
+        malformed.buffer().put(malformed.sizeInBytes() - 1, (byte) 1);
+        malformed.buffer().putInt(CRC_POSITION, (int) malformed.computeCrc());
+        assertTrue(malformed.isValid());
+
+        // When
+        assertFalse(eraser.inspect(malformed));
+
+        // Then
+        assertEquals(0, eraser.left().offset());
+        assertTrue(eraser.inspect(log.append("alice=1")));
+    }
+
+    @Test
+    void shouldKeepTheLastRecordOfALogInACompressedBatchOfAnOldFormat() {
+        log.appendLegacy((byte) 1, Compression.of(CompressionType.GZIP), "alice=1", "bob=1", "alice=2");
+
+        log.batches.replaceAll(eraser(log.end)::erase);
+
+        assertEquals(List.of("1:bob=1", "2:alice=2"), log.records());
     }
 }

@@ -86,12 +86,15 @@ class CleaningTest {
 
     @Test
     void shouldIgnoreWhatAnAbortedCleaningHasLeftInTheMap() throws IOException {
-        keyed.appendSegments("a", "b");
-        map.put(UTF_8.encode("a"), 7);
+        // Given a key of the clean part, with an offset from another log
+        keyed.appendSegments("a", "b", "c");
+        map.put(UTF_8.encode("a"), 1);
 
-        clean(0);
+        // When
+        clean(1);
 
-        assertEquals(List.of("0:a", "1:b"), keyed.records());
+        // Then
+        assertEquals(List.of("0:a", "1:b", "2:c"), keyed.records());
     }
 
     @Test

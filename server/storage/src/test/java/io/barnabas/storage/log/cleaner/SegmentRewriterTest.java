@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.EmptiedBatch;
@@ -19,13 +21,21 @@ import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.storage.log.ReplacementAbortedException;
 import io.barnabas.storage.log.RewrittenLogs;
 import io.barnabas.storage.log.SegmentReplacement;
+import io.barnabas.storage.log.index.AbortedTxn;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,6 +133,25 @@ class SegmentRewriterTest {
         erase(2);
 
         assertEquals(List.of("1:b"), keyed.records());
+    }
+
+    @Test
+    void shouldStopWhenItIsInterruptedDuringAPause() {
+        // Given
+        keyed.appendSegments("b", "b");
+        rewriter = new SegmentRewriter(1, keyed.fixture.time);
+        FutureTask<SegmentRewriter.Erased> erasure = new FutureTask<>(() -> erase(2));
+        Thread thread = new Thread(erasure);
+        thread.start();
+        Await.until("the pause", () -> thread.getState() == Thread.State.TIMED_WAITING);
+        rewriter.updateRate(Double.MAX_VALUE);
+
+        // When
+        thread.interrupt();
+
+        // Then
+        ExecutionException failure = assertThrows(ExecutionException.class, erasure::get);
+        assertInstanceOf(ClosedByInterruptException.class, failure.getCause());
     }
 
     @Test
@@ -226,6 +255,46 @@ class SegmentRewriterTest {
     }
 
     @Test
+    void shouldReportACopyInWhichItStillFindsTheKey() throws IOException {
+        // Given a batch with the key that can take the place of the last one
+        appendSmall("a", "b");
+        MemoryRecords wrong = new RecordBatchBuilder(Compression.NONE)
+                .baseOffset(1)
+                .append(1, "a".getBytes(UTF_8), new byte[SMALL])
+                .build();
+
+        // When it gets into the copy
+        SegmentRewriter.Erased erased = rewriter.erase(keyed.log, A, 2, () -> false, count -> overwriteEnd(wrong));
+
+        // Then
+        assertEquals(1, erased.left().offset());
+        assertEquals(0, erased.readBytes());
+    }
+
+    private void overwriteEnd(MemoryRecords records) {
+        try (FileChannel file = FileChannel.open(keyed.segment(0).logFile(), StandardOpenOption.WRITE)) {
+            file.write(records.buffer(), file.size() - records.sizeInBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void shouldDeleteACopyThatCannotBeCompleted() throws IOException {
+        // Given a transaction index that has lost its entry
+        keyed.appendSegments("a", "a");
+        keyed.segment(0).txnIndex().append(new AbortedTxn(7, 0, 0, 1));
+        Files.write(keyed.segment(0).txnIndex().file(), new byte[0]);
+
+        // When
+        erase(2);
+
+        // Then
+        assertEquals(List.of("0:a"), keyed.records());
+        assertFalse(Files.exists(LogFileNames.file(keyed.log.directory(), 0, LogFileNames.LOG + LogFileNames.CLEANED)));
+    }
+
+    @Test
     void shouldEndASearchAtTheBatchThatReachesTheLimit() throws IOException {
         keyed.appendSegments("a", "a", "b", "a");
         int bytes = keyed.segment(0).size();
@@ -234,6 +303,35 @@ class SegmentRewriterTest {
 
         assertEquals(new SegmentRewriter.Inspected(part.found(), 2L * bytes, 3), part);
         assertEquals(1, part.found().matches());
+    }
+
+    @Test
+    void shouldNotEndASearchWhereItBegan() throws IOException {
+        // Given that the batch which reaches the limit claims offset 0
+        appendSmall("b", "b", "b", "b");
+        damage(2, 7, 0);
+
+        // When
+        SegmentRewriter.Inspected part =
+                SegmentRewriter.inspect(keyed.log, A, 1, keyed.segment(0).size() / 2);
+
+        // Then
+        assertEquals(4, part.nextOffset());
+    }
+
+    @Test
+    void shouldNotLoadALargeDamagedBatchForASearch() throws IOException {
+        // Given
+        keyed.configure(Map.of("segment.bytes", "20000000", "max.message.bytes", "20000000"));
+        keyed.append(new RecordBatchBuilder(Compression.NONE), "a", 16 << 20);
+        damage(0, 1_000, 1);
+
+        // When
+        SegmentRewriter.Inspected all = SegmentRewriter.inspect(keyed.log, A, 0, Integer.MAX_VALUE);
+
+        // Then
+        assertEquals(0, all.readBytes());
+        assertEquals(0, all.found().left().offset());
     }
 
     @Test
@@ -252,6 +350,19 @@ class SegmentRewriterTest {
         assertNull(SegmentRewriter.inspect(keyed.log, A, 1, Integer.MAX_VALUE)
                 .found()
                 .left());
+    }
+
+    @Test
+    void shouldRollTheActiveSegmentAndEncryptIt(@TempDir Path other) throws IOException {
+        try (RewrittenLogs logs = new RewrittenLogs(other).start()) {
+            logs.append(1, "a");
+            logs.encrypt(true);
+
+            assertTrue(rewriter.recode(logs.log()));
+
+            assertEquals(2, logs.log().numberOfSegments());
+            assertFalse(logs.isOnDisk("MARK"));
+        }
     }
 
     @Test
