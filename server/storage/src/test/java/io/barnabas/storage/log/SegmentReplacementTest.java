@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.Compression;
@@ -57,11 +56,16 @@ class SegmentReplacementTest {
         final UnifiedLog log;
 
         Setup(Path root) throws IOException {
+            this(root, 3);
+        }
+
+        /** A segment has room for four batches and the transaction. */
+        Setup(Path root, int transactionAfterBatch) throws IOException {
             fixture = new LogFixture(root);
             log = fixture.create(CONFIG);
             for (int i = 0; i < 22; i++) {
                 append("a" + i % 4, "b" + i % 3);
-                if (i == 3) {
+                if (i == transactionAfterBatch) {
                     transaction();
                 }
             }
@@ -180,37 +184,18 @@ class SegmentReplacementTest {
     @Test
     void shouldCloseEveryFileBeforeTheDirectoryIsRenamed() throws IOException {
         // Given a log with current segments, segments that wait for deletion, and a new one that is being written
-        Path openFiles = Path.of("/proc/self/fd");
-        assumeTrue(Files.isDirectory(openFiles), "This system does not list the open files");
         Setup setup = new Setup(root);
         try (SegmentReplacement cleaning = setup.log.replacements().begin()) {
             setup.clean(cleaning);
             cleaning.create(1_000_000L);
-            assertTrue(openFilesIn(openFiles, root) >= 3);
+            assertTrue(OpenFiles.in(root) >= 3);
 
             // When
             setup.log.lifecycle().closeUntilUse();
 
             // Then
-            assertEquals(0, openFilesIn(openFiles, root));
+            assertEquals(0, OpenFiles.in(root));
             assertFalse(LogFixture.offsets(setup.log, 0).isEmpty(), "the log can be read again");
-        }
-    }
-
-    private static long openFilesIn(Path openFiles, Path directory) throws IOException {
-        try (Stream<Path> all = Files.list(openFiles)) {
-            return all.filter(Files::isSymbolicLink)
-                    .filter(link -> isIn(link, directory))
-                    .count();
-        }
-    }
-
-    private static boolean isIn(Path link, Path directory) {
-        try {
-            return Files.readSymbolicLink(link).startsWith(directory.toRealPath());
-        } catch (IOException e) {
-            // It has been closed meanwhile.
-            return false;
         }
     }
 
@@ -390,7 +375,9 @@ class SegmentReplacementTest {
     @Test
     void shouldNoticeThatTheTransactionIndexOfACleanedSegmentWasRemoved() throws IOException {
         // Given that the cleaning moves the entry of a later segment to segment 0
-        Setup setup = new Setup(root);
+        Setup setup = new Setup(root, 7);
+        Path index = LogFileNames.file(setup.fixture.directory(), 0, LogFileNames.TXN_INDEX);
+        assertFalse(Files.exists(index));
         try (SegmentReplacement replacement = setup.log.replacements().begin()) {
             setup.clean(replacement);
         }
@@ -399,10 +386,45 @@ class SegmentReplacementTest {
         setup.log.closeHandlers();
 
         // When
-        Files.delete(LogFileNames.file(setup.fixture.directory(), 0, LogFileNames.TXN_INDEX));
+        Files.delete(index);
 
         // Then
         assertEquals(1, aborted.size());
         assertEquals(aborted, setup.fixture.loadClean(CONFIG, end).abortedTransactions(0, end));
+    }
+
+    @Test
+    void shouldGoOfflineIfTheChecksumsOfAReplacementCannotBeWritten() throws IOException {
+        Setup setup = new Setup(root, 7);
+        FiveSegments.block(setup.fixture.directory().resolve("txnindex-checkpoint"));
+
+        try (SegmentReplacement replacement = setup.log.replacements().begin()) {
+            assertThrows(ApiException.class, () -> setup.clean(replacement));
+        }
+
+        assertTrue(setup.fixture.dir.isOffline());
+    }
+
+    @Test
+    void shouldWriteNoPlainSegmentWhileAnEncryptedLogWaitsForItsKey() throws IOException {
+        Setup setup = new Setup(root);
+        setup.log.updateConfig(LogConfig.of(CONFIG).withOverrides(Map.of(LogConfigKeys.ENCRYPTION, "true")));
+
+        try (SegmentReplacement replacement = setup.log.replacements().begin()) {
+            assertThrows(DiskFullException.class, () -> replacement.create(0));
+            assertEquals(List.of(), leftOvers(setup.fixture.directory()));
+        }
+    }
+
+    @Test
+    void shouldDeleteAnUnfinishedSegmentAfterItsDirectoryWasRenamed() throws IOException {
+        Setup setup = new Setup(root);
+
+        try (SegmentReplacement replacement = setup.log.replacements().begin()) {
+            replacement.create(0);
+            setup.log.lifecycle().renameDir("orders-0.1-stray");
+        }
+
+        assertEquals(List.of(), leftOvers(setup.log.directory()));
     }
 }
