@@ -3,6 +3,7 @@ package io.barnabas.storage.manager;
 import static io.barnabas.storage.manager.ManagedLogs.ID;
 import static io.barnabas.storage.manager.ManagedLogs.TP;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -134,6 +135,7 @@ class DuplicateLogsTest {
 
         // Then
         assertTrue(logs.dir(unreadable).isOffline());
+        assertNull(logs.manager.loading().atStart(logs.dir(unreadable)).found(), "it was offline before the load");
         expectLog(kept, 1);
     }
 

@@ -9,14 +9,18 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.protocol.ApiException;
+import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.log.ErasureMark;
+import io.barnabas.storage.log.LogConfigKeys;
 import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,5 +121,28 @@ class FutureLogsTest {
         assertFalse(Files.exists(copy));
         assertThrows(ApiException.class, () -> logs.manager.replaceCurrentWithFutureLog(TP, () -> {}));
         assertSame(log, logs.log());
+    }
+
+    @Test
+    void shouldCountAPartitionAsStalledWhileTheDirectoryOfItsCopyIs() {
+        beginMove();
+        Supplier<Boolean> isStalled = () -> logs.manager.watcher().state(TP).isStalled();
+
+        assertTrue(ManagedLogs.whileStalled(logs.dir("b"), isStalled));
+        assertFalse(ManagedLogs.whileStalled(logs.dir("c"), isStalled));
+    }
+
+    @Test
+    void shouldRefuseToMoveAnEncryptedLogWithoutAKey() {
+        // Given
+        logs.log();
+        logs.manager.keys().use(Keyring.WITHOUT_MASTER_KEY);
+        logs.manager.updateTopicConfig(TP.topic(), Map.of(LogConfigKeys.ENCRYPTION, "true"));
+
+        // When
+        assertThrows(ApiException.class, this::beginMove);
+
+        // Then
+        assertEquals(Set.of(TP), logs.manager.keys().refused().keySet());
     }
 }

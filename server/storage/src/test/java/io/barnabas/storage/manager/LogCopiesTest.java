@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.log.LogConfigKeys;
 import io.barnabas.storage.log.UnifiedLog;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -100,6 +102,28 @@ class LogCopiesTest {
         // Then
         assertEquals(found.subList(0, 1), opened);
         assertEquals(found.subList(0, 3), found.stream().filter(Files::exists).toList());
+    }
+
+    @Test
+    void shouldSweepALogWhoseDeletionIsUnderWay() throws Exception {
+        // Given
+        UnifiedLog original = logs.log();
+        logs.manager.createFutureLog(original, logs.dir("b"));
+        FutureTask<Void> sweep = new FutureTask<>(() -> {
+            copies().sweep(TP.topic(), stray -> {});
+            return null;
+        });
+        Thread thread = new Thread(sweep);
+
+        // When the sweep begins before the original has its new name
+        logs.manager.replaceCurrentWithFutureLog(TP, () -> {
+            thread.start();
+            Await.until("the sweep to wait", () -> thread.getState() == Thread.State.WAITING || sweep.isDone());
+        });
+        sweep.get();
+
+        // Then
+        assertFalse(Files.exists(original.directory()));
     }
 
     @Test

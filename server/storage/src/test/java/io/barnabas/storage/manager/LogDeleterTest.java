@@ -105,6 +105,7 @@ class LogDeleterTest {
         assertThrows(ApiException.class, () -> logs.manager.setAside(log));
 
         assertTrue(logs.dir("a").isOffline());
+        assertFalse(log.logSegments().get(0).isOpen());
         assertThrows(ApiException.class, logs::log);
     }
 }

@@ -9,11 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.TopicKeyFile;
+import io.barnabas.storage.log.OpenFiles;
 import io.barnabas.storage.log.StrayDir;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
+import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -159,9 +162,10 @@ class SetAsideLogsTest {
         // Then
         assertEquals(Map.of(), starts.read());
         assertEquals(List.of(), strays().all());
-        assertEquals(logs.root.resolve("a/orders-0"), logs.log().directory());
-        assertEquals(0, logs.log().logStartOffset());
-        assertEquals(2, logs.log().logEndOffset());
+        UnifiedLog log = logs.manager.getLog(TP).orElseThrow();
+        assertEquals(logs.root.resolve("a/orders-0"), log.directory());
+        assertEquals(0, log.logStartOffset());
+        assertEquals(2, log.logEndOffset());
     }
 
     @Test
@@ -177,5 +181,28 @@ class SetAsideLogsTest {
 
         // Then
         assertSame(copy, logs.log());
+    }
+
+    @Test
+    void shouldCloseALogWhoseCopyCannotBeRemoved() throws IOException {
+        StrayDir stray = replace(0);
+        KeptLog kept = strays().keptFor(logs.log()).orElseThrow();
+        Runnable removeCopy = () -> {
+            throw new IllegalStateException("The copy is in use");
+        };
+
+        assertThrows(IllegalStateException.class, () -> strays().putBack(kept, removeCopy));
+
+        assertEquals(0, OpenFiles.in(stray.path()));
+    }
+
+    @Test
+    void shouldCloseADamagedLogThatCannotBeOpenedForWork() throws IOException {
+        StrayDir stray = replace(0);
+        Files.writeString(LogFileNames.file(stray.path(), 0, LogFileNames.LOG), "damaged".repeat(20));
+
+        assertThrows(CorruptRecordException.class, () -> logs.manager.copies().openAsPlain(stray, open -> {}));
+
+        assertEquals(0, OpenFiles.in(stray.path()));
     }
 }
