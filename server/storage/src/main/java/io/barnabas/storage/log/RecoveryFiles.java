@@ -149,12 +149,8 @@ final class RecoveryFiles {
                 || name.endsWith(".tmp");
     }
 
+    /** The offset in the name of a segment's file, which may be unfinished. -1 for any other file. */
     private static long offsetOf(String name) {
-        int dot = name.indexOf('.');
-        try {
-            return dot < 0 ? -1L : Long.parseLong(name.substring(0, dot));
-        } catch (NumberFormatException e) {
-            return -1L;
-        }
+        return LogFileNames.offset(isUnfinished(name) ? name.substring(0, name.lastIndexOf('.')) : name);
     }
 }

@@ -37,8 +37,8 @@ class RecoveryFilesTest {
     private List<String> settle(RecoveryFiles.Keys keys) throws IOException {
         return new RecoveryFiles(directory, "", keys)
                 .settle(LogFileNames.list(directory)).stream()
-                        .sorted()
                         .map(name -> name.replaceFirst("^0+(?=\\d)", ""))
+                        .sorted()
                         .toList();
     }
 
@@ -69,25 +69,27 @@ class RecoveryFilesTest {
         assertEquals(List.of("0.log"), settle());
     }
 
-    @Test
-    void shouldCompleteASwapBesideAForeignFileThatLooksUnfinished() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"notes.cleaned", "0.cleaned", "00000000000000000000.notes.cleaned"})
+    void shouldCompleteASwapBesideAForeignFileThatLooksUnfinished(String name) throws IOException {
         // Given the only copy of segment 0
         create("0.log.deleted", "0.log.swap");
-        Files.createFile(directory.resolve("notes.cleaned"));
+        Files.createFile(directory.resolve(name));
 
         // When, then
         assertEquals(List.of("0.log"), settle());
     }
 
-    @Test
-    void shouldNotTakeAForeignFileForASwap() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"copy.log.swap", "0.old.log.swap"})
+    void shouldNotTakeAForeignFileForASwap(String name) throws IOException {
         // Given
         create("0.log");
-        Files.createFile(directory.resolve("copy.log.swap"));
+        Files.createFile(directory.resolve(name));
         Files.createFile(directory.resolve("partition.metadata"));
 
         // When, then
-        assertEquals(List.of("0.log", "copy.log.swap", "partition.metadata"), settle());
+        assertEquals(List.of("0.log", name, "partition.metadata"), settle());
     }
 
     @Test
