@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,22 +76,24 @@ final class RecoveryFiles {
                 .filter(offset -> offset >= 0)
                 .min()
                 .orElse(Long.MAX_VALUE);
-        for (String name : names) {
-            boolean invalidSwap = name.endsWith(LogFileNames.SWAP) && offsetOf(name) >= minCleaned;
-            if (name.endsWith(LogFileNames.DELETED)
-                    || name.endsWith(LogFileNames.CLEANED)
-                    || invalidSwap
-                    || name.endsWith(".tmp")) {
-                LOG.info("{} Deleting stray temporary file {}", ident, directory.resolve(name));
-                PlatformFiles.deleteIfExists(directory.resolve(name));
-            }
-        }
+        // The invalid swaps first. After another crash, they would look complete without the .cleaned files.
+        delete(name -> name.endsWith(LogFileNames.SWAP) && offsetOf(name) >= minCleaned);
+        delete(name -> isUnfinished(name) && !name.endsWith(LogFileNames.SWAP));
         // A file without an offset replaces no segment, and no swap replaces it.
         names = LogFileNames.list(directory).stream()
                 .filter(name -> offsetOf(name) >= 0)
                 .toList();
         completeSwaps();
         return LogFileNames.list(directory);
+    }
+
+    private void delete(Predicate<String> isStray) throws IOException {
+        for (String name : names) {
+            if (isStray.test(name)) {
+                LOG.info("{} Deleting stray temporary file {}", ident, directory.resolve(name));
+                PlatformFiles.deleteIfExists(directory.resolve(name));
+            }
+        }
     }
 
     /** Deletes the segments that each {@code .swap} file covers, from its base offset to its last batch, and renames the file. */
@@ -117,8 +120,14 @@ final class RecoveryFiles {
                 }
             }
         }
+        // The log files first. After another crash, their swaps would cover the indexes that are renamed already.
+        rename(name -> name.endsWith(LogFileNames.LOG + LogFileNames.SWAP));
+        rename(name -> name.endsWith(LogFileNames.SWAP) && !name.endsWith(LogFileNames.LOG + LogFileNames.SWAP));
+    }
+
+    private void rename(Predicate<String> isSwap) throws IOException {
         for (String name : names) {
-            if (name.endsWith(LogFileNames.SWAP)) {
+            if (isSwap.test(name)) {
                 String target = name.substring(0, name.length() - LogFileNames.SWAP.length());
                 PlatformFiles.rename(directory.resolve(name), directory.resolve(target));
             }

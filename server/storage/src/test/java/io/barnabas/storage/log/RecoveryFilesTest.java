@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Time;
+import io.barnabas.common.files.SimFileSystem;
+import io.barnabas.common.files.SimVolume;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.storage.log.segment.LogFileNames;
@@ -14,15 +17,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The names of files are given without their leading zeros. */
 class RecoveryFilesTest {
-    @TempDir
-    Path directory;
+    private final SimVolume volume = new SimVolume(Time.SYSTEM);
+    private final Path directory = new SimFileSystem(volume).getPath("/orders-0");
+
+    @BeforeEach
+    void createDirectory() throws IOException {
+        Files.createDirectory(directory);
+    }
 
     private Path file(String name) {
         return directory.resolve("0".repeat(20 - name.indexOf('.')) + name);
@@ -30,7 +39,7 @@ class RecoveryFilesTest {
 
     private void create(String... names) throws IOException {
         for (String name : names) {
-            Files.createFile(file(name));
+            Files.write(file(name), new byte[0]);
         }
     }
 
@@ -50,7 +59,7 @@ class RecoveryFilesTest {
     @ValueSource(strings = {"notes.tmp", "notes.deleted", "notes.cleaned", ".cleaned"})
     void shouldDeleteATemporaryFileOfAnyName(String name) throws IOException {
         create("0.log", "0.index");
-        Files.createFile(directory.resolve(name));
+        Files.write(directory.resolve(name), new byte[0]);
 
         assertEquals(List.of("0.index", "0.log"), settle());
     }
@@ -74,7 +83,7 @@ class RecoveryFilesTest {
     void shouldCompleteASwapBesideAForeignFileThatLooksUnfinished(String name) throws IOException {
         // Given the only copy of segment 0
         create("0.log.deleted", "0.log.swap");
-        Files.createFile(directory.resolve(name));
+        Files.write(directory.resolve(name), new byte[0]);
 
         // When, then
         assertEquals(List.of("0.log"), settle());
@@ -85,8 +94,8 @@ class RecoveryFilesTest {
     void shouldNotTakeAForeignFileForASwap(String name) throws IOException {
         // Given
         create("0.log");
-        Files.createFile(directory.resolve(name));
-        Files.createFile(directory.resolve("partition.metadata"));
+        Files.write(directory.resolve(name), new byte[0]);
+        Files.write(directory.resolve("partition.metadata"), new byte[0]);
 
         // When, then
         assertEquals(List.of("0.log", name, "partition.metadata"), settle());
@@ -105,6 +114,35 @@ class RecoveryFilesTest {
 
         // When, then
         assertEquals(List.of("0.log", "2.index", "2.log", "5.snapshot", "6.log"), settle());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0.log 0.index 0.log.swap 0.index.cleaned, 0.index 0.log",
+        "0.log.deleted 0.log.swap 0.index.swap 0.txnindex.swap, 0.index 0.log 0.txnindex"
+    })
+    void shouldLeaveTheSameFilesIfItIsKilledAfterEachChange(String found, String left) throws IOException {
+        // Given
+        create(found.split(" "));
+
+        // When
+        List<String> settled = null;
+        while (settled == null) {
+            long changes = volume.changes();
+            volume.setStepListener(() -> {
+                if (volume.changes() > changes) {
+                    throw new IllegalStateException("Killed");
+                }
+            });
+            try {
+                settled = settle();
+            } catch (IllegalStateException e) {
+                assertEquals("Killed", e.getMessage());
+            }
+        }
+
+        // Then
+        assertEquals(List.of(left.split(" ")), settled);
     }
 
     @ParameterizedTest
