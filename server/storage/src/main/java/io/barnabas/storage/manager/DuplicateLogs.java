@@ -94,7 +94,8 @@ final class DuplicateLogs {
         Deque<Path> segments = new ArrayDeque<>();
         for (String name : names) {
             Path file = directory.resolve(name);
-            boolean hasRecords = name.endsWith(LogFileNames.LOG) && Files.size(file) > 0;
+            boolean isSegment = name.endsWith(LogFileNames.LOG) && LogFileNames.offset(name) >= 0;
+            boolean hasRecords = isSegment && Files.size(file) > 0;
             if (hasRecords) {
                 segments.add(file);
             }

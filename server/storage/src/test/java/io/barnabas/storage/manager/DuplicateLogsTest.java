@@ -122,6 +122,17 @@ class DuplicateLogsTest {
         expectLog("b", 1);
     }
 
+    @Test
+    void shouldNotJudgeALogByAForeignFile() throws IOException {
+        write("a", ID, 2_000, 0, 0);
+        Path longer = write("b", ID, 1_000, 0, 0, 0);
+        Files.copy(LogFileNames.file(longer, 0, LogFileNames.LOG), longer.resolve("copy.log"));
+
+        logs.start("a", "b");
+
+        expectLog("b", 1);
+    }
+
     @ParameterizedTest
     @CsvSource({"a, b", "b, a"})
     void shouldCompareTheOtherLogsIfOneCannotBeRead(String unreadable, String kept) throws IOException {
