@@ -1,16 +1,34 @@
 package io.barnabas.storage.log;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Time;
+import io.barnabas.common.files.SimFileSystem;
+import io.barnabas.common.files.SimVolume;
+import io.barnabas.common.record.ControlRecordType;
+import io.barnabas.common.record.EmptiedBatch;
+import io.barnabas.common.record.EndTransactionMarker;
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.storage.encryption.KeyUnavailableException;
+import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpointFile;
+import io.barnabas.storage.log.epoch.EpochEntry;
+import io.barnabas.storage.log.index.AbortedTxn;
 import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,12 +41,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LogLoaderTest {
     private static final Map<String, String> CONFIG = Map.of("segment.bytes", "1000", "segment.index.bytes", "120");
 
-    private LogFixture fixture;
+    private final SimVolume volume = new SimVolume(Time.SYSTEM);
+    private final LogFixture fixture = new LogFixture(new SimFileSystem(volume).getPath("/logs"));
     private UnifiedLog log;
 
     @BeforeEach
-    void write(@TempDir Path root) throws IOException {
-        fixture = new LogFixture(root);
+    void write() throws IOException {
         log = fixture.create(CONFIG);
         for (int epoch = 0; epoch < 4; epoch++) {
             log.appendAsLeader(fixture.batch(1, 600), epoch);
@@ -50,6 +68,11 @@ class LogLoaderTest {
         log = fixture.load(CONFIG, new LogLoader.Checkpoint(recoveryPoint, logStartOffset, 0, clean));
     }
 
+    private LogLoader loaderAfterACrash(long recoveryPoint) {
+        LogLoader.Checkpoint checkpoint = new LogLoader.Checkpoint(recoveryPoint, 0, 0, false);
+        return new LogLoader(fixture.context(), fixture.directory(), LogConfig.of(CONFIG), checkpoint);
+    }
+
     private List<Long> offsetsOf(String suffix) throws IOException {
         return fixture.files().stream()
                 .filter(name -> name.endsWith(suffix))
@@ -61,8 +84,7 @@ class LogLoaderTest {
     void shouldTellHowMuchItHasToRecover() throws IOException {
         // Given
         long bytes = Files.size(file(0, LogFileNames.LOG));
-        LogLoader loader = new LogLoader(
-                fixture.context(), fixture.directory(), LogConfig.of(CONFIG), new LogLoader.Checkpoint(1, 0, 0, false));
+        LogLoader loader = loaderAfterACrash(1);
         List<Integer> remaining = new ArrayList<>();
         loader.setProgressListener(remaining::add);
 
@@ -76,6 +98,124 @@ class LogLoaderTest {
     }
 
     @Test
+    void shouldChangeNoFileAfterACleanStop() throws IOException {
+        // Given a segment that a compaction has emptied. It needs neither an index nor the next snapshot
+        Files.write(file(1, LogFileNames.LOG), new byte[0]);
+        Files.delete(file(1, LogFileNames.INDEX));
+        Files.delete(file(2, LogFileNames.SNAPSHOT));
+        long changes = volume.changes();
+
+        // When
+        load(4, 0, true);
+
+        // Then
+        assertEquals(changes, volume.changes());
+    }
+
+    @Test
+    void shouldLeaveNothingToReadForTheFirstAppend() throws IOException {
+        load(4, 0, true);
+        List<String> reads = new ArrayList<>();
+        volume.emptyPageCache();
+        volume.setDeviceReadListener(reads::add);
+
+        log.appendAsLeader(fixture.batch(1, 1), 3);
+
+        assertEquals(List.of(), reads);
+    }
+
+    @Test
+    void shouldCloseTheSegmentsOfALoadThatIsAbandoned() throws IOException {
+        LogLoader loader = loaderAfterACrash(0);
+        log = loader.load();
+        assertTrue(log.logSegments().stream().allMatch(LogSegment::isOpen));
+
+        loader.abandon();
+
+        assertFalse(log.logSegments().stream().anyMatch(LogSegment::isOpen));
+    }
+
+    @Test
+    void shouldRecoverAllEpochsAndSnapshotsIfTheRecoveryPointIsNegative() throws IOException {
+        Files.delete(fixture.directory().resolve("leader-epoch-checkpoint"));
+
+        load(-1, 0, false);
+
+        assertEquals(0, log.recoveryPoint());
+        assertEquals(
+                List.of(new EpochEntry(0, 0), new EpochEntry(1, 1), new EpochEntry(2, 2), new EpochEntry(3, 3)),
+                log.leaderEpochCache().epochEntries());
+        assertEquals(List.of(1L, 2L, 3L), offsetsOf(LogFileNames.SNAPSHOT));
+    }
+
+    @Test
+    void shouldKeepOnlyTheSnapshotsOfItsSegmentsAndOfTheLastStop() throws IOException {
+        Files.delete(file(1, LogFileNames.LOG));
+        Files.delete(file(2, LogFileNames.SNAPSHOT));
+
+        load(4, 0, true);
+
+        assertEquals(List.of(3L, 4L), offsetsOf(LogFileNames.SNAPSHOT));
+        assertEquals(Optional.empty(), log.state.producers.snapshots().file(2));
+    }
+
+    @Test
+    void shouldMarkTheLogAgainIfTheRecoveryFindsAnErasedBatch() throws IOException {
+        // Given
+        Path mark = fixture.directory().resolve(LogFileNames.EMPTY_BATCHES);
+        loaderAfterACrash(0).load().close();
+        assertFalse(Files.exists(mark));
+        RecordBatch batch = new RecordBatch(ByteBuffer.wrap(Files.readAllBytes(file(1, LogFileNames.LOG))), 0);
+        byte[] erased = new byte[RecordBatch.RECORD_BATCH_OVERHEAD];
+        EmptiedBatch.erased(batch).buffer().get(erased);
+        Files.write(file(1, LogFileNames.LOG), erased);
+
+        // When
+        load(0, 0, false);
+
+        // Then
+        assertTrue(Files.exists(mark));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldBuildATransactionIndexAgainThatDoesNotFitItsChecksum(boolean crashesAgain) throws IOException {
+        // Given a flushed index that names another producer
+        load(4, 0, true);
+        log.appendAsLeader(LogFixture.producer(9, 0, true, 1, fixture.now), 3);
+        EndTransactionMarker abort = new EndTransactionMarker(ControlRecordType.ABORT, 0);
+        MemoryRecords marker = MemoryRecords.withEndTransactionMarker(0, fixture.now, 9, (short) 0, abort);
+        log.appendAsLeader(marker, 3, AppendContext.COORDINATOR);
+        log.flush();
+        log.close();
+        byte[] index = Files.readAllBytes(file(3, LogFileNames.TXN_INDEX));
+        index[9] ^= 1;
+        Files.write(file(3, LogFileNames.TXN_INDEX), index);
+
+        // When
+        if (crashesAgain) {
+            loaderAfterACrash(6).begin();
+            // The checksums are never flushed.
+            Files.delete(fixture.directory().resolve("txnindex-checkpoint"));
+        }
+        load(6, 0, false);
+
+        // Then
+        assertEquals(
+                List.of(new AbortedTxn(9, 4, 5, 6)),
+                log.logSegments().get(3).txnIndex().allAbortedTxns());
+    }
+
+    @Test
+    void shouldDropZerosFromATransactionIndexEvenAfterACleanStop() throws IOException {
+        Files.write(file(3, LogFileNames.TXN_INDEX), new byte[AbortedTxn.SIZE]);
+
+        load(4, 0, true);
+
+        assertEquals(List.of(), log.logSegments().get(3).txnIndex().allAbortedTxns());
+    }
+
+    @Test
     void shouldDeleteAllSegmentsIfTheyEndBelowTheLogStart() throws IOException {
         Files.delete(fixture.directory().resolve("leader-epoch-checkpoint"));
 
@@ -85,6 +225,21 @@ class LogLoaderTest {
         assertEquals(List.of(), log.leaderEpochCache().epochEntries());
         assertEquals(5, fixture.append(log, 1, 1).firstOffset());
         assertEquals(List.of(5L), LogFixture.offsets(log, 5));
+    }
+
+    @Test
+    void shouldKeepNoEpochsAndSnapshotsOfSegmentsThatEndBelowTheLogStart() throws IOException {
+        // Given snapshots at the offsets 0 to 4
+        Files.write(file(0, LogFileNames.SNAPSHOT), Files.readAllBytes(file(1, LogFileNames.SNAPSHOT)));
+        Files.delete(fixture.directory().resolve("leader-epoch-checkpoint"));
+        Files.delete(file(3, LogFileNames.LOG));
+
+        // When
+        load(3, 4, true);
+
+        // Then
+        assertEquals(List.of(), new LeaderEpochCheckpointFile(fixture.directory()).read());
+        assertEquals(List.of(), offsetsOf(LogFileNames.SNAPSHOT));
     }
 
     @Test
@@ -112,7 +267,7 @@ class LogLoaderTest {
     void shouldTakeAnIndexWithoutItsSegmentForAGapOnlyBetweenFlushedSegments(
             long removed, long recoveryPoint, boolean gap) throws IOException {
         Files.delete(file(removed, LogFileNames.LOG));
-        Files.createFile(file(removed, LogFileNames.TXN_INDEX));
+        Files.write(file(removed, LogFileNames.TXN_INDEX), new byte[0]);
 
         load(recoveryPoint, 0, false);
 
@@ -134,7 +289,7 @@ class LogLoaderTest {
     @Test
     void shouldDeleteTheFilesBehindADamagedBatch() throws IOException {
         Files.write(file(1, LogFileNames.LOG), new byte[100]);
-        Files.createFile(file(3, LogFileNames.UNFLUSHED));
+        Files.write(file(3, LogFileNames.UNFLUSHED), new byte[0]);
 
         load(0, 0, false);
 
@@ -172,6 +327,33 @@ class LogLoaderTest {
 
             // When, then
             assertEquals(List.of("5000000000:plain"), logs.start().records());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-2147483649, false", "-2147483648, true", "2147483647, true", "2147483648, false"})
+    void shouldTakeASegmentForPlainOnlyIfItsFirstOffsetIsNearItsBase(long distance, boolean plain, @TempDir Path other)
+            throws IOException {
+        try (RewrittenLogs logs = new RewrittenLogs(other).start()) {
+            // Given a flushed segment in a log that has a key
+            long base = 5_000_000_000L;
+            logs.log().truncateFullyAndStartAt(base);
+            logs.append(1, "plain");
+            logs.encrypt(true);
+            logs.log().encryption().updateKey();
+            Path segment = LogFileNames.file(logs.log().directory(), base, LogFileNames.LOG);
+            ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(segment));
+            Files.write(segment, bytes.putLong(0, base + distance).array());
+
+            // When, then
+            LogLoader.Checkpoint flushed = new LogLoader.Checkpoint(base + 1, base, base, true);
+            LogLoader loader =
+                    new LogLoader(logs.log().state.local.context(), segment.getParent(), LogConfig.of(CONFIG), flushed);
+            if (plain) {
+                assertDoesNotThrow(loader::begin);
+            } else {
+                assertThrows(KeyUnavailableException.class, loader::begin);
+            }
         }
     }
 }

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Time;
+import io.barnabas.common.files.SimFileSystem;
+import io.barnabas.common.files.SimVolume;
+import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
@@ -66,6 +70,7 @@ class LogRepairTest {
 
     @Test
     void shouldBeIncompleteUntilItHasReachedTheEndOfTheLogThatItReplaces() throws IOException {
+        assertEquals(-1, log.repair().incompleteBelow());
         log.repair().markIncomplete(4);
         restart();
         log.checkFiles();
@@ -144,6 +149,67 @@ class LogRepairTest {
     }
 
     @Test
+    void shouldWriteARemovedKeyAgain() throws IOException {
+        try (RewrittenLogs logs = new RewrittenLogs(root.resolve("encrypted"))) {
+            logs.encrypt(true);
+            logs.start().append(1, "a");
+            Path key = logs.log().directory().resolve(TopicKeyFile.NAME);
+            Files.delete(key);
+
+            logs.log().checkFiles();
+
+            assertTrue(Files.exists(key));
+        }
+    }
+
+    @Test
+    void shouldSaveTheOpenSegmentsOfARemovedDirectory() throws IOException {
+        Files.createFile(root.resolve(LogDir.LOCK_FILE));
+        log.read(1, 1, FetchIsolation.LOG_END, true);
+        PlatformFiles.deleteTree(fixture.directory());
+
+        log.checkFiles();
+
+        assertTrue(Files.exists(file(1, LogFileNames.LOG)));
+        assertEquals(List.of(1L, 2L), LogFixture.offsets(log, 1));
+    }
+
+    @Test
+    void shouldNotFlushTheWholeLogForASegmentThatItHasSaved() throws IOException {
+        fixture.append(log, 1, 1);
+        log.read(1, 1, FetchIsolation.LOG_END, true);
+        Files.delete(file(1, LogFileNames.LOG));
+
+        log.checkFiles();
+
+        assertTrue(Files.exists(file(1, LogFileNames.LOG)));
+        assertEquals(3, log.recoveryPoint());
+    }
+
+    @Test
+    void shouldWriteAFileAgainThatIsRemovedDuringTheRepair() throws IOException {
+        // Given
+        SimVolume volume = new SimVolume(Time.SYSTEM);
+        log.closeHandlers();
+        root = new SimFileSystem(volume).getPath("/logs");
+        fill();
+        log.repair().updateErasureMark(none -> new ErasureMark(2, Set.of()));
+        Path mark = fixture.directory().resolve(ErasureMark.NAME);
+        log.read(1, 1, FetchIsolation.LOG_END, true);
+        Files.delete(file(1, LogFileNames.LOG));
+
+        // When the mark is removed while the segment is copied
+        volume.setStepListener(() -> {
+            volume.setStepListener(() -> {});
+            volume.erase(mark.toString());
+        });
+        log.checkFiles();
+
+        // Then
+        assertTrue(Files.exists(mark));
+    }
+
+    @Test
     void shouldScheduleOneCheckAtATime() {
         for (int round = 0; round < 2; round++) {
             log.repair().schedule();
@@ -211,6 +277,31 @@ class LogRepairTest {
         assertEquals(-1, log.repair().lastOffsetOfMissingStart());
     }
 
+    @Test
+    void shouldKeepItsStartIfNoSegmentIsMissing() {
+        log.maybeIncrementLogStartOffset(1);
+
+        log.repair().skipMissingStart();
+
+        assertEquals(1, log.logStartOffset());
+    }
+
+    @Test
+    void shouldKeepItsLocalStartIfTheEarlierSegmentsAreInTheTier() {
+        // Given
+        log.updateConfig(LogConfig.of(Map.of("remote.log.storage.system.enable", "true"))
+                .withOverrides(Map.of("remote.storage.enable", "true", "local.retention.ms", "1")));
+        log.tier().setCopiedEnd(1, log.truncations());
+        fixture.now += 2;
+        log.deleteOldSegments();
+
+        // When
+        log.repair().skipMissingStart();
+
+        // Then
+        assertEquals(1, log.localStartOffset());
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shouldAbortACleaningWhoseSegmentIsMissing(boolean open) throws IOException {
@@ -236,6 +327,17 @@ class LogRepairTest {
         log.checkFiles();
 
         assertArrayEquals(before, Files.readAllBytes(file(1, suffix)));
+    }
+
+    @Test
+    void shouldBuildATimeIndexAgainThatHasNoEntries() throws IOException {
+        log.appendAsLeader(LogFixture.batch(-1, 1, 600), 0);
+        restart();
+        Files.delete(file(3, LogFileNames.TIME_INDEX));
+
+        log.checkFiles();
+
+        assertTrue(Files.exists(file(3, LogFileNames.TIME_INDEX)), "each check would read the segment again");
     }
 
     @ParameterizedTest

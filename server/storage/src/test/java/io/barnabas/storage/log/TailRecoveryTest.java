@@ -228,6 +228,26 @@ class TailRecoveryTest {
     }
 
     @Test
+    void shouldDropTheSegmentsBehindDamageBelowTheRecoveryPoint() throws IOException {
+        // Given a second segment. Apache Kafka leaves no mark at the end of the first
+        UnifiedLog rolled = loader().load();
+        LogFixture.inNewSegment(rolled, CONFIG, () -> append(rolled, 1));
+        rolled.closeHandlers();
+        Files.delete(fixture.directory().resolve("00000000000000000080.unflushed"));
+        Files.delete(fixture.directory().resolve("000000000000000000" + FLUSHED + ".snapshot"));
+        int batch = flushedBytes / FLUSHED;
+        Arrays.fill(log, 10 * batch, 11 * batch, (byte) 0);
+        Files.write(file(".log"), log);
+
+        // When
+        UnifiedLog again = loader().load();
+
+        // Then
+        assertEquals(10L, again.logEndOffset());
+        expectUsable(again, 10);
+    }
+
+    @Test
     void shouldReadEverythingIfTheFileIsShorterThanTheRecoveryPoint() throws IOException {
         // Given
         Files.write(file(".log"), Arrays.copyOf(log, flushedBytes / 2 + 3));
