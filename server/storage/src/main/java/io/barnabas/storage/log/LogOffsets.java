@@ -67,8 +67,8 @@ final class LogOffsets {
         return unstable != null && unstable.messageOffset() < high ? unstable.messageOffset() : high;
     }
 
-    /** Moves the high watermark, up or down, but within the log; returns what it is now. */
-    long updateHighWatermark(LogOffsetMetadata offset) {
+    /** Moves the high watermark, up or down, but within the log. */
+    void updateHighWatermark(LogOffsetMetadata offset) {
         LogOffsetMetadata end = local.logEndOffset();
         LogOffsetMetadata next = offset;
         if (offset.messageOffset() < localStartOffset()) {
@@ -79,7 +79,6 @@ final class LogOffsets {
         highWatermark.set(next);
         producers.onHighWatermarkUpdated(next.messageOffset());
         updateFirstUnstableOffset();
-        return next.messageOffset();
     }
 
     /** Moves the start; the high watermark is never below it. */
