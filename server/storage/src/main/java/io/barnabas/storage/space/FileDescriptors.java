@@ -73,7 +73,7 @@ public final class FileDescriptors {
 
     /** Whether one more descriptor may be used. If so, it counts as open. If not, the refusal is counted and logged. */
     public boolean tryTake(Use use) {
-        if (limit - open.incrementAndGet() >= reserve() * use.reserves) {
+        if (freeWith(open.incrementAndGet()) >= reserve() * use.reserves) {
             return true;
         }
         release();
@@ -89,7 +89,12 @@ public final class FileDescriptors {
 
     /** The estimated number of descriptors that can still be opened, including the reserve. */
     public long free() {
-        return limit - open.get();
+        return freeWith(open.get());
+    }
+
+    private long freeWith(long openNow) {
+        // Where nothing can be counted, the estimate falls below 0 and would overflow the limit.
+        return limit - Math.max(0, openNow);
     }
 
     /** Whether refused logs are worth another attempt. That takes more than one free descriptor, so that it is rare. */

@@ -53,6 +53,19 @@ class FileDescriptorsTest {
         assertTrue(descriptors.hasRoomForLogs());
     }
 
+    /** Outside Linux, each count finds no open descriptor, so older connections are released without being counted. */
+    @Test
+    void shouldRefuseNothingWithoutAKnownLimitAfterConnectionsHaveClosed() {
+        usage = new Usage(0, Long.MAX_VALUE);
+        descriptors.count();
+
+        descriptors.release();
+        descriptors.release();
+
+        assertEquals(Long.MAX_VALUE, descriptors.free());
+        assertTrue(descriptors.tryTake(Use.CLIENT_CONNECTION));
+    }
+
     @Test
     void shouldRefuseEverythingIfCountingFindsNoDescriptor() {
         descriptors.count();
