@@ -89,6 +89,17 @@ class DiskFullLogTest {
     }
 
     @Test
+    void shouldCheckTheVolumeAgainWhenAppendsHaveUsedTheSpaceAboveTheReserve() {
+        // Given space for one batch at the last check
+        room(64 * MIB + log.size());
+        usable = 60 * MIB;
+
+        // When / Then
+        assertEquals(1L, append(1).firstOffset());
+        assertThrows(DiskFullException.class, () -> append(2));
+    }
+
+    @Test
     void shouldLetCoordinatorsUseTheReserveButNotItsEnd() {
         // Given
         room(60 * MIB);

@@ -109,6 +109,11 @@ class LogAppenderTest extends FiveSegments {
     }
 
     @Test
+    void shouldNoteLeaderEpochZero() {
+        assertEquals(0, log.leaderEpochCache().epochForOffset(0).orElseThrow());
+    }
+
+    @Test
     void shouldForgetTheEpochOfAFailedWrite() throws IOException {
         set("segment.bytes", "1000");
         log.logSegments().get(4).closeHandlers();

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.ControlRecordType;
+import io.barnabas.common.record.EndTransactionMarker;
+import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
@@ -121,6 +124,26 @@ class LogFlushTest extends FiveSegments {
         log.flushWithProducers();
 
         assertEquals(List.of(1L, 2L, 3L, 4L), filesOf(LogFileNames.SNAPSHOT));
+    }
+
+    @Test
+    void shouldNoticeATransactionIndexThatWasRemovedAfterTheLogWasClosed() throws IOException {
+        // Given a transaction that is aborted at offset 6, and no flush
+        log.appendAsLeader(LogFixture.producer(9, 0, true, 1, fixture.now), 4);
+        EndTransactionMarker abort = new EndTransactionMarker(ControlRecordType.ABORT, 0);
+        log.appendAsLeader(
+                MemoryRecords.withEndTransactionMarker(0, fixture.now, 9, (short) 0, abort),
+                4,
+                AppendContext.COORDINATOR);
+        log.close();
+
+        // When
+        Files.delete(file(6, LogFileNames.TXN_INDEX));
+        log = fixture.loadClean(settings, 7);
+
+        // Then
+        FetchDataInfo read = log.read(5, 100, FetchIsolation.TXN_COMMITTED, true);
+        assertEquals(1, read.abortedTransactions().size());
     }
 
     @Test

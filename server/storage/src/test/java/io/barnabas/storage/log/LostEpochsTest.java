@@ -40,6 +40,15 @@ class LostEpochsTest extends FiveSegments {
     }
 
     @Test
+    void shouldReadNoSegmentIfTheFileReachesTheLogStart() throws IOException {
+        // Given a segment that cannot be read
+        log.logSegments().get(0).closeHandlers();
+
+        // When / Then
+        assertEquals(List.of(new EpochEntry(2, 2)), restore(2, 5, new EpochEntry(2, 2)));
+    }
+
+    @Test
     void shouldPassOverADamagedSegment() throws IOException {
         damageSegment(1);
 

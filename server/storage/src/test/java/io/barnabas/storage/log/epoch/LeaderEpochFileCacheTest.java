@@ -68,6 +68,19 @@ class LeaderEpochFileCacheTest {
     }
 
     @Test
+    void shouldKeepOneEntryForEachEpochAndForEachOffset() throws IOException {
+        // Given
+        cache.assign(1, 0L);
+        cache.assign(2, 10L);
+
+        // When / Then
+        cache.assign(3, 10L);
+        assertEquals(List.of(new EpochEntry(1, 0L), new EpochEntry(3, 10L)), cache.epochEntries());
+        cache.assign(1, 20L);
+        assertEquals(List.of(new EpochEntry(1, 20L)), cache.epochEntries());
+    }
+
+    @Test
     void shouldFollowTheLogsEnds() throws IOException {
         // Given
         cache.assign(1, 0L);
