@@ -192,7 +192,8 @@ final class LogCheck {
     private static LongStream offsets(Path folder, String suffix) throws IOException {
         return LogFileNames.list(folder).stream()
                 .filter(name -> name.endsWith(suffix))
-                .mapToLong(LogFileNames::offset);
+                .mapToLong(LogFileNames::offset)
+                .filter(offset -> offset >= 0);
     }
 
     String summary() {

@@ -344,6 +344,7 @@ class KRaftExportCommandTest extends FixtureTest {
                 TopicZNode.path("__remote_log_metadata"),
                 TopicZNode.encode(new TopicAssignment("", Optional.of(new Uuid(3, 4)), Map.of())));
         Files.createFile(cluster.logDir(1, 0).resolve("t-0/00000000000000000050.log"));
+        Files.createFile(cluster.logDir(1, 0).resolve("t-0/notes.log"));
         new OffsetCheckpointFile(cluster.logDir(1, 0), OffsetCheckpointFile.LOG_START_OFFSET).write(Map.of(T0, 0L));
         cluster.broker(1).refused("begin in the remote store");
         cluster.config("topics/t", Map.of("remote.storage.enable", "true"));
