@@ -45,7 +45,9 @@ class InventoryTest {
 
     @Test
     void shouldTakeNoSegmentForObsoleteWhileTieringIsOff() {
-        assertEquals(List.of(), Inventory.of(PlayedTier.view("1@30", 30, 30, false, "1@0-29")).obsolete());
+        assertEquals(
+                List.of(),
+                Inventory.of(PlayedTier.view("1@30", 30, 30, false, "1@0-29")).obsolete());
     }
 
     @Test
