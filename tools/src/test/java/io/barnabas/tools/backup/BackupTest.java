@@ -4,6 +4,9 @@ import static io.barnabas.tools.backup.Fixtures.CLUSTER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.barnabas.common.Time;
+import io.barnabas.common.files.SimFileSystem;
+import io.barnabas.common.files.SimVolume;
 import io.barnabas.coordination.zookeeper.Znode;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
@@ -43,5 +46,16 @@ class BackupTest {
         try (Stream<Path> files = Files.list(dir)) {
             assertEquals(List.of(file), files.toList());
         }
+    }
+
+    @Test
+    void shouldSurviveAPowerCutOnceItIsWritten() throws IOException {
+        SimVolume volume = new SimVolume(Time.SYSTEM);
+        Path file = new SimFileSystem(volume).getPath("/cluster.backup");
+
+        backup.write(file);
+        volume.loseAllUnflushed();
+
+        assertEquals(backup, Backup.read(file));
     }
 }

@@ -64,6 +64,12 @@ record SimPath(FileSystem fileSystem, String text) implements Path {
         return isAbsolute() ? this : new SimPath(fileSystem, "/" + text);
     }
 
+    /** A volume has no symbolic links. */
+    @Override
+    public Path toRealPath(LinkOption... options) {
+        return toAbsolutePath();
+    }
+
     @Override
     public int compareTo(Path other) {
         return text.compareTo(other.toString());
@@ -112,11 +118,6 @@ record SimPath(FileSystem fileSystem, String text) implements Path {
 
     @Override
     public URI toUri() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Path toRealPath(LinkOption... options) {
         throw new UnsupportedOperationException();
     }
 

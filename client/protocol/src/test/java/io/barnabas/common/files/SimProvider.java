@@ -38,7 +38,8 @@ final class SimProvider extends FileSystemProvider {
             throws IOException {
         volume.throwIfFailed();
         String name = path.toString();
-        boolean creates = options.contains(StandardOpenOption.CREATE) && volume.find(name) == null;
+        boolean creates = options.contains(StandardOpenOption.CREATE_NEW)
+                || (options.contains(StandardOpenOption.CREATE) && volume.find(name) == null);
         Inode file = creates ? volume.create(name, false) : volume.get(name);
         if (options.contains(StandardOpenOption.TRUNCATE_EXISTING)) {
             volume.truncate(file, 0);
