@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.files.SimFileSystem;
+import io.barnabas.common.files.SimVolume;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
 import io.barnabas.common.record.MemoryRecords;
@@ -177,6 +180,26 @@ class DeletedTopicsTest {
         // Then
         assertEquals(List.of(), store.offsets());
         assertEquals(0, markers());
+    }
+
+    @Test
+    void shouldRememberADeletionThatItCouldNotRecordBeforeAPowerCut() throws IOException {
+        // Given
+        SimVolume volume = new SimVolume(Time.SYSTEM);
+        dir = new SimFileSystem(volume).getPath("/logs");
+        broker.close();
+        broker = new TierBroker(dir, Map.of("log.index.size.max.bytes", "120"));
+        broker.elect(1, 0);
+        broker.cluster.elect(-1);
+        volume.flushAll();
+
+        // When
+        broker.deleteTopic();
+        broker.rounds(1);
+        volume.loseAllUnflushed();
+
+        // Then
+        assertEquals(1, markers());
     }
 
     @Test

@@ -24,6 +24,7 @@ import io.barnabas.storage.log.TierStart;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.producer.ProducerSnapshotFile;
+import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteStore.Index;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -134,6 +135,47 @@ class FollowerStartTest {
 
         // Then
         assertTrue(message.contains("has more than 4194304 bytes"), message);
+    }
+
+    @Test
+    void shouldRefuseAProducerSnapshotThatTakesTooMuchOfTheHeap() {
+        // Given
+        tierTwoEpochs();
+        int limit = (int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 64);
+        tier.damage(1, Index.PRODUCER_SNAPSHOT, bytes -> new byte[limit + 1]);
+
+        // When
+        String message = assertThrows(ApiException.class, this::find).getMessage();
+
+        // Then
+        assertTrue(message.contains("has more than " + limit + " bytes"), message);
+    }
+
+    @Test
+    void shouldIgnoreAnEpochInTheMetadataThatBeginsAfterItsSegment() {
+        // Given
+        tierTwoEpochs();
+        RemoteSegment last = tier.segments.get(1);
+        tier.caughtUp = new MetadataReplay();
+        RemoteReadFixture.publish(
+                new RemoteSegment(
+                        last.topicId(),
+                        last.partition(),
+                        last.id(),
+                        2,
+                        4,
+                        last.maxTimestampMs(),
+                        0,
+                        0,
+                        List.of(new EpochEntry(0, 2), new EpochEntry(1, 3), new EpochEntry(2, 5)),
+                        last.sizeBytes(),
+                        null,
+                        last.state(),
+                        null),
+                tier.caughtUp);
+
+        // When / Then
+        assertEquals(List.of(new EpochEntry(0, 0), new EpochEntry(1, 3)), find().epochs());
     }
 
     @Test

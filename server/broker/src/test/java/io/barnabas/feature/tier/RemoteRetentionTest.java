@@ -1,6 +1,7 @@
 package io.barnabas.feature.tier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -463,5 +465,71 @@ class RemoteRetentionTest {
         // Then
         assertEquals(1, broker.status().foreignSegments());
         assertTrue(broker.status().problem().contains("so nothing is copied"));
+    }
+
+    @Test
+    void shouldSendNoRequestForAnIdleFollower() {
+        // Given
+        broker.elect(2, 0);
+        broker.rounds(2);
+        int requests = broker.cluster.requests;
+
+        // When
+        broker.rounds(3);
+
+        // Then
+        assertEquals(requests, broker.cluster.requests);
+    }
+
+    @Test
+    void shouldReportAFailedDeletionWhileItsRetryWaitsForTheMetadata() {
+        // Given
+        store.isDown = true;
+        broker.log().maybeIncrementLogStartOffset(1);
+        broker.rounds(1);
+
+        // When
+        broker.cluster.lag = 1;
+        broker.rounds(2);
+
+        // Then
+        assertEquals(
+                "Could not delete a remote segment: Connection refused.",
+                broker.status().problem());
+    }
+
+    @Test
+    void shouldMarkWhatALeaderHasTakenForGoneWithOneRecordAndNoError() {
+        // Given
+        int records = broker.cluster.log.size();
+        broker.setTopic("remote.storage.enable", "false");
+
+        // When
+        broker.log().maybeIncrementLogStartOffset(3);
+        broker.rounds(1);
+
+        // Then
+        assertEquals(records + 1, broker.cluster.log.size());
+        assertFalse(broker.status().problem().contains("Could not"), broker.status()::problem);
+    }
+
+    @Test
+    void shouldExpireNothingIfTheMetadataIsReplacedWhileItWaitsForZooKeeper() {
+        // Given
+        broker.zooKeeperDelay = new CompletableFuture<>();
+        broker.setTopic("retention.ms", "1");
+        broker.rounds(1);
+
+        // When
+        broker.cluster.create(1);
+        broker.cluster.lag = 1;
+        broker.rounds(1);
+        broker.zooKeeperDelay.complete(null);
+        broker.rounds(1);
+
+        // Then
+        assertEquals(0, broker.log().logStartOffset());
+        assertEquals(4, store.objects.size());
+        assertNull(broker.status().problem());
     }
 }

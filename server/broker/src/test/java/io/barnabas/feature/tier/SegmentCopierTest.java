@@ -410,4 +410,56 @@ class SegmentCopierTest {
         assertEquals(4, broker.metric("RemoteDeleteErrorsPerSec"));
         assertEquals(0, broker.metric("RemoteCopyErrorsPerSec"));
     }
+
+    @Test
+    void shouldWaitNoLongerThanTheQuotaRequires() {
+        // Given: a burst of five segments, and then one in 250 ms
+        broker.setBroker("remote.log.manager.copy.max.bytes.per.second", "400");
+        broker.append(0, 8);
+        broker.cluster.run(200);
+        assertEquals(5, store.objects.size());
+
+        // When
+        broker.cluster.run(250);
+
+        // Then
+        assertEquals(6, store.objects.size());
+    }
+
+    @Test
+    void shouldCountACopyAsFailedIfItsRecordsAreTruncatedWhileItsEndIsRecorded() {
+        // Given
+        store.holdsCopies = true;
+        broker.append(0, 2);
+        broker.rounds(1);
+        broker.cluster.lag = 1;
+        store.held.remove().call().run();
+        broker.rounds(1);
+
+        // When
+        broker.log().truncateTo(0);
+        broker.cluster.lag = 0;
+        broker.rounds(1);
+
+        // Then
+        assertEquals(0, broker.metric("RemoteCopyBytesPerSec"));
+        assertEquals(1, broker.metric("RemoteCopyErrorsPerSec"));
+    }
+
+    @Test
+    void shouldMeasureAStallFromItsFirstFailure() {
+        // Given
+        broker.rounds(5);
+        store.isDown = true;
+        broker.append(0, 2);
+        broker.rounds(1);
+        long stalledMs = broker.status().stalledMs();
+
+        // When
+        broker.rounds(3);
+
+        // Then
+        assertTrue(stalledMs <= TierBroker.ROUND_MS, stalledMs + " ms");
+        assertEquals(stalledMs + 3L * TierBroker.ROUND_MS, broker.status().stalledMs(), 1);
+    }
 }

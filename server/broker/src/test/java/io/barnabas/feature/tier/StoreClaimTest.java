@@ -16,6 +16,7 @@ import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.storage.tier.BuiltInStore;
 import io.barnabas.storage.tier.StoreSettings;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +101,28 @@ class StoreClaimTest {
 
         assertEquals(marker, claim.claim(store, settings));
         assertEquals(Set.of(marker), store.markers());
+    }
+
+    @Test
+    void shouldAcceptAKnownLocationWithoutItsMarkerOnlyIfItHasAnotherAndNoTopicIsTiered() throws IOException {
+        Optional<Entry> entry = Optional.of(new Entry("marker", List.of(settings.location()), List.of(), 0));
+        assertThrows(IOException.class, () -> StoreClaim.choose(store, settings, entry, Optional::empty));
+
+        store.putMarker("another");
+
+        assertThrows(IOException.class, () -> StoreClaim.choose(store, settings, entry, () -> Optional.of("orders")));
+        assertEquals(Optional.of("another"), StoreClaim.choose(store, settings, entry, Optional::empty));
+    }
+
+    @Test
+    void shouldStopWaitingForZooKeeperAndStayInterrupted() {
+        MetadataStore silent = new InMemoryMetadataServer(response -> {}, () -> 0).connect();
+        StoreClaim waiting = new StoreClaim(new StoreTierRegistry(silent), claim.configs(), 1, 60_000);
+
+        Thread.currentThread().interrupt();
+
+        assertThrows(InterruptedIOException.class, waiting::isMissing);
+        assertTrue(Thread.interrupted());
     }
 
     @Test

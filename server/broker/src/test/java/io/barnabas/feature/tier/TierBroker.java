@@ -67,6 +67,9 @@ final class TierBroker implements AutoCloseable {
     /** The partitions in ZooKeeper. */
     final Map<TopicPartition, PartitionImage> stored = new HashMap<>();
 
+    /** ZooKeeper responds when this is complete. */
+    CompletableFuture<Void> zooKeeperDelay = CompletableFuture.completedFuture(null);
+
     /** The id that the controller sends. */
     Uuid topicId = TOPIC_ID;
 
@@ -128,7 +131,7 @@ final class TierBroker implements AutoCloseable {
                 replicas,
                 fake(
                         ClusterCoordination.class,
-                        (proxy, method, args) -> CompletableFuture.completedFuture(Map.copyOf(stored))),
+                        (proxy, method, args) -> zooKeeperDelay.thenApply(nothing -> Map.copyOf(stored))),
                 cluster.links,
                 id -> id > 0 ? new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "localhost", id) : null,
                 executors,
