@@ -50,7 +50,7 @@ final class PitRun {
     private static final int TEST_START_MS = 10;
 
     /** A test that takes this much longer than twice its usual time has found an endless loop. It includes the start of a JVM. */
-    private static final int HANG_MS = 5_000;
+    private static final int HANG_MS = 10_000;
 
     private static final Set<DetectionStatus> KILLED =
             Set.of(DetectionStatus.KILLED, DetectionStatus.TIMED_OUT, DetectionStatus.MEMORY_ERROR);
