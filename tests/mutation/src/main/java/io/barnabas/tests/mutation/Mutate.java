@@ -82,10 +82,10 @@ public final class Mutate implements Callable<Integer> {
     public static void main(String[] args) {
         System.exit(new CommandLine(new Mutate())
                 .setExecutionExceptionHandler((error, command, parsed) -> {
-                    System.err.println("scripts/mutate: " + error.getMessage());
                     if (!(error instanceof IllegalArgumentException)) {
-                        error.printStackTrace();
+                        throw error;
                     }
+                    System.err.println("scripts/mutate: " + error.getMessage());
                     return 2;
                 })
                 .execute(args));
