@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.CompressionType;
+import io.barnabas.common.record.ControlRecordType;
+import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.common.record.compression.UnpackBudget;
@@ -298,6 +300,33 @@ class LogAppenderTest extends FiveSegments {
         assertEquals(5, log.lastStableOffset());
         log.maybeIncrementLogStartOffset(6);
         assertEquals(6, log.lastStableOffset());
+    }
+
+    @Test
+    void shouldRaiseTheHighWatermarkWithTheLogStartAndTheLocalStart() {
+        log.updateHighWatermark(1);
+
+        log.state.offsets.moveLogStartOffset(2);
+        assertEquals(2, log.highWatermark());
+        log.state.offsets.moveLocalStartOffset(3);
+        assertEquals(3, log.highWatermark());
+    }
+
+    @Test
+    void shouldHoldTheLastStableOffsetUntilTheHighWatermarkPassesTheMarker() {
+        // Given a transaction at offset 5, and its marker at 6
+        log.appendAsLeader(LogFixture.producer(9, 0, true, 1, fixture.now), 4);
+        EndTransactionMarker commit = new EndTransactionMarker(ControlRecordType.COMMIT, 0);
+        log.appendAsLeader(
+                MemoryRecords.withEndTransactionMarker(0, fixture.now, 9, (short) 0, commit),
+                4,
+                AppendContext.COORDINATOR);
+
+        // When / Then
+        log.updateHighWatermark(6);
+        assertEquals(5, log.lastStableOffset());
+        log.updateHighWatermark(7);
+        assertEquals(7, log.lastStableOffset());
     }
 
     @Test
