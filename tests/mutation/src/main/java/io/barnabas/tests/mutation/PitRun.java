@@ -243,10 +243,13 @@ final class PitRun {
                 }
             }
             System.err.printf(
-                    "%s: %s of %s killed%n",
+                    "%s: %s of %s killed, %s of them by a time-out%n",
                     results.getMutatedClass().getNameWithoutPackage(),
                     killed.size(),
-                    results.getMutations().size());
+                    results.getMutations().size(),
+                    results.getMutations().stream()
+                            .filter(result -> result.getStatus() == DetectionStatus.TIMED_OUT)
+                            .count());
             append(killedFile, killed);
         }
 
