@@ -460,6 +460,6 @@ class SegmentCopierTest {
 
         // Then
         assertTrue(stalledMs <= TierBroker.ROUND_MS, stalledMs + " ms");
-        assertEquals(stalledMs + 3L * TierBroker.ROUND_MS, broker.status().stalledMs(), 1);
+        assertEquals(stalledMs + 3L * TierBroker.ROUND_MS, broker.status().stalledMs(), 1.0);
     }
 }
