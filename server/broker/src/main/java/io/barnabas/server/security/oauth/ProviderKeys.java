@@ -30,12 +30,13 @@ final class ProviderKeys implements VerificationKeyResolver {
     static final long MIN_FETCH_INTERVAL_MS = 1_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ProviderKeys.class);
+    private static final VerificationKeyResolver NO_KEYS = new JwksVerificationKeyResolver(List.of());
 
     private final String url;
     private final SSLSocketFactory sockets;
     private final long refreshMs;
     private final Time time;
-    private volatile VerificationKeyResolver known = new JwksVerificationKeyResolver(List.of());
+    private volatile VerificationKeyResolver known = NO_KEYS;
     private volatile long endedNs;
     private volatile boolean failed;
     /** The latest fetch; null before the first login. */
@@ -67,6 +68,9 @@ final class ProviderKeys implements VerificationKeyResolver {
             return known.resolveKey(signature, nesting);
         } catch (UnresolvableKeyException unknown) {
             await(maybeFetch());
+            if (known.equals(NO_KEYS)) {
+                throw new MissingKeysException();
+            }
             return known.resolveKey(signature, nesting);
         }
     }

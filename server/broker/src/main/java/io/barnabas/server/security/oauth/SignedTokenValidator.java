@@ -111,6 +111,9 @@ public final class SignedTokenValidator implements TokenValidator {
             }
             return new Token(name, claims.getExpirationTime().getValueInMillis());
         } catch (InvalidJwtException | MalformedClaimException e) {
+            if (e.getCause() instanceof MissingKeysException missing) {
+                throw missing;
+            }
             // The message can contain the token.
             String reason = e instanceof InvalidJwtException invalid
                     ? "error codes "

@@ -6,6 +6,7 @@ import io.barnabas.common.security.sasl.AbstractSaslServer;
 import io.barnabas.common.security.sasl.LoginRefusedException;
 import io.barnabas.server.plugin.PluginException;
 import io.barnabas.server.security.KafkaPrincipal;
+import io.barnabas.server.security.oauth.MissingKeysException;
 import io.barnabas.server.security.plugin.Identity;
 import io.barnabas.server.security.plugin.Peer;
 import io.barnabas.server.security.sasl.SaslServers.Mechanism;
@@ -33,7 +34,7 @@ public final class SaslServerAuthenticator {
     /** The minimum interval between re-authentications. A client that is faster is refused. */
     private static final long MIN_REAUTHENTICATION_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final String BUSY = "Authentication failed: the broker has too many logins to check at the moment";
+    private static final Step BUSY = new Step(null, 0, "the broker has too many logins to check at the moment", true);
 
     /**
      * The result of one step.
@@ -41,8 +42,8 @@ public final class SaslServerAuthenticator {
      * @param token the server's message; null if the login is refused, or complete without a further message
      * @param sessionLifetimeMs how long the login is valid; 0 for ever, or while it is not complete
      * @param refusal why the login is refused, in words for the client; null if it is not
-     * @param undecided whether it is refused because a plugin has failed. The reason is only for the log then, and the client gets no
-     *     answer: it would take a refusal as final
+     * @param undecided whether it is refused because the broker cannot check it now. The reason is only for the log then, and the
+     *     client gets no answer: it would take a refusal as final
      */
     public record Step(byte[] token, long sessionLifetimeMs, String refusal, boolean undecided) {
         Step(byte[] token, long sessionLifetimeMs, String refusal) {
@@ -190,7 +191,7 @@ public final class SaslServerAuthenticator {
             return;
         }
         if (!servers.waitingBytes().tryAcquire(message.length)) {
-            onStep.accept(finish(new Step(null, 0, BUSY)));
+            onStep.accept(finish(BUSY));
             return;
         }
         if (usesPlugins) {
@@ -211,7 +212,7 @@ public final class SaslServerAuthenticator {
             });
         } catch (RejectedExecutionException e) {
             servers.waitingBytes().release(message.length);
-            onStep.accept(finish(new Step(null, 0, BUSY)));
+            onStep.accept(finish(BUSY));
         }
     }
 
@@ -236,6 +237,8 @@ public final class SaslServerAuthenticator {
             return new Step(server.evaluateResponse(message), 0, null);
         } catch (LoginRefusedException e) {
             return new Step(null, 0, e.getMessage());
+        } catch (MissingKeysException e) {
+            return new Step(null, 0, e.getMessage(), true);
         } catch (PluginException e) {
             throw e;
         } catch (SaslException | RuntimeException e) {

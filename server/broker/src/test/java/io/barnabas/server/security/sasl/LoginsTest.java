@@ -226,6 +226,24 @@ class LoginsTest {
         }
     }
 
+    @Test
+    void shouldLetAClientRetryUntilTheProviderHasGivenItsKeys() throws Exception {
+        // Given a provider that cannot be reached
+        SaslServerAuthenticator server =
+                server("OAUTHBEARER", OAUTH, "sasl.oauthbearer.jwks.endpoint.url=http://127.0.0.1:1");
+        byte[] message = ("n,,\1auth=Bearer " + token(key, null, 10) + "\1\1").getBytes(StandardCharsets.UTF_8);
+        List<SaslServerAuthenticator.Step> steps = new ArrayList<>();
+        // When
+        server.choose("OAUTHBEARER");
+        server.evaluate(message, Runnable::run, steps::add);
+        // Then
+        assertEquals(
+                List.of(new SaslServerAuthenticator.Step(
+                        null, 0, "the broker has no keys of the identity provider yet", true)),
+                steps);
+        assertFalse(server.isComplete());
+    }
+
     private static HttpsServer provider(Path keyStore, String keys) throws Exception {
         char[] password = TestCertificates.PASSWORD.toCharArray();
         KeyManagerFactory managers = KeyManagerFactory.getInstance("PKIX");

@@ -74,6 +74,7 @@ class SaslServerAuthenticatorTest {
         logIn.run();
         assertEquals(1, waiting.size());
         assertTrue(steps.get(0).refusal().contains("too many logins"));
+        assertTrue(steps.get(0).undecided(), "a client would take a refusal as final");
         waiting.remove(0).run();
         logIn.run();
         assertEquals(1, waiting.size());
