@@ -206,11 +206,6 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     }
 
     @Override
-    public boolean isMemoryWanted() {
-        return reservedBytes > 0 && connection.memory().isWanted();
-    }
-
-    @Override
     public void abandon() {
         if (!isEnded()) {
             if (plugin() == null) {

@@ -31,9 +31,6 @@ final class PluginRequest implements Executor {
         /** Whether it still makes sense to execute it. */
         boolean isWanted();
 
-        /** Whether other requests wait for the memory that this one holds. */
-        boolean isMemoryWanted();
-
         /** Closes the connection. The request must not be executed. */
         void abort(String reason);
 
@@ -129,11 +126,6 @@ final class PluginRequest implements Executor {
         @Override
         protected boolean isWanted() {
             return owner.isWanted();
-        }
-
-        @Override
-        protected boolean holdsUpOthers() {
-            return owner.isMemoryWanted();
         }
 
         @Override

@@ -116,15 +116,6 @@ public final class PluginPool {
                 && threads.remove(oldest)) {
             refuse(oldest.task, "were busy for " + limitMs + " ms");
         }
-        for (Runnable each : threads.getQueue()) {
-            Waiting waiting = (Waiting) each;
-            if (nowNs - waiting.sinceNs < PluginTask.PATIENCE_NS) {
-                break;
-            }
-            if (waiting.task.holdsUpOthers() && threads.remove(waiting)) {
-                refuse(waiting.task, "are busy, and other requests wait for memory");
-            }
-        }
     }
 
     private void replaceLostThreads() {

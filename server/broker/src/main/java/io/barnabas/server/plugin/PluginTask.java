@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
  * gets no thread. After that it cannot call a plugin any more.
  */
 public abstract class PluginTask {
-    /** After this time, a task fails early if nobody waits for it, or if others wait because of it. Nanoseconds. */
-    static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
+    /** After this time in plugins, a task fails early if nobody waits for it. Nanoseconds. */
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final ThreadLocal<PluginTask> CURRENT = new ThreadLocal<>();
 
@@ -46,11 +46,6 @@ public abstract class PluginTask {
     /** Whether a caller still waits for the result. A short task is still done. */
     protected boolean isWanted() {
         return true;
-    }
-
-    /** Whether other work cannot go on while this task waits for a thread. Any thread. */
-    protected boolean holdsUpOthers() {
-        return false;
     }
 
     /** The time limit of its calls, as a multiple of the pool's. */

@@ -1,7 +1,8 @@
 package io.barnabas.server.plugin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.ManualTime;
 import io.barnabas.common.metrics.Metrics;
@@ -13,45 +14,27 @@ class PluginPoolTest {
     private final ManualTime time = new ManualTime();
     private final PluginPool pool = new PluginPool("test", new PluginPool.Size(1, 0, 10), 30_000, new Metrics(), time);
 
-    private PluginTask waiting(boolean holdsUpOthers) {
-        PluginTask task = new PluginTask() {
-            @Override
-            protected void run() {}
-
-            @Override
-            protected void onFailure(PluginException cause) {}
-
-            @Override
-            protected boolean holdsUpOthers() {
-                return holdsUpOthers;
-            }
-        };
-        pool.execute(task);
-        return task;
-    }
-
     @Test
-    void shouldDropAWaitingTaskEarlyOnlyIfItHoldsUpOthers() throws Exception {
+    void shouldLetACallAndTheTasksBehindItWaitUntilTheTimeLimit() throws Exception {
         // Given
         CompletableFuture<Void> entered = new CompletableFuture<>();
         CompletableFuture<Void> answer = new CompletableFuture<>();
         Plugin plugin = new Plugin("com.example.Slow", 0, new Metrics(), time);
-        pool.submit(() -> plugin.call(() -> entered.complete(null) ? answer.join() : null));
+        var running = pool.submit(() -> plugin.call(() -> entered.complete(null) ? answer.join() : null));
         entered.get(20, TimeUnit.SECONDS);
-        PluginTask harmless = waiting(false);
-        PluginTask inTheWay = waiting(true);
-        time.pass(1, TimeUnit.SECONDS);
-        PluginTask recent = waiting(true);
+        var waiting = pool.submit(() -> null);
 
-        // When
+        // When, then
+        time.pass(29_999, TimeUnit.MILLISECONDS);
         pool.expire();
-
-        // Then
+        assertFalse(running.isDone());
+        assertFalse(waiting.isDone());
+        time.pass(1, TimeUnit.MILLISECONDS);
+        pool.expire();
+        assertTrue(running.isCompletedExceptionally());
         assertEquals(
-                "The threads plugin-test are busy, and other requests wait for memory. They are in the plugin com.example.Slow",
-                inTheWay.failure().getMessage());
-        assertNull(harmless.failure());
-        assertNull(recent.failure());
+                "The threads plugin-test were busy for 30000 ms. They are in the plugin com.example.Slow",
+                waiting.handle((nothing, failure) -> failure.getMessage()).getNow(null));
         answer.complete(null);
         pool.close();
     }
