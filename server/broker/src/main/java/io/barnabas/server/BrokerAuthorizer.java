@@ -25,10 +25,8 @@ import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.AuthorizerLogger;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +46,7 @@ final class BrokerAuthorizer implements AutoCloseable {
     }
 
     /**
-     * Loads all ACLs. Blocks, at most twice zookeeper.connection.timeout.ms.
+     * Loads all ACLs. Blocks: see {@link BrokerCoordination#awaitAll}.
      *
      * @throws io.barnabas.coordination.CoordinationException if there is no connection to authorizer.zookeeper.url
      */
@@ -66,11 +64,16 @@ final class BrokerAuthorizer implements AutoCloseable {
         AuthorizerLogger log = new AuthorizerLogger(intervalMs > 0);
         BrokerAuthorizer started = new BrokerAuthorizer(new AclAuthorizer(settings, acls, log), log, ownStore);
         try {
-            load(acls, separate.orElseGet(config::zooKeeper));
+            ZooKeeperConfig zooKeeper = separate.orElseGet(config::zooKeeper);
+            int limitMs = zooKeeper.connectionTimeoutMs();
+            BrokerCoordination.awaitAll(
+                    "the ACLs at " + zooKeeper.connect(),
+                    acls.start(),
+                    limitMs,
+                    ownStore == null ? coordination::connectionProblem : ownStore::connectionProblem);
             if (ownStore != null) {
                 // This ZooKeeper has no cluster id by which to recognise it.
                 String folder = AclZNode.folders().get(0);
-                int limitMs = separate.get().connectionTimeoutMs();
                 ownStore.anchor(folder, BrokerCoordination.await(folder, ownStore.get(folder), limitMs));
             }
         } catch (StartupException e) {
@@ -82,25 +85,6 @@ final class BrokerAuthorizer implements AutoCloseable {
         }
         warnIfBrokersAreRefused(config, settings, acls);
         return started;
-    }
-
-    private static void load(AclStore acls, ZooKeeperConfig zooKeeper) {
-        try {
-            acls.start().get(zooKeeper.connectionTimeoutMs(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            throw new StartupException(
-                    "The ACLs cannot be read from ZooKeeper at " + zooKeeper.connect() + ": "
-                            + e.getCause().getMessage(),
-                    e);
-        } catch (TimeoutException e) {
-            throw new StartupException(
-                    "ZooKeeper at " + zooKeeper.connect() + " did not give the ACLs within "
-                            + zooKeeper.connectionTimeoutMs() + " ms: is it overloaded, or has it lost its quorum?",
-                    e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StartupException("interrupted while reading the ACLs", e);
-        }
     }
 
     /**

@@ -23,7 +23,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -102,8 +104,33 @@ final class BrokerCoordination {
      * @throws StartupException if it cannot be read in time
      */
     static <T> T await(String what, CompletableFuture<T> read, long limitMs) {
+        return await(what, read, limitMs, () -> false);
+    }
+
+    /**
+     * Waits for a read of all znodes of a kind. Its time grows with the cluster, so the limit applies only without a connection. A
+     * ZooKeeper that stops responding loses the connection.
+     *
+     * @param connectionProblem see {@link ClusterCoordination#connectionProblem}
+     * @throws StartupException if the read fails, or if there is no connection after a multiple of the limit
+     */
+    static <T> T awaitAll(
+            String what, CompletableFuture<T> read, long limitMs, Supplier<Optional<String>> connectionProblem) {
+        return await(what, read, limitMs, () -> connectionProblem.get().isEmpty());
+    }
+
+    private static <T> T await(String what, CompletableFuture<T> read, long limitMs, BooleanSupplier mayWaitAgain) {
         try {
-            return read.get(limitMs, TimeUnit.MILLISECONDS);
+            while (true) {
+                try {
+                    return read.get(limitMs, TimeUnit.MILLISECONDS);
+                } catch (TimeoutException e) {
+                    if (!mayWaitAgain.getAsBoolean()) {
+                        throw e;
+                    }
+                    LOG.info("Still reading {} from ZooKeeper", what);
+                }
+            }
         } catch (ExecutionException e) {
             throw new StartupException(
                     "Could not read " + what + ": " + e.getCause().getMessage(), e);

@@ -136,7 +136,8 @@ final class BrokerListeners implements BrokerReconfigurable {
 
     private void prepare(Collection<ListenerSecurity> listeners) {
         if (!usesScram && listeners.stream().anyMatch(ListenerSecurity::usesScram)) {
-            BrokerCoordination.await("the credentials of users", credentials.start(), storeTimeoutMs);
+            BrokerCoordination.awaitAll(
+                    "the credentials of users", credentials.start(), storeTimeoutMs, coordination::connectionProblem);
             usesScram = true;
         }
         if (!usesTls && listeners.stream().anyMatch(listener -> listener.tls() != null)) {

@@ -197,12 +197,13 @@ public final class KafkaServer {
         logManager = new LogManager(LogSettings.of(config, config.logDirs()), defaults, threads.logScheduler(), time);
         logManager.useThreads(BackgroundThreads::named);
         logManager.limitRetentionTo(this::isInMetadata);
-        overrides.start((topic, configs) -> threads.scheduler().execute(() -> {
+        var read = overrides.start((topic, configs) -> threads.scheduler().execute(() -> {
             // A log that was created while this task waited may have newer settings.
             if (configs.equals(overrides.apply(topic))) {
                 logManager.updateTopicConfig(topic, configs);
             }
         }));
+        awaitAll("the settings of topics", read);
         if (!config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
             TieredTopics.throwIfStoredIn(config.logDirs(), overrides);
         }
@@ -245,6 +246,11 @@ public final class KafkaServer {
             BrokerCoordination.await(
                     feature.stateName(), read.apply(feature), config.zooKeeper().connectionTimeoutMs());
         }
+    }
+
+    private void awaitAll(String what, CompletableFuture<?> read) {
+        BrokerCoordination.awaitAll(
+                what, read, config.zooKeeper().connectionTimeoutMs(), coordination::connectionProblem);
     }
 
     private StorageContext storageContext(int brokerId) {
@@ -304,10 +310,7 @@ public final class KafkaServer {
         replaceBlockedLoops();
         followDynamicSettings();
         listeners.follow(broker.dynamicConfig(), socketServer);
-        BrokerCoordination.await(
-                "the client quotas",
-                broker.loadClientQuotas(),
-                config.zooKeeper().connectionTimeoutMs());
+        awaitAll("the client quotas", broker.loadClientQuotas());
         ifMade(loaded.quotaCallback(), callback -> plugins.awaitStart(callback.delivered()));
         List<EndPoint> endPoints = Listeners.advertised(config, socketServer::boundPort);
         Map<String, CompletableFuture<?>> ready = broker.handlers().authorizer().start(endPoints);

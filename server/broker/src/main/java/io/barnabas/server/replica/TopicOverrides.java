@@ -39,17 +39,17 @@ public final class TopicOverrides implements Function<String, Map<String, String
     }
 
     /**
-     * Reads all topics' overrides and follows changes from then on. Blocks; once, at start.
+     * Reads all topics' overrides and follows changes from then on. Call it once, at the start.
      *
      * @param listener receives every change with the topic and all its overrides; on the store's thread
-     * @throws ApiException REQUEST_TIMED_OUT if the store does not respond in time, or the error of the read
+     * @return the end of the read, before which no log may be loaded
      */
-    public void start(BiConsumer<String, Map<String, String>> listener) {
+    public CompletableFuture<Void> start(BiConsumer<String, Map<String, String>> listener) {
         // Add the listener before the read, so that no change is lost. Its values take precedence over those read.
         store.addListener(this);
         onChange = listener;
-        await(store.readAll(ConfigEntity.TOPICS))
-                .forEach((entity, configs) -> overrides.putIfAbsent(entity.name(), configs));
+        return store.readAll(ConfigEntity.TOPICS)
+                .thenAccept(all -> all.forEach((entity, configs) -> overrides.putIfAbsent(entity.name(), configs)));
     }
 
     @Override

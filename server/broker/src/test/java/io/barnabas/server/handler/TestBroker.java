@@ -148,7 +148,7 @@ public final class TestBroker implements AutoCloseable {
         LogConfig defaults = LogConfig.of(config.topicConfigDefaults());
         logManager = new LogManager(LogManagers.settings(List.of(logDir)), defaults, scheduler, Time.SYSTEM);
         TopicOverrides overrides = new TopicOverrides(cluster, 10_000);
-        overrides.start(logManager::updateTopicConfig);
+        overrides.start(logManager::updateTopicConfig).join();
         LogManagers.start(logManager, overrides);
         logs = new LogManagerLogs(logManager, overrides);
         replicaManager = new ReplicaManager(
