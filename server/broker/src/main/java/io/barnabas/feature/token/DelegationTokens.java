@@ -9,6 +9,7 @@ import io.barnabas.common.security.scram.ScramMechanism;
 import io.barnabas.common.security.scram.ScramServer;
 import io.barnabas.coordination.DelegationTokenStore;
 import io.barnabas.metadata.DelegationToken;
+import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.security.KafkaPrincipal;
@@ -36,11 +37,8 @@ import org.slf4j.LoggerFactory;
 public final class DelegationTokens {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.DelegationTokenManagerZk");
 
-    /**
-     * The most memory for the tokens of one owner, which is enough for 7,000 of them. Every broker keeps all tokens, and users need no
-     * permission for their own.
-     */
-    private static final long MAX_BYTES_PER_OWNER = 4 * 1024 * 1024;
+    /** The most memory for the tokens of one owner. Every broker keeps all tokens, and users need no permission for their own. */
+    static final long MAX_BYTES_PER_OWNER = maxBytesPerOwner(HeapBudget.sharedBytes());
 
     private static final int TOKEN_BYTES = 512;
     private static final int RENEWER_BYTES = 48;
@@ -164,6 +162,10 @@ public final class DelegationTokens {
             LOG.info("Created a delegation token: {} for owner: {}", token.id(), token.owner());
             return cache.get(token.id());
         });
+    }
+
+    static long maxBytesPerOwner(long sharedHeapBytes) {
+        return Math.max(4 << 20, sharedHeapBytes / 128);
     }
 
     /** An estimate of the memory that a token takes. */

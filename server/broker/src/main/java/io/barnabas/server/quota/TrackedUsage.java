@@ -1,5 +1,6 @@
 package io.barnabas.server.quota;
 
+import io.barnabas.server.config.HeapBudget;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,8 +18,11 @@ final class TrackedUsage<K, U extends TrackedUsage.Usage> {
         boolean isIdle(long nowMs);
     }
 
-    /** The maximum number of tracked clients. Clients choose their ids, so there can be any number of them. */
-    static final int MAX_KEYS = 10_000;
+    /**
+     * The maximum number of tracked clients. Clients choose their ids, so there can be any number of them. One takes up to 4 KB in
+     * all quotas together.
+     */
+    static final int MAX_KEYS = maxKeys(HeapBudget.sharedBytes());
 
     private final Map<K, U> usages = new ConcurrentHashMap<>();
     private final Supplier<U> newUsage;
@@ -30,6 +34,10 @@ final class TrackedUsage<K, U extends TrackedUsage.Usage> {
         this.newUsage = newUsage;
         this.checkIntervalMs = checkIntervalMs;
         this.lastCheckMs = new AtomicLong(nowMs);
+    }
+
+    static int maxKeys(long sharedHeapBytes) {
+        return (int) Math.max(10_000, sharedHeapBytes / 50_000);
     }
 
     /** The usage of a client, or null if it is new and {@link #MAX_KEYS} are tracked already. */

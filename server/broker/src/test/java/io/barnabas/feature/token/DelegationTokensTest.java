@@ -76,7 +76,8 @@ class DelegationTokensTest {
         // Given
         List<KafkaPrincipal> renewers = List.of(new KafkaPrincipal("User", "x".repeat(32_000)));
         SignedToken last = null;
-        for (int i = 0; i < 64; i++) {
+        long tokenBytes = 512 + 48 + 2L * renewers.get(0).toString().length();
+        for (int i = 0; i < DelegationTokens.MAX_BYTES_PER_OWNER / tokenBytes; i++) {
             last = tokens.create(ALICE, ALICE, renewers, -1).join();
         }
         // When, then
@@ -84,6 +85,12 @@ class DelegationTokensTest {
         assertNotNull(tokens.create(BOB, BOB, renewers, -1).join());
         tokens.expire(ALICE, last.hmac(), -1).join();
         assertNotNull(tokens.create(ALICE, ALICE, renewers, -1).join());
+    }
+
+    @Test
+    void shouldAllowMoreTokensWithALargerHeap() {
+        assertEquals(4 << 20, DelegationTokens.maxBytesPerOwner(256 << 20));
+        assertEquals(48 << 20, DelegationTokens.maxBytesPerOwner(6L << 30));
     }
 
     @Test

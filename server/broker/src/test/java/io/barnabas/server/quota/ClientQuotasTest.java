@@ -161,7 +161,7 @@ class ClientQuotasTest {
         set("users/<default>/clients/<default>", "producer_byte_rate", "1000");
 
         // When
-        for (int i = 0; i < 3 * TrackedUsage.MAX_KEYS; i++) {
+        for (int i = 0; i < TrackedUsage.MAX_KEYS + 20_000; i++) {
             quotas.produce().of("mallory", "id-" + i).record(1_000);
         }
 
@@ -176,6 +176,23 @@ class ClientQuotasTest {
 
         // Then
         assertEquals(1, quotas.produce().clients().size());
+    }
+
+    @Test
+    void shouldGiveEachOfManyClientIdsItsOwnLimit() {
+        // Given
+        set("clients/<default>", "producer_byte_rate", "1000");
+
+        // When, then
+        for (int i = 0; i < TrackedUsage.MAX_KEYS; i++) {
+            assertEquals(0, quotas.produce().of("alice", "id-" + i).record(9_000));
+        }
+    }
+
+    @Test
+    void shouldTrackMoreClientIdsWithALargerHeap() {
+        assertEquals(10_000, TrackedUsage.maxKeys(256_000_000));
+        assertEquals(120_000, TrackedUsage.maxKeys(6_000_000_000L));
     }
 
     @Test
