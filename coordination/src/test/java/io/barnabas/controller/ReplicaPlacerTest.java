@@ -109,6 +109,11 @@ class ReplicaPlacerTest {
     }
 
     @Test
+    void shouldPlaceAsManyPartitionsAsAZnodeHolds() {
+        assertEquals(100_000, of(1, 0).place(100_000, 1, bound -> 0).size());
+    }
+
+    @Test
     void shouldKnowWhenRacksCannotCount() {
         ReplicaPlacer.Candidate with = new ReplicaPlacer.Candidate(1, java.util.Optional.of("r"));
         ReplicaPlacer.Candidate without = new ReplicaPlacer.Candidate(2, java.util.Optional.empty());

@@ -1,5 +1,6 @@
 package io.barnabas.common.record;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -47,6 +48,21 @@ class RecordLimitsTest {
 
         // Then
         assertRefused("grows with the heap", new RecordBatch(batch, 0));
+    }
+
+    @Test
+    void shouldReadALargeRecordWithManyHeaders() {
+        // Given
+        Header[] headers = new Header[10_000];
+        Arrays.fill(headers, new Header("", null));
+        Record large = new Record(0, 1, null, ByteBuffer.allocate(4 << 20), headers);
+        RecordBatch batch = MemoryRecords.withRecords(GZIP, List.of(large)).firstBatch();
+        // When
+        RecordLimits.protectHeap();
+        Record read = batch.iterator().next();
+        // Then
+        assertEquals(4 << 20, read.value().remaining());
+        assertEquals(10_000, read.headers().length);
     }
 
     private static void assertRefused(String reason, RecordBatch batch) {

@@ -120,6 +120,22 @@ class ControllerChannelManagerTest {
     }
 
     @Test
+    void shouldKeepAllOrdersForASlowBrokerUpToTheLimit() {
+        // Given
+        channel.addBroker(broker(2, 10), overflows::incrementAndGet);
+
+        // When
+        for (int i = 0; i < ControllerBrokerQueue.MAX_QUEUED; i++) {
+            channel.send(2, new UpdateMetadataRequestData(), V8, responses::add);
+        }
+        links.loop.run();
+
+        // Then
+        assertEquals(0, overflows.get());
+        assertEquals(ControllerBrokerQueue.MAX_QUEUED, ((Number) value(metric("TotalQueueSize"))).intValue());
+    }
+
+    @Test
     void shouldNotPileUpOrdersForABrokerThatNeverAnswers() {
         channel.addBroker(broker(2, 10), overflows::incrementAndGet);
         for (int i = 0; i <= ControllerBrokerQueue.MAX_QUEUED; i++) {

@@ -131,6 +131,17 @@ class DownConverterTest {
         expect(Errors.MESSAGE_TOO_LARGE);
     }
 
+    @Test
+    void shouldConvertALargeBatchThatCompressesWell() throws IOException {
+        // Given
+        addBatch(CompressionType.SNAPPY, 8, 1024 * 1024);
+        DownConverter converter = new DownConverter((byte) 1, 100, UNLIMITED);
+        // When
+        converter.convert(records());
+        // Then
+        assertEquals(8, converter.convertedRecords());
+    }
+
     private void expect(Errors error) {
         DownConverter converter = new DownConverter((byte) 1, 0, UNLIMITED);
         assertEquals(

@@ -65,6 +65,16 @@ class GroupLimitsTest {
         assertTrue(runner.timer.entries.isEmpty());
     }
 
+    @Test
+    void shouldAcceptMembersAtTheLimits() {
+        assertEquals(
+                Errors.MEMBER_ID_REQUIRED.code(),
+                join(JoinPhase.MAX_PROTOCOLS, 0).errorCode());
+        assertEquals(
+                Errors.MEMBER_ID_REQUIRED.code(),
+                join(2, (int) (JoinPhase.MAX_METADATA_BYTES / 2)).errorCode());
+    }
+
     private void commit(int partitions) {
         OffsetCommitRequestTopic topic = new OffsetCommitRequestTopic().setName("t1");
         for (int i = 0; i < partitions; i++) {
