@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.log.segment.LogSegment;
@@ -14,8 +15,9 @@ import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
- * The offsets whose segments another program has removed. A gap reaches from the base offset of such a segment to the next segment.
- * An empty file marks it, because a restart could not tell it from the work of retention or compaction. Changes need the log's lock.
+ * The offsets whose segments another program has removed or emptied. A gap reaches from the base offset of such a segment to the next
+ * segment. An empty file marks it, because a restart could not tell it from the work of retention or compaction. Changes need the log's
+ * lock.
  */
 final class LogGaps {
     private final LogSegments segments;
@@ -34,6 +36,25 @@ final class LogGaps {
             } else if (start >= 0) {
                 starts.add(start);
             }
+        }
+    }
+
+    /**
+     * Whether another program has emptied the file of a rolled segment. Compaction leaves empty files too, but with empty indexes.
+     * Thread-safe.
+     */
+    boolean isEmptied(LogSegment segment) {
+        try {
+            // "echo > FILE" leaves a line break.
+            return segment != segments.last()
+                    && (segment.size() > 0
+                            ? Files.size(segment.logFile()) < RecordBatch.LOG_OVERHEAD
+                            : segment.offsetIndex().entries()
+                                            + segment.timeIndex().entries()
+                                    > 0);
+        } catch (IOException e) {
+            // Nothing is proven. The next use of the file reports a missing one, or a failed disk.
+            return false;
         }
     }
 

@@ -125,8 +125,8 @@ final class LogReader {
         return found == null ? TimestampAndOffset.NOT_FOUND : found;
     }
 
-    private static void throwIfMissing(LogSegment segment) throws NoSuchFileException {
-        if (Files.notExists(segment.logFile())) {
+    private void throwIfMissing(LogSegment segment) throws NoSuchFileException {
+        if (Files.notExists(segment.logFile()) || log.gaps().isEmptied(segment)) {
             throw new NoSuchFileException(segment.logFile().toString());
         }
     }

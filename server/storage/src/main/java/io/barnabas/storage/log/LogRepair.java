@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.CorruptRecordException;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.file.PlatformFiles;
@@ -24,7 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Repairs an open log whose files another program has removed. Its directory, key, topic id, erasure mark, indexes and open segments
- * are written again. Other segments become {@link LogGaps gaps}, and the log is damaged until its start has passed them. Thread-safe.
+ * are written again. Other segments, and those that were emptied, become {@link LogGaps gaps}. The log is damaged until its start has
+ * passed them. Thread-safe.
  */
 public final class LogRepair {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
@@ -57,8 +59,14 @@ public final class LogRepair {
         this.replacements = replacements;
     }
 
-    /** Reads the marks among the names of the log's files. */
+    /** Reads the marks among the names of the log's files, and finds the segments that were emptied. */
     void onLoaded(List<String> names) throws IOException {
+        for (LogSegment segment : local.segments().all()) {
+            // The size is fresh from the disk, so the others need no second look.
+            if (segment.size() < RecordBatch.LOG_OVERHEAD && local.gaps().isEmptied(segment)) {
+                drop(segment, true);
+            }
+        }
         if (names.contains(ErasureMark.NAME)) {
             loadErasureMark();
         }
@@ -92,10 +100,17 @@ public final class LogRepair {
         return !local.gaps().isEmpty();
     }
 
-    /** The offset before the first segment, if {@link #skipMissingStart} would pass it; otherwise -1. */
+    /** The offset before the first segment with records, if {@link #skipMissingStart} would pass it; otherwise -1. */
     public long lastOffsetOfMissingStart() {
-        long first = local.segments().first().baseOffset();
-        return first > log.localStartOffset() && !log.isInternal() ? first - 1 : -1;
+        if (!hasGaps() || log.isInternal()) {
+            return -1;
+        }
+        long first = local.segments().all().stream()
+                .filter(segment -> segment.size() > 0)
+                .findFirst()
+                .orElseGet(local.segments()::last)
+                .baseOffset();
+        return local.gaps().isAnyBetween(log.localStartOffset(), first) ? first - 1 : -1;
     }
 
     /** Requests the role from the controller again within a second, and then with a growing backoff. */
@@ -266,7 +281,7 @@ public final class LogRepair {
 
     private boolean isWhole(Set<String> names) throws IOException {
         for (LogSegment segment : local.segments().all()) {
-            if (lacks(names, segment.logFile()) || lacksIndex(names, segment)) {
+            if (lacks(names, segment.logFile()) || local.gaps().isEmptied(segment) || lacksIndex(names, segment)) {
                 return false;
             }
         }
@@ -366,8 +381,9 @@ public final class LogRepair {
 
     private void repairSegments(Set<String> names) throws IOException {
         for (LogSegment segment : local.segments().all()) {
-            if (lacks(names, segment.logFile()) && segment != local.segments().last()) {
-                drop(segment);
+            boolean isEmptied = local.gaps().isEmptied(segment);
+            if (isEmptied || (lacks(names, segment.logFile()) && segment != local.segments().last())) {
+                drop(segment, isEmptied || segment.size() > 0);
                 continue;
             }
             if (lacks(names, segment.logFile())) {
@@ -381,14 +397,14 @@ public final class LogRepair {
         }
     }
 
-    private void drop(LogSegment segment) throws IOException {
+    private void drop(LogSegment segment, boolean hadRecords) throws IOException {
         long end = local.endOf(segment);
-        if (end > log.logStartOffset() && segment.size() > 0) {
+        if (end > log.logStartOffset() && hadRecords) {
             local.gaps().add(local.directory(), segment.baseOffset());
             LOG.error(
-                    "{} Segment {} with the offsets {} to {} is missing. Another in-sync replica takes over if there"
-                            + " is one. Check whether another program removes files, and see \"Missing files\" in"
-                            + " docs/storage.md",
+                    "{} Segment {} with the offsets {} to {} is missing or empty. Another in-sync replica takes over"
+                            + " if there is one. Check whether another program removes files, and see \"Missing"
+                            + " files\" in docs/storage.md",
                     local.logIdent(),
                     segment.logFile(),
                     segment.baseOffset(),

@@ -9,6 +9,7 @@ import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.log.index.CorruptIndexException;
+import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -205,6 +206,10 @@ final class LogState {
             return read.run();
         } catch (IOException e) {
             throw failed("Error while " + what + " " + topicPartition(), e);
+        } catch (CorruptIndexException e) {
+            // It may have been emptied together with its segment.
+            missingFileListener.run();
+            throw e;
         } finally {
             lock.unlock();
         }
@@ -237,10 +242,13 @@ final class LogState {
             return new ApiException(
                     Errors.KAFKA_STORAGE_ERROR, "The log for partition " + topicPartition() + " is closed", cause);
         }
-        if (logDir().isOnlyFileMissing(local.directory(), cause)) {
+        boolean isEmptied =
+                cause instanceof EOFException && local.segments().all().stream().anyMatch(local.gaps()::isEmptied);
+        if (isEmptied || logDir().isOnlyFileMissing(local.directory(), cause)) {
             missingFileListener.run();
             // Like a lack of file descriptors, it has left the log consistent, and the caller can try again.
-            return new DiskFullException(what + ": " + cause.getMessage() + " is missing", cause);
+            String missing = isEmptied ? "the content of a segment" : cause.getMessage();
+            return new DiskFullException(what + ": " + missing + " is missing", cause);
         }
         return logDir().failed(what, cause);
     }

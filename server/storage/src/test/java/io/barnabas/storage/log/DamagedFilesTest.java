@@ -333,7 +333,10 @@ class DamagedFilesTest {
         long end = damaged >= BATCHES.indexOf(' ') / 6 * 6L ? damaged : Long.MAX_VALUE;
         for (Map.Entry<String, String> file : before.entrySet()) {
             String name = file.getKey();
-            if (name.endsWith(LogFileNames.LOG) && LogFileNames.offset(name) < end) {
+            // The mark of a gap takes the place of a segment without any bytes.
+            if (name.endsWith(LogFileNames.LOG)
+                    && LogFileNames.offset(name) < end
+                    && !file.getValue().isEmpty()) {
                 Path path = folder.resolve(name);
                 assertTrue(
                         Files.exists(path) && file.getValue().equals(Files.readString(path, ISO_8859_1)),

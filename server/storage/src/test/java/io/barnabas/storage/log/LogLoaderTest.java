@@ -101,6 +101,7 @@ class LogLoaderTest {
     void shouldChangeNoFileAfterACleanStop() throws IOException {
         // Given a segment that a compaction has emptied. It needs neither an index nor the next snapshot
         Files.write(file(1, LogFileNames.LOG), new byte[0]);
+        Files.write(file(1, LogFileNames.TIME_INDEX), new byte[0]);
         Files.delete(file(1, LogFileNames.INDEX));
         Files.delete(file(2, LogFileNames.SNAPSHOT));
         long changes = volume.changes();

@@ -33,9 +33,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Another program removes files of a log that has one record in each of the segments 0 to 3. */
+/** Another program removes or empties files of a log that has one record in each of the segments 0 to 3. */
 class MissingFilesTest {
     private static final Uuid ID = new Uuid(1, 2);
 
@@ -86,6 +87,12 @@ class MissingFilesTest {
         }
     }
 
+    private void overwrite(long baseOffset, int bytes, String... suffixes) throws IOException {
+        for (String suffix : suffixes) {
+            Files.write(LogFileNames.file(log.directory(), baseOffset, suffix), new byte[bytes]);
+        }
+    }
+
     private void expectReadFails(long offset, FetchIsolation isolation) {
         ApiException e = assertThrows(ApiException.class, () -> log.read(offset, 1, isolation, true));
         assertEquals(Errors.KAFKA_STORAGE_ERROR, e.error());
@@ -131,6 +138,79 @@ class MissingFilesTest {
         // Then
         assertEquals(topic.equals("orders") ? 1 : 0, log.logStartOffset());
         assertEquals(!topic.equals("orders"), log.repair().hasGaps());
+    }
+
+    /** One byte is what {@code echo > FILE} leaves. */
+    @ParameterizedTest
+    @CsvSource({"orders, 0, 2", "orders, 1, 2", "__consumer_offsets, 0, 0"})
+    void shouldTakeSegmentsThatWereEmptiedDuringAStopForMissing(String topic, int bytes, long start)
+            throws IOException {
+        // Given
+        tp = new TopicPartition(topic, 1);
+        log = manager.getOrCreateLog(tp, Optional.of(ID), true);
+        fill();
+        manager.close();
+        overwrite(0, bytes, ".log");
+        overwrite(1, bytes, ".log");
+
+        // When
+        start();
+        assertTrue(log.repair().hasGaps());
+        assertEquals(0, log.logStartOffset());
+        log.repair().skipMissingStart();
+
+        // Then
+        assertEquals(start, log.logStartOffset());
+        assertEquals(start == 0, log.repair().hasGaps());
+        assertEquals(List.of(2L, 3L), LogFixture.offsets(log, 2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, .log, 1", "0, .log .index .timeindex, 1", "1, .log, 0"})
+    void shouldKeepTheDirectoryOnlineWhenAnOpenSegmentIsEmptied(long offset, String suffixes, long start)
+            throws IOException {
+        // Given
+        log.read(offset, 1, FetchIsolation.LOG_END, true);
+        overwrite(offset, 0, suffixes.split(" "));
+
+        // When
+        expectReadFails(offset, FetchIsolation.LOG_END);
+        log.repair().skipMissingStart();
+
+        // Then: only a gap in the middle stays
+        assertFalse(log.logDir().isOffline());
+        assertEquals(start, log.logStartOffset());
+        assertEquals(offset == 1, log.repair().hasGaps());
+    }
+
+    @Test
+    void shouldNotPassForWholeWithAnEmptiedSegmentThatNobodyHasRead() throws IOException {
+        // Given
+        overwrite(0, 0, ".log");
+
+        // When / Then
+        assertThrows(ApiException.class, log::maxTimestamp);
+        assertThrows(ApiException.class, () -> log.offsetForTimestamp(OffsetQuery.EARLIEST));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 2"})
+    void shouldPassASegmentThatCompactionHasEmptiedOnlyTogetherWithAGap(boolean gap, long start) throws IOException {
+        // Given
+        manager.close();
+        overwrite(0, 0, ".log", ".index", ".timeindex");
+        if (gap) {
+            overwrite(1, 0, ".log");
+        }
+
+        // When
+        start();
+        assertEquals(gap, log.repair().hasGaps());
+        log.repair().skipMissingStart();
+
+        // Then
+        assertEquals(start, log.logStartOffset());
+        assertFalse(log.repair().hasGaps());
     }
 
     @Test
