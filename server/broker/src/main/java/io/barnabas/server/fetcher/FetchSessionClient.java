@@ -224,7 +224,7 @@ final class FetchSessionClient {
                 .setCurrentLeaderEpoch(partition.leaderEpoch())
                 .setFetchOffset(partition.fetchOffset())
                 .setLastFetchedEpoch(config.versions().reportsDivergence() ? partition.lastFetchedEpoch() : -1)
-                .setLogStartOffset(partition.logStartOffset())
+                .setLogStartOffset(partition.firstReadableOffset())
                 .setPartitionMaxBytes(
                         partition.isDiskFull() ? 1 : config.replication().fetchMaxBytes());
     }

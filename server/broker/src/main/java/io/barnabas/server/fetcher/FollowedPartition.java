@@ -68,6 +68,7 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
 
     private long fetchOffset;
     private long logStartOffset;
+    private long firstReadableOffset;
     private int lastFetchedEpoch = -1;
     private volatile boolean caughtUp;
 
@@ -140,8 +141,8 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
         return fetchOffset;
     }
 
-    long logStartOffset() {
-        return logStartOffset;
+    long firstReadableOffset() {
+        return firstReadableOffset;
     }
 
     int lastFetchedEpoch() {
@@ -312,6 +313,7 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
         if (phase != Phase.STOPPED) {
             fetchOffset = log.logEndOffset();
             logStartOffset = log.logStartOffset();
+            firstReadableOffset = log.firstReadableOffset();
             lastFetchedEpoch = log.latestEpoch();
         }
     }

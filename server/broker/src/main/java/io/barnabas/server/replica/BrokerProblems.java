@@ -170,15 +170,15 @@ public final class BrokerProblems {
 
     private DescribedProblem gaps() {
         DescribedProblem problem = problem(
-                "Leaders with missing segments",
-                "Reads of the gap fail until retention has passed it. Start a replica that has the records. Or stop the"
-                        + " broker, and put the segment back. Or give the records up with kafka-delete-records.sh. See"
-                        + " \"Missing files\" in docs/storage.md.");
+                "Replicas with missing segments",
+                "Until retention has passed the gap, a leader cannot serve it, and a follower leaves the lead to others."
+                        + " Start a replica that has the records. Or stop the broker, and put the segment back. Or give"
+                        + " the records up with kafka-delete-records.sh. See \"Missing files\" in docs/storage.md.");
         replicas.forEachHosted((tp, hosted) -> {
-            if (hosted.partition().state() instanceof Leader
-                    && hosted.partition().log() instanceof UnifiedLog log
+            if (hosted.partition().log() instanceof UnifiedLog log
                     && log.repair().hasGaps()) {
-                add(problem.setOutage(true), tp.topic(), tp + " has a gap.");
+                boolean leads = hosted.partition().state() instanceof Leader;
+                add(problem.setOutage(problem.outage() || leads), tp.topic(), tp + " has a gap.");
             }
         });
         return problem;

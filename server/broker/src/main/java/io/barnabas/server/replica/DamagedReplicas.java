@@ -22,6 +22,9 @@ import java.util.function.LongSupplier;
  * so any controller removes it from the ISR. Outside the ISR it sets its log aside and copies a whole leader's. Otherwise it leads or
  * follows with what it has, so that writes go on.
  *
+ * <p>A log that lacks only its oldest segments follows as it is. They were probably removed to free the disk, which a second copy would
+ * fill. It keeps its gap, because as a leader with a higher log start offset it would make the others delete those records.
+ *
  * <p>A log that is older than an erasure goes the same way, but is withheld where a damaged one would be served. As the only in-sync
  * replica it keeps the lead, so that no shorter log is elected. Until its new copy is complete, elections see the end of the old log,
  * which is put back if it wins. Thread-safe for different partitions.
@@ -113,12 +116,18 @@ final class DamagedReplicas {
         if (!repair.hasGaps() && !repair.isWithheld()) {
             return log;
         }
+        boolean leads = role.leaderId() == brokerId;
+        if (!leads && !repair.isWithheld() && repair.lacksOnlyStart()) {
+            // After an election, a new survey makes the broker request its role at once. An old one would not.
+            surveys.remove(repair);
+            aloneSinceMs.remove(repair);
+            return log;
+        }
         long now = nowMs.getAsLong();
         Survey known = surveys.get(repair);
         if (known == null || now - known.requestedMs() >= GRACE_MS) {
             known = new Survey(now, Map.of());
         }
-        boolean leads = role.leaderId() == brokerId;
         List<Response> inSync =
                 role.isr().stream().filter(id -> id != brokerId).map(known::of).toList();
         if (!role.isr().contains(brokerId)) {

@@ -11,7 +11,9 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
-import io.barnabas.partition.Batches;
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.partition.FollowerLog;
 import io.barnabas.partition.LeaderAndIsrState;
 import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.LogConfig;
@@ -31,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The roles of broker 0, whose log has lost the first of its three records. */
+/** The roles of broker 0, whose compacted log has lost the first of its three records. */
 class DamagedReplicasTest implements DamagedReplicas.Others {
     private static final TopicPartition TP = new TopicPartition("orders", 0);
 
@@ -44,6 +46,7 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
     private long nowMs;
     private boolean otherIsWhole = true;
     private boolean otherHasStart;
+    private String cleanupPolicy = "compact";
 
     @Override
     public CompletableFuture<Boolean> isWhole(int broker, TopicPartition tp) {
@@ -75,7 +78,7 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
     private void start() throws IOException {
         manager = new LogManager(
                 LogManagers.settings(List.of(root.resolve("a"), root.resolve("b"))),
-                LogConfig.of(Map.of("segment.bytes", "100")),
+                LogConfig.of(Map.of("segment.bytes", "100", "cleanup.policy", cleanupPolicy)),
                 new ManualLoop(),
                 Time.SYSTEM);
         LogManagers.start(manager, topic -> Map.of());
@@ -84,9 +87,16 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
         damaged.setOthers(this);
     }
 
+    private void restartWithoutCompaction() throws IOException {
+        manager.close();
+        cleanupPolicy = "delete";
+        start();
+    }
+
     private static void appendThree(PartitionLog log) {
         for (int i = 0; i < 3; i++) {
-            log.appendAsLeader(Batches.of("value"), 0);
+            RecordBatchBuilder batch = new RecordBatchBuilder(Compression.NONE);
+            log.appendAsLeader(batch.append(0, new byte[1], new byte[5]).build(), 0);
         }
     }
 
@@ -120,6 +130,50 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
         // Then
         assertEquals(4, requests[0]);
         assertEquals(0, sendState(-1, 0, 1).logStartOffset());
+    }
+
+    @Test
+    void shouldFollowWithoutItsOldestSegmentsButLeaveTheLeadToAWholeReplica() throws IOException {
+        // Given
+        restartWithoutCompaction();
+        sendState(1, 1);
+
+        // When / Then: outside the ISR, and in it
+        assertEquals(3, sendState(1, 1).logEndOffset());
+        assertEquals(3, sendState(1, 0, 1).logEndOffset());
+        assertEquals(List.of(), manager.strays().all());
+
+        // When / Then: it is elected
+        assertEquals(0, sendState(0, 0, 1).logStartOffset());
+        assertThrows(ApiException.class, () -> sendState(0, 0, 1));
+        assertEquals(3, sendState(1, 1).logEndOffset());
+    }
+
+    @Test
+    void shouldBeCopiedAnewIfItAlsoLacksALaterSegment() throws IOException {
+        // Given
+        appendThree(manager.getLog(TP).orElseThrow());
+        restartWithoutCompaction();
+        UnifiedLog log = manager.getLog(TP).orElseThrow();
+        Files.delete(log.logSegments().get(1).logFile());
+        log.checkFiles();
+        sendState(1, 1);
+
+        // When / Then
+        assertEquals(0, sendState(1, 1).logEndOffset());
+    }
+
+    @Test
+    void shouldTellTheLeaderWhereConsumersCanBeginToRead() throws IOException {
+        // Given
+        restartWithoutCompaction();
+        Partition partition = new Partition(TP, 0, 1, () -> 0, broker -> true);
+
+        // When
+        partition.replaceLog(sendState(1, 1));
+
+        // Then
+        assertEquals(1, new FollowerLog(partition, 1).firstReadableOffset());
     }
 
     @Test

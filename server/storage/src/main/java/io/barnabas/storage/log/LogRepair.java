@@ -113,6 +113,15 @@ public final class LogRepair {
         return local.gaps().isAnyBetween(log.localStartOffset(), first) ? first - 1 : -1;
     }
 
+    /**
+     * Whether only the oldest segments are missing, and retention will end that. Not in a compacted log: its oldest records stay valid, and
+     * a gap pauses its compaction.
+     */
+    public boolean lacksOnlyStart() {
+        long last = lastOffsetOfMissingStart();
+        return last >= 0 && !local.config().compact() && !local.gaps().isAnyBetween(last + 1, Long.MAX_VALUE);
+    }
+
     /** Requests the role from the controller again within a second, and then with a growing backoff. */
     public void requestRole() {
         log.logDir().onGap();
