@@ -34,4 +34,16 @@ public final class HighWatermark {
         }
         return Math.max(current, lowest);
     }
+
+    /**
+     * Returns the high watermark below min.insync.replicas. Replicas outside the in-sync set may be elected then (KIP-966), and the leader
+     * does not know which. So it waits for all. Consumers go on while the followers copy a backlog.
+     */
+    static long nextUnderMinIsr(long current, Leader leader, long leaderEndOffset) {
+        long lowest = leaderEndOffset;
+        for (Replica follower : leader.followers()) {
+            lowest = Math.min(lowest, follower.progress().logEndOffset());
+        }
+        return Math.max(current, lowest);
+    }
 }

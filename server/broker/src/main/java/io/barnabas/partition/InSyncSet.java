@@ -134,8 +134,8 @@ public final class InSyncSet {
         if (follower == null) {
             return null;
         }
-        // Below the minimum the high watermark stands still, while acks=1 records arrive. A follower that joined there
-        // could be elected without any of them. So it must reach the offset at which the high watermark would be.
+        // Below the minimum the high watermark waits for all replicas, while acks=1 records arrive. A follower that
+        // joined there could be elected without them. So it must reach the offset at which the high watermark would be.
         long required = isUnderMinIsr()
                 ? partition.nextHighWatermark(leader, partition.log())
                 : partition.log().highWatermark();

@@ -539,11 +539,9 @@ public final class Partition {
     boolean maybeAdvanceHighWatermark(Leader leader) {
         PartitionLog current = log;
         long before = current.highWatermark();
-        // Below the minimum of in-sync replicas nothing new becomes visible (KIP-966).
-        if (inSyncSet.isUnderMinIsr()) {
-            return false;
-        }
-        long next = nextHighWatermark(leader, current);
+        long next = inSyncSet.isUnderMinIsr()
+                ? HighWatermark.nextUnderMinIsr(before, leader, current.logEndOffset())
+                : nextHighWatermark(leader, current);
         if (next == before) {
             return false;
         }

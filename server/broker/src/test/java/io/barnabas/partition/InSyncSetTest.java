@@ -118,6 +118,23 @@ class InSyncSetTest {
     }
 
     @Test
+    void shouldShowWhatEveryReplicaHasWhileFollowersCatchUpBelowTheMinimum() {
+        // Given
+        log.minInSyncReplicas(2);
+        lead(5, 1, List.of(0));
+        append(9);
+
+        // When / Then
+        fetch(1, 6);
+        assertEquals(0, log.highWatermark(), "broker 2 may be eligible, and has none of them");
+        fetch(2, 4);
+        assertEquals(4, log.highWatermark());
+        fetch(2, 8);
+        assertEquals(6, log.highWatermark());
+        assertNull(inSyncSet.maybeExpand(2));
+    }
+
+    @Test
     void shouldNotTakeInAFollowerThatHasTheWatermarkButNotTheStartOfTheEpoch() {
         // Given: the watermark lags behind the start of the epoch, since broker 2 has not fetched
         append3AsFormerLeader();

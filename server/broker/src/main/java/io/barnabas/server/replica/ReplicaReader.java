@@ -116,7 +116,7 @@ final class ReplicaReader {
     }
 
     /**
-     * Whether clients wait for this follower: it may be in the ISR, or it has reached a high watermark that stands still until it joins.
+     * Whether clients wait for this follower: it may be in the ISR, or it has reached a high watermark that waits for it.
      * Throttled, it might never catch up with producers that use acks=1.
      */
     private static boolean isAwaited(Partition partition, FetchPartition position) {
