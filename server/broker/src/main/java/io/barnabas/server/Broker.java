@@ -379,7 +379,7 @@ public final class Broker {
             @Override
             public void onStateChange(DiskState state) {
                 replicaManager.onDiskState(state, stateChanges);
-                if (state == DiskState.STALLED) {
+                if (state.isStalled()) {
                     // A fetcher waits for all appends of its response, also with its partitions of other disks.
                     fetchers.restart();
                 }

@@ -11,6 +11,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * operation alone proves nothing, so it starts a probe: a small write with an fsync. A slow probe alone proves nothing either while
  * appends succeed, because it may wait behind the flush of gigabytes. A directory without appends is probed periodically.
  *
+ * <p>The operation and the probe may wait for the same slow fsync. So a directory in which appends complete is not stalled. It still hangs
+ * after the time-out, because the page cache of a dead disk takes some writes too.
+ *
  * <p>Time is counted in calls of {@link #tick}, so a pause of the whole process does not count.
  */
 public final class DiskWatch {
@@ -92,7 +95,7 @@ public final class DiskWatch {
     }
 
     /** Whether the next write may wait, because an operation or a probe does. It is true seconds before the disk counts as stalled. */
-    boolean mayBlock() {
+    public boolean mayBlock() {
         return mayBlock;
     }
 
@@ -109,7 +112,7 @@ public final class DiskWatch {
         quietMs = hasProgress ? 0 : quietMs + TICK_MS;
         hasProgress = false;
 
-        long stalledMs = Math.min(probeMs, operationMs);
+        long stalledMs = Math.min(quietMs, Math.min(probeMs, operationMs));
         long silentMs = Math.min(probeMs, Math.max(operationMs, quietMs));
         // Only the probe ends a hang, because the page cache of a dead disk still takes some writes.
         if (silentMs >= timeoutMs || (probeWaits && state == DiskState.HANGING)) {

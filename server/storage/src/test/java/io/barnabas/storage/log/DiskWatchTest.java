@@ -52,6 +52,19 @@ class DiskWatchTest {
     }
 
     @Test
+    void shouldStallOnlyWhileNoAppendCompletes() {
+        // When: an operation and the probe wait for a slow fsync
+        watch.begin();
+
+        // Then
+        assertEquals(Set.of(DiskState.RESPONSIVE), pass(20_000, watch::onProgress));
+        assertTrue(watch.mayBlock());
+        assertEquals(DiskState.RESPONSIVE, after(2_500));
+        assertEquals(DiskState.STALLED, after(500));
+        assertEquals(Set.of(DiskState.RESPONSIVE), pass(500, watch::onProgress));
+    }
+
+    @Test
     void shouldHangAlthoughOtherLogsStillWriteToThePageCache() {
         // When
         watch.begin();
