@@ -338,9 +338,9 @@ public final class KafkaServer {
     private void replaceBlockedLoops() {
         logManager.watcher().addListener(new LogDirWatcher.Listener() {
             @Override
-            public void onTick(boolean isAnyStalled) {
-                boolean ofClients = socketServer.replaceBlockedThreads(isAnyStalled);
-                boolean ofFetchers = links.replaceBlockedThreads(isAnyStalled);
+            public void onTick(boolean mayBlock, boolean hangs) {
+                boolean ofClients = socketServer.replaceBlockedThreads(mayBlock, hangs);
+                boolean ofFetchers = links.replaceBlockedThreads(mayBlock);
                 if (ofClients || ofFetchers) {
                     broker.onBlockedLoop();
                 }

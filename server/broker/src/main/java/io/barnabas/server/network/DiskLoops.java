@@ -16,7 +16,6 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -32,7 +31,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Event loops that write to the page cache themselves, so that a disk that begins to hang can block them. A blocked loop is replaced by a
- * spare one until it runs again. The connections that it has accepted are closed, so that their clients connect again.
+ * spare one until it runs again. Its connections wait, because closing them would drop the requests that it has not read. Only when a disk
+ * counts as hanging are they closed, so that their clients connect again.
  */
 public final class DiskLoops extends MultiThreadIoEventLoopGroup {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.network.SocketServer");
@@ -158,20 +158,22 @@ public final class DiskLoops extends MultiThreadIoEventLoopGroup {
     /**
      * Finds blocked loops, and those that run again. Call it periodically. It costs nothing while all disks respond.
      *
+     * @param isDiskHanging whether to close the connections of blocked loops
      * @return whether a further loop is blocked
      */
-    public synchronized boolean check(boolean isDiskStalled) {
-        List<Member> found = new ArrayList<>();
+    public synchronized boolean check(boolean mayDiskBlock, boolean isDiskHanging) {
+        boolean found = false;
         boolean changed = false;
         for (Member member : members) {
             member.checks = member.awaitsPing ? member.checks + 1 : 0;
-            boolean blocked = member.checks >= BLOCKED_CHECKS && (isDiskStalled || member.blocked);
+            boolean blocked = member.checks >= BLOCKED_CHECKS && (mayDiskBlock || member.blocked);
             if (blocked && !member.blocked) {
-                found.add(member);
+                LOG.warn("A {} waits for a disk. New connections go to other threads", name);
+                found = true;
             }
             changed |= blocked != member.blocked;
             member.blocked = blocked;
-            if (isDiskStalled && !member.awaitsPing) {
+            if (mayDiskBlock && !member.awaitsPing) {
                 member.awaitsPing = true;
                 Loop.tryExecute(member.loop, () -> member.awaitsPing = false);
             }
@@ -179,12 +181,15 @@ public final class DiskLoops extends MultiThreadIoEventLoopGroup {
         if (changed) {
             chooseLoops();
         }
-        for (Member member : found) {
-            LOG.warn("A {} waits for a stalled disk. Its connections are opened again on other threads", name);
-            member.channels.forEach(DiskLoops::disconnect);
+        for (Member member : members) {
+            if (member.blocked && isDiskHanging && !member.channels.isEmpty()) {
+                LOG.warn("A {} waits for a hanging disk. Closing its connections", name);
+                member.channels.forEach(DiskLoops::disconnect);
+                member.channels.clear();
+            }
         }
         members.stream().filter(member -> member.blocked).forEach(this::moveTasks);
-        return !found.isEmpty();
+        return found;
     }
 
     private void moveTasks(Member blocked) {

@@ -194,9 +194,9 @@ public final class SocketServer implements AutoCloseable {
         }
     }
 
-    /** Replaces network threads that wait for a stalled disk. See {@link DiskLoops#check}. Thread-safe. */
-    public boolean replaceBlockedThreads(boolean isDiskStalled) {
-        return networkThreads.check(isDiskStalled);
+    /** Replaces network threads that wait for a disk. See {@link DiskLoops#check}. Thread-safe. */
+    public boolean replaceBlockedThreads(boolean mayDiskBlock, boolean isDiskHanging) {
+        return networkThreads.check(mayDiskBlock, isDiskHanging);
     }
 
     /** The metrics of the listeners and network threads. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.barnabas.common.network.NetworkTransport;
 import io.netty.bootstrap.ServerBootstrap;
@@ -13,6 +14,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +31,8 @@ class DiskLoopsTest {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void shouldReplaceABlockedLoopUntilItRunsAgain(NetworkTransport transport) throws Exception {
+    void shouldReplaceABlockedLoopAndCloseItsConnectionsOnlyForAHangingDisk(NetworkTransport transport)
+            throws Exception {
         // Given
         DiskLoops loops = new DiskLoops(1, "loop", transport.io(), transport.io(), spare -> {});
         EventLoopGroup acceptor = transport.newGroup(1, "acceptor");
@@ -57,17 +60,21 @@ class DiskLoopsTest {
 
             // When
             List<Boolean> found = Stream.of(false, false, false, true, true, true)
-                    .map(loops::check)
+                    .map(mayDiskBlock -> loops.check(mayDiskBlock, false))
                     .toList();
 
             // Then
             assertEquals(List.of(false, false, false, false, false, true), found);
+            client.setSoTimeout(1);
+            assertThrows(SocketTimeoutException.class, client.getInputStream()::read);
+            client.setSoTimeout(0);
+            loops.check(true, true);
             assertEquals(-1, client.getInputStream().read());
             assertFalse(ranOnRegular.get());
             assertNotSame(regular, loops.next());
             resumed.complete(null);
             regular.submit(() -> {}).sync();
-            loops.check(false);
+            loops.check(false, false);
             assertSame(regular, loops.next());
         } finally {
             resumed.complete(null);

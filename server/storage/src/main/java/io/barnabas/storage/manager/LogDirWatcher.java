@@ -26,8 +26,13 @@ public final class LogDirWatcher {
         /** Reports the new state of a directory. A hang is reported again after each further time-out. */
         default void onStateChange(DiskState state) {}
 
-        /** Called every {@link DiskWatch#TICK_MS}. */
-        default void onTick(boolean isAnyStalled) {}
+        /**
+         * Called every {@link DiskWatch#TICK_MS}.
+         *
+         * @param mayBlock whether any directory may be blocking a thread
+         * @param hangs whether any directory hangs
+         */
+        default void onTick(boolean mayBlock, boolean hangs) {}
     }
 
     private final LogDirs dirs;
@@ -92,8 +97,9 @@ public final class LogDirWatcher {
     /** Checks all directories. Call it every {@link DiskWatch#TICK_MS}. */
     synchronized void tick() {
         dirs.all().forEach(this::tick);
-        boolean isAnyStalled = isAnyStalled();
-        listeners.forEach(listener -> listener.onTick(isAnyStalled));
+        boolean mayBlock = dirs.all().stream().anyMatch(dir -> dir.watch().mayBlock());
+        boolean hangs = dirs.all().stream().anyMatch(dir -> dir.watch().state() == DiskState.HANGING);
+        listeners.forEach(listener -> listener.onTick(mayBlock, hangs));
     }
 
     private void tick(LogDir dir) {
@@ -124,8 +130,7 @@ public final class LogDirWatcher {
             case RESPONSIVE -> LOG.info("Log directory {} responds again. Its partitions resume", dir);
             case STALLED ->
                 LOG.warn(
-                        "Log directory {} is stalled: its disk has not responded for some seconds. Clients get"
-                                + " errors that they retry",
+                        "Log directory {} is stalled: its disk has not responded for some seconds. Its writes wait",
                         dir);
             case HANGING ->
                 LOG.error(

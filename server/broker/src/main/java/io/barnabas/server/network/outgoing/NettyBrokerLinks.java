@@ -149,9 +149,9 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
         return links.computeIfAbsent(loop, key -> new ArrayList<>());
     }
 
-    /** Opens further fetchers on other threads than those that wait for a stalled disk. See {@link DiskLoops#check}. */
-    public boolean replaceBlockedThreads(boolean isDiskStalled) {
-        return fetcherLoops.check(isDiskStalled);
+    /** Opens further fetchers on other threads than those that wait for a disk. See {@link DiskLoops#check}. */
+    public boolean replaceBlockedThreads(boolean mayDiskBlock) {
+        return fetcherLoops.check(mayDiskBlock, false);
     }
 
     synchronized void onClosed(NettyBrokerLink link) {
