@@ -122,6 +122,15 @@ public interface RequestContext extends AuthorizableRequest {
      */
     Runnable tryHoldHeap(long bytes);
 
+    /**
+     * Moves the bytes of a request that waits for a disk out of the memory that arriving requests need, if there is room. Thread-safe.
+     *
+     * @return false if so many bytes wait that the request must be refused
+     */
+    default boolean tryWaitForDisk() {
+        return true;
+    }
+
     /** Stores the client's name and version (ApiVersions from version 3 on). */
     void onClientInformation(ClientInformation information);
 

@@ -32,9 +32,12 @@ final class ConnectionMemory implements FrameMemory {
         ofArrivingFrame = usual;
     }
 
-    /** Whether one of the pools has exceeded its capacity. */
+    /**
+     * Whether there is no memory for pipelining. A connection may pipeline into only half of a pool, so that a few producers whose appends
+     * wait for a slow disk cannot fill it.
+     */
     boolean isExceeded() {
-        return pools.isExceeded();
+        return pools.isExceeded() || usual.holdsScarceBytes() || large.holdsScarceBytes();
     }
 
     @Override

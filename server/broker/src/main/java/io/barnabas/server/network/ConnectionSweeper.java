@@ -23,6 +23,8 @@ final class ConnectionSweeper implements Runnable {
     private final long intervalMs;
     private ScheduledFuture<?> timer;
     private boolean draining;
+    private long lastRunNs;
+    private boolean hasSkipped;
 
     ConnectionSweeper(Time time, long intervalMs) {
         this.time = time;
@@ -42,6 +44,7 @@ final class ConnectionSweeper implements Runnable {
             return;
         }
         if (timer == null) {
+            lastRunNs = time.nanoseconds();
             timer = connection
                     .eventLoop()
                     .scheduleWithFixedDelay(Failures.guarded(this), intervalMs, intervalMs, TimeUnit.MILLISECONDS);
@@ -59,6 +62,12 @@ final class ConnectionSweeper implements Runnable {
     @Override
     public void run() {
         long now = time.nanoseconds();
+        // After a disk has blocked this loop, its connections get one interval to show that they are active.
+        hasSkipped = !hasSkipped && now - lastRunNs > TimeUnit.MILLISECONDS.toNanos(2 * intervalMs);
+        lastRunNs = now;
+        if (hasSkipped) {
+            return;
+        }
         // A copy: closing a connection removes it.
         for (Connection connection : List.copyOf(connections)) {
             try {

@@ -64,6 +64,9 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     /** The heap granted to this request; null if the request is small, or its heap is not counted. */
     private FairMemory.Claim heap;
 
+    /** The room for the frame while it waits for a disk. It replaces the reserved bytes. */
+    private volatile FairMemory.Claim diskWait;
+
     private boolean isSmall;
 
     private volatile int state = OPEN;
@@ -248,13 +251,13 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     /** Counts the frame against the shared memory if it is still held after {@code handle} has returned. */
     void maybeReserve() {
         ByteBuf held = frame;
-        if (held != null && reservedBytes == 0) {
+        if (held != null && reservedBytes == 0 && diskWait == null) {
             int bytes = held.capacity();
             MemoryLease usual = connection.memory().usual();
             usual.add(bytes);
             reserved(bytes, usual);
-            if (frame == null) {
-                // Another thread has released the frame meanwhile, and may not have seen the reservation.
+            if (frame == null || diskWait != null) {
+                // Another thread has released or moved the frame meanwhile, and may not have seen the reservation.
                 releaseReserved();
             }
         }
@@ -295,6 +298,26 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     public Runnable tryHoldHeap(long bytes) {
         FairMemory.Claim claim = pools.requestHeap().claim(principal(), bytes);
         return claim.tryTake() ? claim::release : null;
+    }
+
+    @Override
+    public synchronized boolean tryWaitForDisk() {
+        ByteBuf held = frame;
+        if (held == null || diskWait != null) {
+            return true;
+        }
+        FairMemory.Claim claim = pools.diskWaits().claim(principal(), held.capacity());
+        if (!claim.tryTake()) {
+            // The pools hold back large requests. Only the small ones of ever more connections take them this far.
+            return pools.usedBytes() <= 2 * pools.capacity();
+        }
+        diskWait = claim;
+        releaseReserved();
+        if (frame == null) {
+            // Another thread has released the frame meanwhile, and may not have seen the claim.
+            claim.release();
+        }
+        return true;
     }
 
     /** Completes the ended request on the connection's thread. */
@@ -448,6 +471,9 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
             held.release();
         }
         releaseReserved();
+        if (diskWait != null) {
+            diskWait.release();
+        }
         return held != null;
     }
 

@@ -54,6 +54,11 @@ final class MemoryLease {
         memory.add(bytes);
     }
 
+    /** Whether it holds a part of a pool that is more than half full. */
+    boolean holdsScarceBytes() {
+        return held.get() > 0 && memory.usedBytes() > memory.capacity() / 2;
+    }
+
     long heldBytes() {
         return held.get();
     }

@@ -16,6 +16,7 @@ import java.util.List;
  * @param smallRequestHeap for the same objects of small requests, as long as it has room
  * @param responseHeap for the same objects while the responses are being sent
  * @param responseBuffers for the bytes of responses that are being sent
+ * @param diskWaits for the bytes of requests that wait for a stalled disk, so that they do not hold back other requests
  */
 record MemoryPools(
         Halves users,
@@ -24,7 +25,8 @@ record MemoryPools(
         FairMemory requestHeap,
         SmallRequestHeap smallRequestHeap,
         FairMemory responseHeap,
-        FairMemory responseBuffers) {
+        FairMemory responseBuffers,
+        FairMemory diskWaits) {
     /** The largest usual request: 1 MiB of records, the default of max.request.size, and room for the fields around them. */
     static final int MAX_USUAL_BYTES = 1024 * 1024 + 64 * 1024;
 
@@ -59,6 +61,7 @@ record MemoryPools(
                 new FairMemory(HeapBudget.REQUESTS.of(sharedHeapBytes)),
                 new SmallRequestHeap(HeapBudget.SMALL_REQUESTS.of(sharedHeapBytes)),
                 new FairMemory(HeapBudget.UNSENT_RESPONSES.of(sharedHeapBytes)),
+                new FairMemory(maxDirectBytes / 4),
                 new FairMemory(maxDirectBytes / 4));
     }
 

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * appended alone.
  */
 final class AppendQueue implements Runnable {
-    /** The maximum number of waiting appends. The memory of their requests has a separate limit. */
+    /** The number of waiting appends from which markers are refused, and producers need room as on a stalled disk. */
     private static final int MAX_WAITING = PartitionOwner.MAX_WAITING_EVENTS;
 
     private static final int MAX_GROUP_BYTES = 1024 * 1024;
@@ -31,10 +31,11 @@ final class AppendQueue implements Runnable {
      * Adds an append. It runs at the end of this iteration of the event loop, together with those that wait already.
      *
      * @param turnEnd runs what it is given after the connections that are ready now
-     * @return false when too many wait; the append is dropped then
+     * @return false if there is no room for it to wait; the append is dropped then
      */
     boolean add(PartitionAppend append, Executor turnEnd) {
-        if (size.get() >= MAX_WAITING) {
+        boolean isLong = size.get() >= MAX_WAITING;
+        if (append.isMarker() ? isLong : (isLong || hosted.isStalled()) && !append.tryWaitForDisk()) {
             return false;
         }
         // Add the append before counting it, so that every counted append is in the queue.
@@ -50,11 +51,16 @@ final class AppendQueue implements Runnable {
         return true;
     }
 
+    /** Frees the request memory that the waiting appends share with other requests, as far as they find other room. Thread-safe. */
+    void onStall() {
+        waiting.forEach(PartitionAppend::tryWaitForDisk);
+    }
+
     /** Refuses the appends that wait, so that their requests release their memory. Thread-safe. */
     void refuseWaiting() {
         for (PartitionAppend append = waiting.poll(); append != null; append = waiting.poll()) {
             size.decrementAndGet();
-            append.refuseForStall();
+            append.refuseForHang();
         }
     }
 

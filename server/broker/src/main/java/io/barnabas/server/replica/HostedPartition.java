@@ -7,6 +7,7 @@ import io.barnabas.partition.FollowerFetch;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.AppendContext;
+import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.log.PartitionLog;
@@ -34,7 +35,7 @@ final class HostedPartition implements OwnedPartition {
     private final Map<Integer, FollowerFetch> waitingFollowerFetches = new ConcurrentHashMap<>(2);
     private int producerEntries;
     private int fences;
-    private volatile boolean stalled;
+    private volatile DiskState diskState = DiskState.RESPONSIVE;
     private volatile Uuid topicId = Uuid.ZERO_UUID;
     /** The replicas that a reassignment adds. Null while there is no reassignment. */
     private volatile List<Integer> addedReplicas;
@@ -85,15 +86,21 @@ final class HostedPartition implements OwnedPartition {
         return owner;
     }
 
-    /** Whether its disk is stalled. */
+    /** Whether its disk is stalled or hangs. */
     boolean isStalled() {
-        return stalled;
+        return diskState.isStalled();
     }
 
-    void setStalled(boolean isStalled) {
-        stalled = isStalled;
-        if (isStalled) {
+    boolean isHanging() {
+        return diskState == DiskState.HANGING;
+    }
+
+    void setDiskState(DiskState state) {
+        diskState = state;
+        if (state == DiskState.HANGING) {
             appends.refuseWaiting();
+        } else if (state == DiskState.STALLED) {
+            appends.onStall();
         }
     }
 

@@ -169,16 +169,20 @@ public final class PartitionAppend {
     /** Hands the append to its partition; {@link ProduceOperation#onAppended} follows, now or later. */
     void start(HostedPartition target) {
         hosted = target;
-        if (target.isStalled()) {
-            refuseForStall();
+        if (target.isHanging()) {
+            refuseForHang();
         } else if (!target.appends().add(this, operation.turnEnd())) {
             refuse(Errors.REQUEST_TIMED_OUT, "Too many requests wait for partition " + topic + "-" + partition);
             operation.onAppended();
         }
     }
 
-    /** Completes an append that has not begun, because its partition's disk is stalled. */
-    void refuseForStall() {
+    boolean tryWaitForDisk() {
+        return operation.tryWaitForDisk();
+    }
+
+    /** Completes an append that has not begun, because its partition's disk hangs. */
+    void refuseForHang() {
         refuse(Errors.KAFKA_STORAGE_ERROR, "The disk of partition " + topic + "-" + partition + " does not respond");
         notifyOperation();
     }

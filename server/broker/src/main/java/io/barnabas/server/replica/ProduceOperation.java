@@ -113,6 +113,11 @@ public abstract class ProduceOperation {
         return () -> {};
     }
 
+    /** Prepares the request for a long wait. Returns false if there is no memory for that. Called on any thread, also repeatedly. */
+    protected boolean tryWaitForDisk() {
+        return true;
+    }
+
     /** Adds one partition's records. */
     public final PartitionAppend add(String topic, int partition, MemoryRecords records) {
         PartitionAppend append = new PartitionAppend(this, topic, partition, records);

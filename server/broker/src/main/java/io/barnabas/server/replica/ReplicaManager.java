@@ -78,6 +78,7 @@ public final class ReplicaManager {
     private volatile boolean isFencing;
 
     private volatile boolean isHandingOver;
+    private volatile boolean hasStalledDisk;
 
     /**
      * @param config this broker's id and limits
@@ -196,12 +197,17 @@ public final class ReplicaManager {
      * @param stateChanges the executor of the controller's requests
      */
     public void onDiskState(DiskState state, Executor stateChanges) {
-        partitions.forEach((tp, hosted) -> hosted.setStalled(logs.diskState(tp).isStalled()));
+        hasStalledDisk = logs.isAnyDiskStalled();
+        partitions.forEach((tp, hosted) -> hosted.setDiskState(logs.diskState(tp)));
         if (state == DiskState.HANGING) {
             // The leaders on it refuse these roles.
             logs.requestRoles();
         }
         Loop.tryExecute(stateChanges, this::resumeChanges);
+    }
+
+    public boolean hasStalledDisk() {
+        return hasStalledDisk;
     }
 
     /** Applies the stops and roles that have waited for their disks. */
@@ -463,6 +469,11 @@ public final class ReplicaManager {
             throw new ApiException(Errors.UNKNOWN_TOPIC_ID);
         }
         return new PartitionWatch(hosted);
+    }
+
+    /** Access to the partitions for requests that may have to wait for a disk. */
+    public DiskQueries diskQueries() {
+        return new DiskQueries(partitions);
     }
 
     /** The name of a topic by its id; null when this broker does not know it. */

@@ -165,8 +165,7 @@ final class ReplicaReader {
         if (!hosted.mayBe(position.topicId())) {
             return PartitionRead.failed(Errors.INCONSISTENT_TOPIC_ID);
         }
-        if (hosted.isStalled() && hosted.partition().hasRecordsFor(position)) {
-            // Even a read from the page cache may need an index that a blocked writer holds.
+        if (hosted.isHanging() && hosted.partition().hasRecordsFor(position)) {
             // KAFKA_STORAGE_ERROR would mean to a damaged replica that the records are lost here too (OtherReplicas).
             return PartitionRead.failed(Errors.NOT_LEADER_OR_FOLLOWER);
         }

@@ -2,13 +2,24 @@ package io.barnabas.server.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.ManualLoop;
 import io.barnabas.common.SharedThread;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.ListOffsetsRequestData;
+import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsTopic;
+import io.barnabas.common.message.ProduceRequestData;
 import io.barnabas.common.message.StopReplicaRequestData;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.handler.FakeContext;
+import io.barnabas.server.handler.records.ListOffsetsHandler;
+import io.barnabas.server.handler.records.ProduceHandler;
 import io.barnabas.storage.log.DiskState;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -65,13 +76,66 @@ class HangingDiskTest {
     }
 
     @Test
+    void shouldLetAppendsWaitForAStalledDiskInMemoryOfTheirOwn() {
+        // Given
+        broker.log(0).slowDisk(disk);
+        var waiting = broker.produce(1, 0);
+        assertFalse(waiting.waitsForDisk);
+
+        // When
+        setState(DiskState.STALLED);
+        var late = broker.produce(0, 0);
+        var healthy = broker.produce(1, 1);
+
+        // Then
+        assertEquals(List.of(0, 0, 1), List.of(waiting.completed, late.completed, healthy.completed));
+        assertEquals(List.of(true, true, false), List.of(waiting.waitsForDisk, late.waitsForDisk, healthy.waitsForDisk));
+        setState(DiskState.RESPONSIVE);
+        disk.run();
+        assertEquals(0, waiting.appends().get(0).info().firstOffset());
+        assertEquals(1, late.appends().get(0).info().firstOffset());
+    }
+
+    @Test
+    void shouldRefuseOnlyNewAppendsToAStalledDiskWithoutMemoryForTheirWait() {
+        // Given
+        broker.log(0).slowDisk(disk);
+        var waiting = broker.produce(1, 0);
+        broker.hasRoomToWait = false;
+
+        // When
+        setState(DiskState.STALLED);
+        var late = broker.produce(1, 0, 1);
+        disk.run();
+
+        // Then
+        assertEquals(List.of(Errors.NONE), waiting.errors());
+        assertEquals(List.of(Errors.REQUEST_TIMED_OUT, Errors.NONE), late.errors());
+    }
+
+    @Test
+    void shouldAllowPipeliningOnlyWhileNoDiskIsStalled() {
+        // Given
+        var handler = new ProduceHandler(broker.manager, null, null, null, null, null);
+        var request = new ProduceRequestData().setAcks((short) 1);
+
+        // When
+        setState(DiskState.STALLED);
+
+        // Then
+        assertFalse(handler.pipelined(request));
+        setState(DiskState.RESPONSIVE);
+        assertTrue(handler.pipelined(request));
+    }
+
+    @Test
     void shouldRefuseWaitingAndNewAppendsAndReleaseTheirMemory() {
         // Given
         broker.log(0).slowDisk(disk);
         var waiting = broker.produce(1, 0);
 
         // When
-        setState(DiskState.STALLED);
+        setState(DiskState.HANGING);
         var late = broker.produce(1, 0, 1);
 
         // Then
@@ -100,18 +164,62 @@ class HangingDiskTest {
     }
 
     @Test
-    void shouldRefuseOnlyReadsThatNeedTheDisk() {
+    void shouldRefuseOnlyReadsThatNeedAHangingDisk() {
         // Given
         broker.produce(1, 0);
+        setState(DiskState.STALLED);
+        assertEquals(
+                List.of(true), broker.fetch(ReplicaFixture.follower(1), 0, 0).withRecords());
 
         // When
-        setState(DiskState.STALLED);
+        setState(DiskState.HANGING);
 
         // Then: not with the error that a damaged replica takes for missing records
         assertEquals(
                 List.of(Errors.NOT_LEADER_OR_FOLLOWER),
                 broker.fetch(ReplicaFixture.follower(1), 0, 0).errors());
         assertEquals(List.of(Errors.NONE), broker.fetch(0, 1, 0).errors());
+    }
+
+    @Test
+    void shouldSearchOnTheThreadsOfTheDiskOnlyWhileItIsStalled() {
+        // Given
+        ManualLoop shared = new ManualLoop();
+        var handler = new ListOffsetsHandler(broker.manager, new UnpackingQueue(shared));
+        var request = new ListOffsetsRequestData()
+                .setTopics(List.of(
+                        new ListOffsetsTopic().setName("orders").setPartitions(List.of(new ListOffsetsPartition()))));
+        broker.log(0).slowDisk(disk);
+
+        for (DiskState state : DiskState.values()) {
+            // When
+            setState(state);
+            FakeContext context = new FakeContext(ApiKeys.LIST_OFFSETS, 7);
+            handler.handle(context, request);
+            (state == DiskState.STALLED ? disk : shared).run();
+
+            // Then
+            assertNotNull(context.response, state.name());
+        }
+    }
+
+    @Test
+    void shouldLetAQueryOfProducersWaitUntilTheDiskHangs() {
+        // Given
+        DiskQueries queries = broker.manager.diskQueries();
+        broker.log(0).slowDisk(disk);
+        setState(DiskState.STALLED);
+
+        // When
+        var waiting = queries.activeProducers("orders", 0);
+        setState(DiskState.HANGING);
+
+        // Then
+        ApiException refusal = assertThrows(ApiException.class, () -> queries.activeProducers("orders", 0));
+        assertEquals(STORAGE_ERROR, refusal.error());
+        assertFalse(waiting.isDone());
+        disk.run();
+        assertEquals(List.of(), waiting.getNow(null));
     }
 
     @Test

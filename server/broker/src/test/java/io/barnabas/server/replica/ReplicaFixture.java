@@ -32,6 +32,8 @@ final class ReplicaFixture {
     long nowMs = 1_000_000;
     /** Whether produced records wait for the end of the event loop's turn. */
     boolean endsTurns;
+    /** Whether there is memory for requests that wait for a disk. */
+    boolean hasRoomToWait = true;
 
     final FakePeers peers = new FakePeers();
     final ReplicationQuotaManager leaderQuota = new ReplicationQuotaManager(11, 1_000, () -> nowMs);
@@ -148,6 +150,7 @@ final class ReplicaFixture {
     /** A Produce request that remembers how it ended. */
     final class Produce extends ProduceOperation {
         int released;
+        boolean waitsForDisk;
         int completed;
         boolean abandoned;
         String user = "";
@@ -169,6 +172,12 @@ final class ReplicaFixture {
 
         List<Errors> errors() {
             return appends().stream().map(PartitionAppend::error).toList();
+        }
+
+        @Override
+        protected boolean tryWaitForDisk() {
+            waitsForDisk = hasRoomToWait;
+            return waitsForDisk;
         }
 
         @Override

@@ -33,6 +33,23 @@ class SlowDiskTest {
     }
 
     @Test
+    void shouldLetAnyNumberOfAppendsWaitWhileThereIsMemory() {
+        // Given
+        for (int i = 0; i < PartitionOwner.MAX_WAITING_EVENTS; i++) {
+            broker.produce(1, 0);
+        }
+
+        // When
+        var admitted = broker.produce(1, 0);
+        broker.hasRoomToWait = false;
+        var refused = broker.produce(1, 0);
+
+        // Then
+        assertEquals(0, admitted.completed);
+        assertEquals(List.of(Errors.REQUEST_TIMED_OUT), refused.errors());
+    }
+
+    @Test
     void shouldKeepTheOrderOfAppendsWhenTheDiskRecovers() {
         // Given
         var first = broker.produce(1, 0);

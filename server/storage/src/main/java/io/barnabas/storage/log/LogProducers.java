@@ -1,7 +1,5 @@
 package io.barnabas.storage.log;
 
-import io.barnabas.common.protocol.ApiException;
-import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.compaction.LastRecord;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import java.util.List;
@@ -15,15 +13,8 @@ final class LogProducers {
         this.log = log;
     }
 
-    /**
-     * Returns the current state of all known producers.
-     *
-     * @throws ApiException KAFKA_STORAGE_ERROR while the disk is stalled, because an append may hold the lock
-     */
+    /** Returns the current state of all known producers. */
     List<ProducerStateEntry> active() {
-        if (log.logDir().watch().state().isStalled()) {
-            throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "Log directory " + log.logDir() + " does not respond");
-        }
         log.lock.lock();
         try {
             return log.producers.manager().describeProducers();

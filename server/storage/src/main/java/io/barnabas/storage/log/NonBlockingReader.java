@@ -98,7 +98,9 @@ final class NonBlockingReader {
         LogSegment active = local.segments().last();
         long nowNs = nowNs();
         boolean needsLookup = limit.messageOffsetOnly() && limit.messageOffset() < log.logEndOffset();
-        return active.isWarm(offset, nowNs)
+        // On a stalled disk, even a read from the page cache may need an index that a blocked writer holds.
+        return !log.logDir().watch().state().isStalled()
+                && active.isWarm(offset, nowNs)
                 && (!needsLookup || active.isWarm(limit.messageOffset(), nowNs))
                 && (isolation != FetchIsolation.TXN_COMMITTED || active.hasAbortsInMemory(offset))
                 && !log.reader.hidesEmptyBatches(offset, isolation);

@@ -282,7 +282,7 @@ public final class UnifiedLog implements PartitionLog {
             return tier.latestOffset();
         }
         boolean isSearch = timestamp >= 0 || timestamp == OffsetQuery.MAX_TIMESTAMP;
-        if (isSearch && logDir().watch().state().isStalled()) {
+        if (isSearch && logDir().watch().state() == DiskState.HANGING) {
             // Searches share their threads with other directories. KAFKA_STORAGE_ERROR would mean missing segments.
             throw new ApiException(Errors.NOT_LEADER_OR_FOLLOWER, "Log directory " + logDir() + " does not respond");
         }

@@ -102,6 +102,26 @@ class NonBlockingReaderTest {
     }
 
     @Test
+    void shouldPrepareEvenNewRecordsWhileTheDiskIsStalled() throws IOException {
+        // Given
+        append(3, 10);
+        DiskWatch watch = log.logDir().watch();
+        watch.begin();
+        while (!watch.state().isStalled()) {
+            watch.tick(30_000, probe -> {}, () -> {});
+        }
+        watch.end();
+
+        // When
+        FetchDataInfo first = tryRead(1, 1_000);
+        fixture.readers.runAll();
+
+        // Then
+        assertNotNull(first.pending());
+        assertLikeBlockingRead(1, 1_000, tryRead(1, 1_000));
+    }
+
+    @Test
     void shouldPrepareOldRecordsOnceAndNotify() throws IOException {
         append(3, 10);
         age();

@@ -193,9 +193,13 @@ class HangingDirectoryTest {
     }
 
     @Test
-    void shouldRefuseSearchesByTimeOnlyInTheStalledDirectory() {
-        // When
+    void shouldRefuseSearchesByTimeOnlyInTheHangingDirectory() {
+        // Given
         tickUntil(DiskState.STALLED);
+        assertEquals(-1, hanging.offsetForTimestamp(0).offset());
+
+        // When
+        tickUntil(DiskState.HANGING);
 
         // Then
         ApiException refusal = assertThrows(ApiException.class, () -> hanging.offsetForTimestamp(0));

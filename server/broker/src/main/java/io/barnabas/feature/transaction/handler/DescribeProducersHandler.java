@@ -3,8 +3,10 @@ package io.barnabas.feature.transaction.handler;
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
 import io.barnabas.common.ClientText;
+import io.barnabas.common.Failures;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.DescribeProducersRequestData;
 import io.barnabas.common.message.DescribeProducersRequestData.TopicRequest;
 import io.barnabas.common.message.DescribeProducersResponseData;
@@ -22,7 +24,10 @@ import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.storage.producer.ProducerStateEntry;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /** Handles DescribeProducers 0 (KIP-664): the producers of partitions that this broker leads or follows. */
 public final class DescribeProducersHandler implements RequestHandler<DescribeProducersRequestData> {
@@ -50,6 +55,7 @@ public final class DescribeProducersHandler implements RequestHandler<DescribePr
     public void handle(RequestContext context, DescribeProducersRequestData request) {
         DescribeProducersResponseData response = new DescribeProducersResponseData();
         NamedPartitions named = new NamedPartitions();
+        List<CompletableFuture<?>> reads = new ArrayList<>();
         for (TopicRequest topic : request.topics()) {
             TopicResponse answer = new TopicResponse().setName(topic.name());
             response.topics().add(answer);
@@ -62,9 +68,15 @@ public final class DescribeProducersHandler implements RequestHandler<DescribePr
             String invalid = TopicNames.whyInvalid(ClientText.shorten(topic.name()));
             answer.setPartitions(forEach(
                     named.withoutRepeated(topic.name(), topic.partitionIndexes()),
-                    index -> describe(topic.name(), index, invalid)));
+                    index -> describe(topic.name(), index, invalid, reads)));
         }
-        context.respond(response);
+        var unused = Futures.all(reads).whenComplete((done, failure) -> {
+            if (failure == null) {
+                context.respond(response);
+            } else {
+                context.fail(Failures.triage(Futures.cause(failure)));
+            }
+        });
     }
 
     @Override
@@ -90,8 +102,9 @@ public final class DescribeProducersHandler implements RequestHandler<DescribePr
      * Describes the producers of one partition.
      *
      * @param invalid what is wrong with the name, or null
+     * @param reads receives the future that completes the result
      */
-    private PartitionResponse describe(String topic, int index, String invalid) {
+    private PartitionResponse describe(String topic, int index, String invalid, List<CompletableFuture<?>> reads) {
         PartitionResponse response = new PartitionResponse().setPartitionIndex(index);
         if (invalid != null) {
             return response.setErrorCode(Errors.INVALID_TOPIC_EXCEPTION.code()).setErrorMessage(invalid);
@@ -100,13 +113,23 @@ public final class DescribeProducersHandler implements RequestHandler<DescribePr
             return failed(index, Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }
         try {
-            List<ProducerStateEntry> producers =
-                    replicaManager.partition(topic, index).activeProducers();
-            producers.forEach(producer -> response.activeProducers().add(stateOf(producer)));
+            reads.add(replicaManager
+                    .diskQueries()
+                    .activeProducers(topic, index)
+                    .handle((producers, failure) -> failure == null
+                            ? response.setActiveProducers(forEach(producers, DescribeProducersHandler::stateOf))
+                            : fail(response, Futures.cause(failure))));
             return response;
         } catch (ApiException e) {
-            return response.setErrorCode(e.error().code());
+            return fail(response, e);
         }
+    }
+
+    private static PartitionResponse fail(PartitionResponse response, Throwable failure) {
+        if (!(failure instanceof ApiException known)) {
+            throw new CompletionException(failure);
+        }
+        return response.setErrorCode(known.error().code());
     }
 
     private static ProducerState stateOf(ProducerStateEntry producer) {

@@ -21,6 +21,7 @@ import io.barnabas.partition.Partition;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.replica.DiskQueries;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.UnpackingQueue;
 import io.barnabas.storage.log.FetchIsolation;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,7 +85,7 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
             respond(context, request, allowed);
             return;
         }
-        unpackingQueue.execute(ProduceHandler.userOf(context), () -> {
+        threadsFor(context, request).execute(() -> {
             if (!context.isConnected()) {
                 context.noResponse();
                 return;
@@ -94,6 +96,20 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
                 context.fail(Failures.triage(e));
             }
         });
+    }
+
+    /** A search on a stalled disk waits on the threads of that disk, because all disks share those of the queue. */
+    private Executor threadsFor(RequestContext context, ListOffsetsRequestData request) {
+        DiskQueries queries = replicaManager.diskQueries();
+        for (ListOffsetsTopic topic : request.topics()) {
+            for (ListOffsetsPartition asked : topic.partitions()) {
+                Executor ofDisk = queries.threadsOfStalledDisk(topic.name(), asked.partitionIndex());
+                if (ofDisk != null) {
+                    return ofDisk;
+                }
+            }
+        }
+        return search -> unpackingQueue.execute(ProduceHandler.userOf(context), search);
     }
 
     private static boolean hasSearch(ListOffsetsTopic topic) {

@@ -92,10 +92,12 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
      * Allows pipelining, except with acks=0 and during a controlled shutdown. With acks=0, only the response to its next request shows a
      * producer that its records are written. During a controlled shutdown, a producer repeats every batch that was appended but not
      * acknowledged. The next leader may be Apache's, which recognises only five, and without idempotence each is a duplicate.
+     *
+     * <p>While a disk is stalled, there is no pipelining either. Further requests then wait in their sockets, and take no memory.
      */
     @Override
     public boolean pipelined(ProduceRequestData request) {
-        return request.acks() != 0 && !replicaManager.isHandingOver();
+        return request.acks() != 0 && !replicaManager.isHandingOver() && !replicaManager.hasStalledDisk();
     }
 
     @Override
@@ -282,6 +284,11 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         @Override
         protected Runnable tryHoldHeap(long bytes) {
             return context.tryHoldHeap(bytes);
+        }
+
+        @Override
+        protected boolean tryWaitForDisk() {
+            return context.tryWaitForDisk();
         }
 
         @Override

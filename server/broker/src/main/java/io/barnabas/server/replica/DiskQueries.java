@@ -1,0 +1,39 @@
+package io.barnabas.server.replica;
+
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.log.PartitionLog;
+import io.barnabas.storage.producer.ProducerStateEntry;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/** Lets queries wait for a partition's disk without blocking a thread that other disks need. Thread-safe. */
+public final class DiskQueries {
+    private final PartitionRegistry partitions;
+
+    DiskQueries(PartitionRegistry partitions) {
+        this.partitions = partitions;
+    }
+
+    /** The threads of the partition's log directory while that is stalled but does not hang, or else null. */
+    public Executor threadsOfStalledDisk(String topic, int partition) {
+        HostedPartition hosted = partitions.get(topic, partition);
+        PartitionLog log = hosted == null ? null : hosted.partition().log();
+        return log != null && hosted.isStalled() && !hosted.isHanging() ? log.diskThreads() : null;
+    }
+
+    /**
+     * Reads the producers in an event of the partition's owner, because an append that waits for the disk holds the log's lock.
+     *
+     * @throws ApiException KAFKA_STORAGE_ERROR if the disk hangs or too many events wait, or as {@link ReplicaManager#partition}
+     */
+    public CompletableFuture<List<ProducerStateEntry>> activeProducers(String topic, int partition) {
+        HostedPartition hosted = partitions.getOrThrow(topic, partition);
+        return CompletableFuture.supplyAsync(hosted.partition()::activeProducers, event -> {
+            if (hosted.isHanging() || !hosted.execute(event)) {
+                throw new ApiException(Errors.KAFKA_STORAGE_ERROR);
+            }
+        });
+    }
+}

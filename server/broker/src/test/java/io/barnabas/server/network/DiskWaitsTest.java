@@ -1,0 +1,134 @@
+package io.barnabas.server.network;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.ManualTime;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.server.handler.RequestContext;
+import io.barnabas.server.network.SocketServerConfig.ConnectionLimits;
+import io.barnabas.server.network.SocketServerConfig.RequestLimits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Connections and their memory while Produce requests wait for a disk. */
+@Timeout(30)
+class DiskWaitsTest {
+    private static final int KIB = 1024;
+    private static final long MAX_IDLE_MS = 5_000;
+
+    private final BlockingQueue<RequestContext> begun = new LinkedBlockingQueue<>();
+    private final List<TestClient> clients = new ArrayList<>();
+    private final ManualTime time = new ManualTime();
+    /** The pool for usual requests has 100 KiB. A user's waits for a disk may take another 100 KiB. */
+    private final TestSocketServer server = new TestSocketServer.Builder()
+            .requestLimits(new RequestLimits(1024 * KIB, 200 * KIB))
+            .connectionLimits(new ConnectionLimits(100, 100, Map.of(), MAX_IDLE_MS))
+            .maxMemory(1 << 30, 800 * KIB)
+            .time(time)
+            .with(ApiKeys.PRODUCE, true, (context, request) -> begun.add(context))
+            .start();
+
+    @AfterEach
+    void stop() {
+        clients.forEach(TestClient::close);
+        server.close();
+    }
+
+    private TestClient connect() {
+        clients.add(server.connect());
+        return clients.get(clients.size() - 1);
+    }
+
+    /** Returns when the request has begun, and its bytes are counted. */
+    private InFlightRequest produce(TestClient client, int bytes) throws InterruptedException {
+        client.send(TestClient.produce(1, bytes));
+        RequestContext context = begun.take();
+        CompletableFuture.runAsync(() -> {}, context.executor()).join();
+        return (InFlightRequest) context;
+    }
+
+    @Test
+    void shouldFreeThePoolAsFarAsThereIsRoomForWaits() throws InterruptedException {
+        // Given
+        RequestContext first = produce(connect(), 70 * KIB);
+
+        // When
+        assertTrue(first.tryWaitForDisk());
+
+        // Then
+        assertEquals(0, server.queuedRequestBytes());
+        RequestContext second = produce(connect(), 70 * KIB);
+        long bytes = server.queuedRequestBytes();
+        assertTrue(second.tryWaitForDisk());
+        assertEquals(bytes, server.queuedRequestBytes());
+        first.releaseRequest();
+        assertTrue(second.tryWaitForDisk());
+        assertEquals(0, server.queuedRequestBytes());
+    }
+
+    @Test
+    void shouldRefuseAWaitOnlyWhenSmallRequestsHaveTakenTwiceTheCapacity() throws InterruptedException {
+        // When
+        RequestContext last = produce(connect(), 40 * KIB);
+        while (server.queuedRequestBytes() <= 400 * KIB) {
+            assertTrue(last.tryWaitForDisk());
+            last = produce(connect(), 40 * KIB);
+        }
+
+        // Then
+        assertFalse(last.tryWaitForDisk());
+    }
+
+    @Test
+    void shouldLetAConnectionPipelineIntoOnlyHalfOfThePool() throws InterruptedException {
+        // Given
+        InFlightRequest appended = produce(connect(), KIB);
+        appended.releaseRequest();
+        TestClient client = connect();
+        ConnectionMemory memory = produce(client, KIB).connection().memory();
+        assertFalse(memory.isExceeded());
+
+        // When
+        produce(client, 55 * KIB);
+
+        // Then
+        assertTrue(memory.isExceeded());
+        assertFalse(appended.connection().memory().isExceeded());
+    }
+
+    @Test
+    void shouldNotCloseAConnectionForTheTimeInWhichItsThreadWasBlocked() throws InterruptedException {
+        // Given
+        InFlightRequest request = produce(connect(), KIB);
+        request.noResponse();
+        Connection connection = request.connection();
+        ConnectionSweeper sweeper = new ConnectionSweeper(time, MAX_IDLE_MS);
+
+        // When
+        var staysOpen = CompletableFuture.supplyAsync(
+                () -> {
+                    sweeper.add(connection);
+                    sweeper.run();
+                    time.pass(3 * MAX_IDLE_MS, TimeUnit.MILLISECONDS);
+                    sweeper.run();
+                    boolean afterBlock = connection.isOpen();
+                    time.pass(3 * MAX_IDLE_MS, TimeUnit.MILLISECONDS);
+                    sweeper.run();
+                    return List.of(afterBlock, connection.isOpen());
+                },
+                request.executor());
+
+        // Then: a loop that is always late still sweeps
+        assertEquals(List.of(true, false), staysOpen.join());
+    }
+}
