@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides what happens to roles and stops of replicas whose disks are stalled. They wait until the disk responds. A replica whose role is
- * outdated meanwhile is fenced.
+ * outdated meanwhile is fenced, unless it stays the leader.
  *
  * <p>On a hanging disk, a replica refuses to lead beside another in-sync replica. That is the response of a failed disk, so any controller
  * elects the other one. Followers and last in-sync replicas refuse only if their logs have failed. So a partition keeps a leader even if the disks of all its replicas
@@ -70,7 +70,10 @@ final class StalledReplicas {
             LOG.warn("[Broker id={}] Partition {} needs another leader, because its log directory hangs", brokerId, tp);
             return refuse(tp);
         }
-        if (next.leaderEpoch() != now.leaderEpoch()) {
+        // No other replica has led meanwhile. The controller raises the epoch when it removes a follower, for example.
+        boolean staysLeader =
+                now instanceof Leader && next.leader() == brokerId && next.leaderEpoch() == now.leaderEpoch() + 1;
+        if (next.leaderEpoch() != now.leaderEpoch() && !staysLeader) {
             suspend(tp);
         }
         waiting.put(tp, role);

@@ -89,7 +89,8 @@ class HangingDiskTest {
 
         // Then
         assertEquals(List.of(0, 0, 1), List.of(waiting.completed, late.completed, healthy.completed));
-        assertEquals(List.of(true, true, false), List.of(waiting.waitsForDisk, late.waitsForDisk, healthy.waitsForDisk));
+        assertEquals(
+                List.of(true, true, false), List.of(waiting.waitsForDisk, late.waitsForDisk, healthy.waitsForDisk));
         setState(DiskState.RESPONSIVE);
         disk.run();
         assertEquals(0, waiting.appends().get(0).info().firstOffset());
@@ -220,6 +221,20 @@ class HangingDiskTest {
         assertFalse(waiting.isDone());
         disk.run();
         assertEquals(List.of(), waiting.getNow(null));
+    }
+
+    @Test
+    void shouldKeepLeadingOnAStalledDiskUnlessAnotherReplicaMayHaveLed() {
+        // Given
+        setState(DiskState.STALLED);
+
+        // When
+        sendRoles(0, 1, List.of(0), 0);
+
+        // Then
+        assertFalse(broker.manager.partition("orders", 0).isFenced());
+        sendRoles(0, 3, List.of(0), 0);
+        assertTrue(broker.manager.partition("orders", 0).isFenced());
     }
 
     @Test
