@@ -35,6 +35,9 @@ public final class FrameAccumulator {
     private ByteBuf buffer;
     private int guessBytes = MIN_GUESS_BYTES;
     private int reservedBytes;
+    /** The bytes that the current step adds to the reservation. A refused step asks for the same number again. */
+    private int missingBytes;
+
     private boolean guarded;
     private int refusedCapacity;
     private int believedBytes;
@@ -194,6 +197,8 @@ public final class FrameAccumulator {
         int wanted = wantedCapacity(neededBytes, freeBytes);
         if (wanted > freeBytes) {
             maybeGuard();
+            missingBytes =
+                    wanted <= reservedBytes ? 0 : memory.reservationFor(wanted, announcedBytes()) - reservedBytes;
             grow(wanted);
         } else {
             moveTo(wanted);
@@ -201,8 +206,8 @@ public final class FrameAccumulator {
     }
 
     private void grow(int capacity) {
-        if (memory.reserve(capacity - reservedBytes, announcedBytes())) {
-            reservedBytes = capacity;
+        if (missingBytes == 0 || memory.reserve(missingBytes, announcedBytes())) {
+            reservedBytes += missingBytes;
             // There can be more bytes than expected, because the last bytes of a closing peer are read unrequested.
             moveTo(Math.max(capacity, buffer.readableBytes()));
         } else {

@@ -13,6 +13,11 @@ public interface FrameMemory {
         public void release(int bytes) {}
     };
 
+    /** The bytes that a frame must have reserved before its buffer grows to {@code bufferBytes}. They are at least that many. */
+    default int reservationFor(int bufferBytes, int frameBytes) {
+        return bufferBytes;
+    }
+
     /**
      * Requests {@code bytes} more for a frame of {@code frameBytes}. If it returns false, the connection stops reading
      * and repeats the request when it is notified of free memory.

@@ -1,53 +1,52 @@
 package io.barnabas.server.network;
 
 /**
- * Tracks when a connection was last active. Between two sweeps of the {@link ConnectionSweeper} it only sets a flag, so
+ * Tracks for how long a connection has been idle or stalled. Between two sweeps of the {@link ConnectionSweeper} it only sets a flag, so
  * that requests need not read the clock.
  */
 final class ActivityWatch {
-    /** The bytes that must arrive within {@link #STALL_NS} for a request that holds shared memory to count as making progress. */
-    static final int MIN_PROGRESS_BYTES = 64 * 1024;
     /** The time without progress after which a connection counts as stalled. */
     static final long STALL_NS = 3_000_000_000L;
 
-    private boolean active;
-    private long lastActiveNs;
-    private long lastPending;
-    private int progressBytes = -1;
-    private long progressNs;
+    /** The bytes that always count as progress of a request that holds shared memory. */
+    private static final int PROGRESS_BYTES = 64 * 1024;
+    /** This part of the memory that it holds counts too. Such a request arrives in 48 s, and clients give up after 30 s by default. */
+    private static final int PROGRESS_PARTS = 16;
 
-    void begin(long nowNs) {
-        lastActiveNs = nowNs;
-    }
+    private boolean active = true;
+    private long idleNs;
+    private long lastPending;
+    private long progressBytes;
+    private long stalledNs;
 
     void onActivity() {
         active = true;
     }
 
     /**
-     * Whether nothing has happened for longer than {@code maxIdleNs} (negative: never).
+     * Whether nothing has happened for longer than {@code maxIdleNs} (negative: never). Call it at each sweep.
      *
      * @param pending a number that changes while responses are being sent
      */
-    boolean isIdle(long nowNs, long maxIdleNs, long pending) {
-        if (active || pending != lastPending) {
-            active = false;
-            lastPending = pending;
-            lastActiveNs = nowNs;
-        }
-        return maxIdleNs >= 0 && nowNs - lastActiveNs > maxIdleNs;
+    boolean isIdle(long elapsedNs, long maxIdleNs, long pending) {
+        idleNs = active || pending != lastPending ? 0 : idleNs + elapsedNs;
+        active = false;
+        lastPending = pending;
+        return maxIdleNs >= 0 && idleNs > maxIdleNs;
     }
 
     /**
-     * Whether an incomplete request has stopped making progress.
+     * Whether a request has stopped making progress. Call it at each sweep.
      *
-     * @param bytes how much of it is there, or -1 when none holds memory
+     * @param heldBytes the shared memory of the request; 0 if it need not make progress
+     * @param receivedBytes all bytes that the connection has received
      */
-    boolean isStalled(int bytes, long nowNs) {
-        if (bytes < 0 || progressBytes < 0 || bytes < progressBytes || bytes - progressBytes >= MIN_PROGRESS_BYTES) {
-            progressBytes = bytes;
-            progressNs = nowNs;
+    boolean isStalled(long elapsedNs, long heldBytes, long receivedBytes) {
+        stalledNs += elapsedNs;
+        if (receivedBytes - progressBytes >= Math.min(PROGRESS_BYTES, heldBytes / PROGRESS_PARTS)) {
+            progressBytes = receivedBytes;
+            stalledNs = 0;
         }
-        return bytes >= 0 && nowNs - progressNs > STALL_NS;
+        return stalledNs > STALL_NS;
     }
 }

@@ -9,7 +9,6 @@ import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.handler.ClientInformation;
 import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.security.Authorizer;
-import io.barnabas.server.security.KafkaPrincipal;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -88,7 +87,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         this.listener = listener;
         this.index = index;
         this.number = channel.attr(AcceptGate.NUMBER).get();
-        this.memory = new ConnectionMemory(services.memory().uncounted(), this::scheduleMemoryGranted);
+        this.memory = new ConnectionMemory(
+                services.memory().uncounted(), () -> Loop.tryExecute(channel.eventLoop(), this::onMemoryGranted));
         this.accumulator =
                 new FrameAccumulator(services.maxRequestBytes(), channel.alloc(), memory, this::checkLargeFrame);
         this.receiveAllocator = new FrameReceiveAllocator(accumulator);
@@ -101,7 +101,6 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
         lastReadNs = services.time().nanoseconds();
-        watch.begin(lastReadNs);
         metrics.onOpened();
         services.sweeperOf(channel.eventLoop()).add(this);
         gate.onOpened();
@@ -287,8 +286,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
 
     /** Switches to the client's memory pools when its principal is known for the first time. No later frame has begun. */
     void onAuthenticated() {
-        MemoryPools pools = services.memory();
-        memory.use(gate.principal().equals(KafkaPrincipal.ANONYMOUS) ? pools.anonymous() : pools.users());
+        memory.use(services.memory().ofClient(gate.principal()), gate.principal());
         if (channel.pipeline().get(LoginMemory.Share.class) != null) {
             channel.pipeline().remove(LoginMemory.Share.class);
         }
@@ -310,21 +308,24 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     }
 
     /** Closes the connection if it is stalled or idle. The {@link ConnectionSweeper} calls it periodically. */
-    void sweep(long nowNs) {
-        boolean waitsForUs = mute != null || orderer.size() > 0;
-        if (waitsForUs && channel.isWritable()) {
+    void sweep(long elapsedNs) {
+        boolean waitsForUs = waitsForBroker();
+        if ((waitsForUs || memory.hasPostponed()) && channel.isWritable()) {
             watch.onActivity();
         }
-        boolean holdsPartialRequest = memory.heldBytes() > 0 && !waitsForUs;
-        boolean stalled = watch.isStalled(holdsPartialRequest ? accumulator.bufferedBytes() : -1, nowNs);
-        if (stalled && memory.isWanted()) {
+        if (watch.isStalled(elapsedNs, waitsForUs ? 0 : memory.heldBytes(), receivedBytes) && memory.isInTheWay()) {
             closeFor(memory.describeStall(accumulator));
-        } else if (unsent.isStalled(gate.principal(), nowNs)) {
+        } else if (unsent.isStalled(gate.principal(), elapsedNs)) {
             closeFor("it does not read its responses, and its user has much memory in unread responses");
-        } else if (watch.isIdle(nowNs, services.maxIdleNs(), unsent.progress())) {
+        } else if (watch.isIdle(elapsedNs, services.maxIdleNs(), unsent.progress())) {
             LOG.debug("Closing idle connection {}", id());
             close();
         }
+    }
+
+    /** Whether the broker holds the connection back, or owes it a response. */
+    boolean waitsForBroker() {
+        return mute != null || orderer.size() > 0 || accumulator.isWaiting();
     }
 
     /** Whether the peer is still connected, as far as this broker knows. Thread-safe. */
@@ -502,10 +503,6 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         if (wanted != channel.config().isAutoRead()) {
             channel.config().setAutoRead(wanted);
         }
-    }
-
-    private void scheduleMemoryGranted() {
-        Loop.tryExecute(channel.eventLoop(), this::onMemoryGranted);
     }
 
     private void onMemoryGranted() {

@@ -13,6 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Builds the pipeline of a listener's connections. */
 final class ConnectionInitializer extends ChannelInitializer<Channel> {
+    private static final long MAX_LOGIN_BYTES = 64 << 20;
+
     private final ListenerEndpoint endpoint;
     private final ConnectionServices services;
     private final AtomicInteger nextIndex = new AtomicInteger();
@@ -61,7 +63,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
     }
 
     private LoginMemory newLoginMemory() {
-        long ofListener = RequestMemory.defaultCapacity(PlatformDependent.maxDirectMemory());
+        long ofListener = Math.min(MAX_LOGIN_BYTES, PlatformDependent.maxDirectMemory() / 8);
         return new LoginMemory(ofListener / services.sweepers().size(), services.time());
     }
 }

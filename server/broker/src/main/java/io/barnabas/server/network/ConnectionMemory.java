@@ -2,6 +2,7 @@ package io.barnabas.server.network;
 
 import io.barnabas.common.network.FrameAccumulator;
 import io.barnabas.common.network.FrameMemory;
+import io.barnabas.server.security.KafkaPrincipal;
 import io.netty.buffer.ByteBuf;
 
 /**
@@ -21,14 +22,14 @@ final class ConnectionMemory implements FrameMemory {
 
     ConnectionMemory(MemoryPools.Halves pools, Runnable wakeUp) {
         this.wakeUp = wakeUp;
-        use(pools);
+        use(pools, KafkaPrincipal.ANONYMOUS);
     }
 
     /** Changes the pools. Call it only between two frames. */
-    void use(MemoryPools.Halves newPools) {
+    void use(MemoryPools.Halves newPools, KafkaPrincipal user) {
         pools = newPools;
-        usual = new MemoryLease(pools.usual(), wakeUp);
-        large = new MemoryLease(pools.large(), wakeUp);
+        usual = new MemoryLease(pools.usual(), user, wakeUp);
+        large = new MemoryLease(pools.large(), user, wakeUp);
         ofArrivingFrame = usual;
     }
 
@@ -41,8 +42,13 @@ final class ConnectionMemory implements FrameMemory {
     }
 
     @Override
+    public int reservationFor(int bufferBytes, int frameBytes) {
+        return pools.ofFrame(frameBytes).reservationFor(bufferBytes, Integer.BYTES + frameBytes);
+    }
+
+    @Override
     public boolean reserve(int bytes, int frameBytes) {
-        ofArrivingFrame = frameBytes > MemoryPools.MAX_USUAL_BYTES ? large : usual;
+        ofArrivingFrame = pools.ofFrame(frameBytes) == pools.large() ? large : usual;
         return ofArrivingFrame.reserve(bytes);
     }
 
@@ -68,7 +74,19 @@ final class ConnectionMemory implements FrameMemory {
 
     /** Whether other connections wait for memory of the pool that the arriving frame uses. */
     boolean isWanted() {
-        return (ofArrivingFrame == large ? pools.large() : pools.usual()).hasWaiting();
+        return poolOfArrivingFrame().hasWaiting();
+    }
+
+    /**
+     * Whether closing the connection would help others. A request that waits for its user's heap is only in the way of other users,
+     * because the next request of the same user would wait too.
+     */
+    boolean isInTheWay() {
+        return postponed == null ? isWanted() : poolOfArrivingFrame().hasWaitingExcept(ofArrivingFrame.user);
+    }
+
+    private RequestMemory poolOfArrivingFrame() {
+        return ofArrivingFrame == large ? pools.large() : pools.usual();
     }
 
     /** Takes the heap of a request and returns true, or keeps its frame until the heap is granted. */

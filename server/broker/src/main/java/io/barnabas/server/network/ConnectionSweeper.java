@@ -12,6 +12,9 @@ import java.util.function.Predicate;
 /**
  * Checks the connections of one event loop with a single timer. It closes those that are idle for too long, and those that hold
  * memory which others wait for. Used only on that event loop.
+ *
+ * <p>A sweep counts as at most {@link #INTERVAL_MS}. A longer gap means that the process was paused or the thread was blocked, and no
+ * client could make progress meanwhile.
  */
 final class ConnectionSweeper implements Runnable {
     /** How often a broker looks at its connections. */
@@ -22,9 +25,8 @@ final class ConnectionSweeper implements Runnable {
     private final Time time;
     private final long intervalMs;
     private ScheduledFuture<?> timer;
+    private long lastSweepNs;
     private boolean draining;
-    private long lastRunNs;
-    private boolean hasSkipped;
 
     ConnectionSweeper(Time time, long intervalMs) {
         this.time = time;
@@ -44,7 +46,7 @@ final class ConnectionSweeper implements Runnable {
             return;
         }
         if (timer == null) {
-            lastRunNs = time.nanoseconds();
+            lastSweepNs = time.nanoseconds();
             timer = connection
                     .eventLoop()
                     .scheduleWithFixedDelay(Failures.guarded(this), intervalMs, intervalMs, TimeUnit.MILLISECONDS);
@@ -61,17 +63,13 @@ final class ConnectionSweeper implements Runnable {
 
     @Override
     public void run() {
-        long now = time.nanoseconds();
-        // After a disk has blocked this loop, its connections get one interval to show that they are active.
-        hasSkipped = !hasSkipped && now - lastRunNs > TimeUnit.MILLISECONDS.toNanos(2 * intervalMs);
-        lastRunNs = now;
-        if (hasSkipped) {
-            return;
-        }
+        long nowNs = time.nanoseconds();
+        long elapsedNs = Math.min(nowNs - lastSweepNs, TimeUnit.MILLISECONDS.toNanos(INTERVAL_MS));
+        lastSweepNs = nowNs;
         // A copy: closing a connection removes it.
         for (Connection connection : List.copyOf(connections)) {
             try {
-                connection.sweep(now);
+                connection.sweep(elapsedNs);
             } catch (RuntimeException | Error e) {
                 // It would cancel the timer of all connections.
                 connection.closeAfter(e);

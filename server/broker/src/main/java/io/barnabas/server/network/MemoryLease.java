@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.server.security.KafkaPrincipal;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -9,6 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
 final class MemoryLease {
     /** What the lease waits for; guarded by the queue it waits in. */
     long wantedBytes;
+
+    final KafkaPrincipal user;
 
     private final RequestMemory memory;
     private final Runnable wakeUp;
@@ -20,7 +23,8 @@ final class MemoryLease {
      *
      * @param wakeUp called, on any thread, when memory that was refused has been granted
      */
-    MemoryLease(RequestMemory memory, Runnable wakeUp) {
+    MemoryLease(RequestMemory memory, KafkaPrincipal user, Runnable wakeUp) {
+        this.user = user;
         this.memory = memory;
         this.wakeUp = wakeUp;
     }

@@ -3,6 +3,7 @@ package io.barnabas.server.network;
 import io.barnabas.common.Time;
 import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.network.SocketServerConfig.RequestLimits;
+import io.barnabas.server.security.KafkaPrincipal;
 import io.netty.util.internal.PlatformDependent;
 import java.util.List;
 
@@ -39,6 +40,11 @@ record MemoryPools(
             this(new RequestMemory(bytes / 2, time), new RequestMemory(bytes / 2, time));
         }
 
+        /** The pool for a frame of this size. */
+        RequestMemory ofFrame(int frameBytes) {
+            return frameBytes > MAX_USUAL_BYTES ? large : usual;
+        }
+
         /** Whether one of them has exceeded its capacity. */
         boolean isExceeded() {
             return usual.isExceeded() || large.isExceeded();
@@ -63,6 +69,11 @@ record MemoryPools(
                 new FairMemory(HeapBudget.UNSENT_RESPONSES.of(sharedHeapBytes)),
                 new FairMemory(maxDirectBytes / 4),
                 new FairMemory(maxDirectBytes / 4));
+    }
+
+    /** The pools for the bytes of an authenticated client's requests. */
+    Halves ofClient(KafkaPrincipal principal) {
+        return principal.equals(KafkaPrincipal.ANONYMOUS) ? anonymous : users;
     }
 
     /** The pools for the bytes of requests that have a limit. */

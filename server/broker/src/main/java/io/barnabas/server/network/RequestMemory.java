@@ -2,6 +2,7 @@ package io.barnabas.server.network;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Meter;
+import io.barnabas.server.security.KafkaPrincipal;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,20 +15,22 @@ import java.util.concurrent.atomic.AtomicLong;
  * <ol>
  *   <li>Requests of up to 64 KiB are not counted while they arrive, so they never wait for larger ones. The first 16
  *       KiB of a larger request are not counted either.
- *   <li>A larger request reserves memory step by step while its bytes arrive. If there is no memory, its connection
- *       stops reading and waits in a queue.
+ *   <li>A larger request reserves memory step by step while its bytes arrive, as long as half of the memory is free. After that it
+ *       reserves its whole size at once. Otherwise slow senders would fill the memory with parts of requests, and all wait for the rest.
+ *       If there is no memory, its connection stops reading and waits in a queue.
  *   <li>The first connection in the queue may exceed the capacity, one at a time, until it has released its memory or
  *       the capacity suffices again. So a partly read request can always be completed. At most the capacity plus one
  *       request of the maximum size is in use.
  *   <li>While connections wait, the {@link ConnectionSweeper} closes a connection that holds memory and makes no
- *       progress for some seconds. So clients that announce much and send little cannot block the others. A normal
- *       client reconnects and retries.
+ *       progress for some seconds. So clients that announce much and send little cannot block the others. The time in the
+ *       queue does not count.
  * </ol>
  */
 final class RequestMemory {
     private static final long MIN_CAPACITY = 8L * 1024 * 1024;
-    private static final long MAX_CAPACITY = 64L * 1024 * 1024;
-    private static final int SHARE_OF_DIRECT_MEMORY = 8;
+    private static final int SHARE_OF_DIRECT_MEMORY = 4;
+    /** The announced size of an unusually large request is believed up to the capacity divided by this. */
+    private static final int BELIEVED_PARTS = 8;
 
     private final long capacity;
     private final Time time;
@@ -44,12 +47,11 @@ final class RequestMemory {
     }
 
     /**
-     * What {@code queued.max.request.bytes} is when it is not set (Kafka: unlimited): an eighth of the direct memory
-     * the JVM may use, between 8 and 64 MiB. It bounds memory, not throughput: bytes that wait stay in the peers'
-     * sockets.
+     * What {@code queued.max.request.bytes} is when it is not set (Kafka: unlimited): a quarter of the direct memory
+     * the JVM may use, and at least 8 MiB. It decides how many slow senders are read at the same time.
      */
     static long defaultCapacity(long maxDirectMemoryBytes) {
-        return Math.max(MIN_CAPACITY, Math.min(MAX_CAPACITY, maxDirectMemoryBytes / SHARE_OF_DIRECT_MEMORY));
+        return Math.max(MIN_CAPACITY, maxDirectMemoryBytes / SHARE_OF_DIRECT_MEMORY);
     }
 
     /** Bytes granted at this moment. */
@@ -75,6 +77,22 @@ final class RequestMemory {
     /** Whether a connection waits. */
     boolean hasWaiting() {
         return waiting > 0;
+    }
+
+    /** Whether a connection of another user waits. */
+    boolean hasWaitingExcept(KafkaPrincipal user) {
+        synchronized (queue) {
+            return queue.stream().anyMatch(lease -> !lease.user.equals(user));
+        }
+    }
+
+    /** The bytes that a request of {@code wholeBytes} reserves in all when its buffer grows to {@code bufferBytes}. */
+    int reservationFor(int bufferBytes, int wholeBytes) {
+        if (used.get() + bufferBytes <= capacity / 2) {
+            return bufferBytes;
+        }
+        long believedBytes = Math.max(Integer.BYTES + MemoryPools.MAX_USUAL_BYTES, capacity / BELIEVED_PARTS);
+        return (int) Math.max(bufferBytes, Math.min(wholeBytes, believedBytes));
     }
 
     /** Whether the used memory exceeds the capacity. */

@@ -188,7 +188,8 @@ public final class SocketServer implements AutoCloseable {
         LOG.info("{} Shutdown completed", logPrefix);
     }
 
-    private void awaitSweepers(Consumer<ConnectionSweeper> task) {
+    /** Runs the task for the sweeper of each network thread, and waits for it. */
+    void awaitSweepers(Consumer<ConnectionSweeper> task) {
         for (EventLoop loop : networkThreads.running()) {
             loop.submit(() -> task.accept(services.sweeperOf(loop))).awaitUninterruptibly(SHUTDOWN_TIMEOUT_MS);
         }

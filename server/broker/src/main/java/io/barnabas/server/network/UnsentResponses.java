@@ -24,7 +24,7 @@ final class UnsentResponses {
 
     private long unsentBufferBytes;
     private long lastProgress;
-    private long lastProgressNs;
+    private long stalledNs;
 
     UnsentResponses(Channel channel, MemoryPools pools, ConnectionTimer timer) {
         this.channel = channel;
@@ -94,13 +94,10 @@ final class UnsentResponses {
     }
 
     /** Whether the client has stopped reading, and holds memory that the user's other connections may need. Call it at each sweep. */
-    boolean isStalled(KafkaPrincipal user, long nowNs) {
+    boolean isStalled(KafkaPrincipal user, long elapsedNs) {
         long progress = progress();
-        if (unsentBufferBytes == 0 || progress != lastProgress) {
-            lastProgress = progress;
-            lastProgressNs = nowNs;
-        }
-        return nowNs - lastProgressNs > ActivityWatch.STALL_NS
-                && pools.responseBuffers().isTight(user);
+        stalledNs = unsentBufferBytes == 0 || progress != lastProgress ? 0 : stalledNs + elapsedNs;
+        lastProgress = progress;
+        return stalledNs > ActivityWatch.STALL_NS && pools.responseBuffers().isTight(user);
     }
 }

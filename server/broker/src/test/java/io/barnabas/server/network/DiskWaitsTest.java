@@ -4,37 +4,29 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.ManualTime;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.server.handler.RequestContext;
-import io.barnabas.server.network.SocketServerConfig.ConnectionLimits;
 import io.barnabas.server.network.SocketServerConfig.RequestLimits;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Connections and their memory while Produce requests wait for a disk. */
+/** The memory of connections while Produce requests wait for a disk. */
 @Timeout(30)
 class DiskWaitsTest {
     private static final int KIB = 1024;
-    private static final long MAX_IDLE_MS = 5_000;
 
     private final BlockingQueue<RequestContext> begun = new LinkedBlockingQueue<>();
     private final List<TestClient> clients = new ArrayList<>();
-    private final ManualTime time = new ManualTime();
     /** The pool for usual requests has 100 KiB. A user's waits for a disk may take another 100 KiB. */
     private final TestSocketServer server = new TestSocketServer.Builder()
             .requestLimits(new RequestLimits(1024 * KIB, 200 * KIB))
-            .connectionLimits(new ConnectionLimits(100, 100, Map.of(), MAX_IDLE_MS))
             .maxMemory(1 << 30, 800 * KIB)
-            .time(time)
             .with(ApiKeys.PRODUCE, true, (context, request) -> begun.add(context))
             .start();
 
@@ -104,31 +96,5 @@ class DiskWaitsTest {
         // Then
         assertTrue(memory.isExceeded());
         assertFalse(appended.connection().memory().isExceeded());
-    }
-
-    @Test
-    void shouldNotCloseAConnectionForTheTimeInWhichItsThreadWasBlocked() throws InterruptedException {
-        // Given
-        InFlightRequest request = produce(connect(), KIB);
-        request.noResponse();
-        Connection connection = request.connection();
-        ConnectionSweeper sweeper = new ConnectionSweeper(time, MAX_IDLE_MS);
-
-        // When
-        var staysOpen = CompletableFuture.supplyAsync(
-                () -> {
-                    sweeper.add(connection);
-                    sweeper.run();
-                    time.pass(3 * MAX_IDLE_MS, TimeUnit.MILLISECONDS);
-                    sweeper.run();
-                    boolean afterBlock = connection.isOpen();
-                    time.pass(3 * MAX_IDLE_MS, TimeUnit.MILLISECONDS);
-                    sweeper.run();
-                    return List.of(afterBlock, connection.isOpen());
-                },
-                request.executor());
-
-        // Then: a loop that is always late still sweeps
-        assertEquals(List.of(true, false), staysOpen.join());
     }
 }

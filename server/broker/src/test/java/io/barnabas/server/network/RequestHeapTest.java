@@ -32,6 +32,7 @@ import io.barnabas.server.handler.ObservedRequest;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.TestBroker;
 import io.barnabas.server.network.SocketServerConfig.ConnectionLimits;
+import io.barnabas.server.network.SocketServerConfig.RequestLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -238,6 +239,29 @@ class RequestHeapTest {
         // Then
         assertTrue(waiting.isClosedByServer());
         await(() -> server.waitingRequests() == 0 && server.queuedRequestBytes() == 0);
+    }
+
+    @Test
+    void shouldKeepARequestThatWaitsForHeapWhileItsUserWaitsForItsMemory() throws InterruptedException {
+        // Given
+        server = builder(8 * SMALL_HEAP)
+                .requestLimits(new RequestLimits(100 << 20, 200_000))
+                .manualSweeps(time)
+                .start();
+        describe(anonymous(), 8 * MANY);
+        RequestContext first = next();
+        describe(anonymous(), 8 * MANY);
+        await(() -> server.waitingRequests() == 1);
+        anonymous().send(TestClient.produce(1, 100_000), 0, 20_000);
+        await(() -> server.waitingRequests() == 2);
+
+        // When
+        server.sweep(time, 25);
+
+        // Then
+        assertEquals(3, server.connectionCount());
+        first.respond(new DescribeProducersResponseData());
+        assertEquals(ApiKeys.DESCRIBE_PRODUCERS, next().apiKey());
     }
 
     @Test

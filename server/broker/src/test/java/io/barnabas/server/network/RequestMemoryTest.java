@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.ManualTime;
+import io.barnabas.server.security.KafkaPrincipal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -41,6 +42,31 @@ class RequestMemoryTest {
         assertTrue(granted);
         assertFalse(refused);
         assertTrue(first.reserve(1000), "the one that may exceed it may do so until it is done");
+    }
+
+    @Test
+    void shouldReserveWholeRequestsOnceHalfOfTheMemoryIsUsed() {
+        // Given
+        RequestMemory pool = new RequestMemory(80_000_000, time);
+        pool.add(40_000_000 - 65_536);
+        assertEquals(65_536, pool.reservationFor(65_536, 1_000_000));
+        // When
+        pool.add(1);
+        // Then
+        assertEquals(1_000_000, pool.reservationFor(65_536, 1_000_000));
+        assertEquals(10_000_000, pool.reservationFor(65_536, 100_000_000), "an eighth at most");
+        assertEquals(16_000_000, pool.reservationFor(16_000_000, 100_000_000));
+    }
+
+    @Test
+    void shouldTellWhetherAnotherUserWaits() {
+        // Given
+        lease("holder").reserve(101);
+        // When
+        lease("second").reserve(1);
+        // Then
+        assertFalse(memory.hasWaitingExcept(KafkaPrincipal.ANONYMOUS));
+        assertTrue(memory.hasWaitingExcept(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, "alice")));
     }
 
     @Test
@@ -129,12 +155,12 @@ class RequestMemoryTest {
     }
 
     private MemoryLease lease(String name) {
-        return new MemoryLease(memory, () -> woken.add(name));
+        return new MemoryLease(memory, KafkaPrincipal.ANONYMOUS, () -> woken.add(name));
     }
 
     private final class Upload {
         private final int size;
-        private final MemoryLease lease = new MemoryLease(memory, this::onGranted);
+        private final MemoryLease lease = new MemoryLease(memory, KafkaPrincipal.ANONYMOUS, this::onGranted);
         private int held;
         private int refused;
         private boolean granted;

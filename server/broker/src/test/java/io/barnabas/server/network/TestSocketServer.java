@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.ManualTime;
 import io.barnabas.common.Time;
 import io.barnabas.common.message.MetadataRequestData;
 import io.barnabas.common.message.MetadataResponseData;
@@ -36,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /** A socket server on a free port, with a handler for every API that a ZooKeeper-mode broker has. */
@@ -75,7 +77,7 @@ final class TestSocketServer implements AutoCloseable {
                         () -> FeatureLevels.NONE),
                 builder.time,
                 builder.transport,
-                SWEEP_INTERVAL_MS,
+                builder.sweepIntervalMs,
                 connections,
                 memory);
         server.bind();
@@ -95,6 +97,14 @@ final class TestSocketServer implements AutoCloseable {
     /** Requests that wait for memory. */
     int waitingRequests() {
         return memory.waiting();
+    }
+
+    /** Lets the seconds pass, with a sweep after each. */
+    void sweep(ManualTime time, int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            time.pass(1, TimeUnit.SECONDS);
+            server.awaitSweepers(ConnectionSweeper::run);
+        }
     }
 
     static TestSocketServer start() {
@@ -132,6 +142,7 @@ final class TestSocketServer implements AutoCloseable {
         private Time time = Time.SYSTEM;
         private ConnectionLimits connectionLimits = ConnectionLimits.DEFAULT;
         private RequestLimits requestLimits = RequestLimits.DEFAULT;
+        private long sweepIntervalMs = SWEEP_INTERVAL_MS;
         private long maxHeapBytes = 1 << 30;
         private long maxDirectBytes = 1 << 30;
 
@@ -188,6 +199,12 @@ final class TestSocketServer implements AutoCloseable {
         Builder time(Time newTime) {
             this.time = newTime;
             return this;
+        }
+
+        /** Connections are checked only in {@link #sweep}. */
+        Builder manualSweeps(ManualTime newTime) {
+            this.sweepIntervalMs = TimeUnit.DAYS.toMillis(1);
+            return time(newTime);
         }
 
         Builder transport(NetworkTransport newTransport) {
