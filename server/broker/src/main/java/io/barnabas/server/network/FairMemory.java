@@ -46,6 +46,11 @@ final class FairMemory {
         return !fits(user, held.getOrDefault(user, 0L) * 2);
     }
 
+    /** Whether the user can get no more. */
+    synchronized boolean isUsedUp(KafkaPrincipal user) {
+        return !fits(user, 1);
+    }
+
     /** The number of claims that wait. */
     synchronized int waiting() {
         return waiting.values().stream().mapToInt(Set::size).sum();

@@ -16,12 +16,11 @@ import java.util.Queue;
 
 /**
  * Reads parts of files piece by piece as the client takes them, because encrypted connections and files cannot use sendfile. The
- * channel is not writable until the last piece is on its way. So a client gets no further responses before that, and at most
- * {@link #MAX_PIECES} are in memory.
+ * channel is not writable until the last piece is on its way. So a client gets no further responses before that, and one that
+ * does not read holds about one piece.
  */
 final class FileChunker extends ChannelDuplexHandler {
     private static final int PIECE_BYTES = 64 * 1024;
-    private static final int MAX_PIECES = 4;
     /** The bit of this handler in the writability of the channel. */
     private static final int WRITABILITY = 1;
 
@@ -30,7 +29,7 @@ final class FileChunker extends ChannelDuplexHandler {
 
     private final boolean allFiles;
     private long sentBytes;
-    private int pieces;
+    private int unsentBytes;
     private boolean scheduled;
 
     private record Waiting(Object message, ChannelPromise promise) {}
@@ -77,7 +76,7 @@ final class FileChunker extends ChannelDuplexHandler {
     }
 
     private void sendPieces(ChannelHandlerContext context) {
-        while (pieces < MAX_PIECES && !waiting.isEmpty()) {
+        while (unsentBytes < PIECE_BYTES && !waiting.isEmpty()) {
             Waiting next = waiting.peek();
             if (!isRead(next.message())) {
                 waiting.remove();
@@ -103,14 +102,14 @@ final class FileChunker extends ChannelDuplexHandler {
             return false;
         }
         sentBytes += bytes;
-        pieces++;
+        unsentBytes += bytes;
         boolean isLast = sentBytes == region.count();
         if (isLast) {
             waiting.remove();
             region.release();
             sentBytes = 0;
         }
-        context.write(piece).addListener(sent -> onSent(context, sent, isLast ? promise : null));
+        context.write(piece).addListener(sent -> onSent(context, sent, bytes, isLast ? promise : null));
         return true;
     }
 
@@ -135,8 +134,8 @@ final class FileChunker extends ChannelDuplexHandler {
         }
     }
 
-    private void onSent(ChannelHandlerContext context, Future<?> sent, ChannelPromise promise) {
-        pieces--;
+    private void onSent(ChannelHandlerContext context, Future<?> sent, int bytes, ChannelPromise promise) {
+        unsentBytes -= bytes;
         if (promise != null && !promise.isVoid()) {
             if (sent.isSuccess()) {
                 promise.trySuccess();

@@ -52,6 +52,10 @@ final class ResponseEncoder {
         }
         int bytes = buffer.readableBytes();
         guesses[api] = Math.min(bytes, MAX_GUESS_BYTES);
+        if (writer.fileBytes() > 0) {
+            // The buffer stays until the client has read the files, and the guess may have been far too large.
+            buffer.capacity(buffer.writerIndex());
+        }
         int frameBytes = Math.addExact(bytes - LENGTH_BYTES, writer.fileBytes());
         buffer.setInt(buffer.readerIndex(), frameBytes);
         unsent.add(writer.elements() * HEAP_PER_ELEMENT, buffer.capacity());

@@ -14,6 +14,9 @@ final class UnsentResponses {
     /** The unsent bytes that a connection may always have. Fetched records that go out by sendfile take no memory. */
     private static final int FREE_BYTES = 2 * ResponseWriter.MAX_COPIED_BYTES;
 
+    /** How long a client may pause while its user still has room. Consumers do not read while they process records. */
+    private static final long PAUSE_NS = 30_000_000_000L;
+
     private final Channel channel;
     private final MemoryPools pools;
     private final ConnectionTimer timer;
@@ -98,6 +101,8 @@ final class UnsentResponses {
         long progress = progress();
         stalledNs = unsentBufferBytes == 0 || progress != lastProgress ? 0 : stalledNs + elapsedNs;
         lastProgress = progress;
-        return stalledNs > ActivityWatch.STALL_NS && pools.responseBuffers().isTight(user);
+        return stalledNs > PAUSE_NS
+                ? pools.responseBuffers().isTight(user)
+                : stalledNs > ActivityWatch.STALL_NS && pools.responseBuffers().isUsedUp(user);
     }
 }

@@ -224,7 +224,7 @@ class SendfileTest {
                 .start();
     }
 
-    private static FetchResponseData response(List<Records> records) {
+    static FetchResponseData response(List<Records> records) {
         List<FetchResponseData.PartitionData> partitions = new ArrayList<>();
         for (Records part : records) {
             partitions.add(new FetchResponseData.PartitionData()
