@@ -90,12 +90,16 @@ final class ConnectionQuotas {
         toRun.forEach(Runnable::run);
     }
 
-    /** Whether this listener has reached a connection limit. If so, {@code whenRoom} runs once when a connection closes. */
+    /** Whether this listener has reached a connection limit. */
+    synchronized boolean isFull(String listener) {
+        return perListener.getOrDefault(listener, 0) >= limits.of(listener).maxConnections()
+                || !isForBrokers(listener) && total >= limits.maxConnections()
+                || isHeapFull(listener);
+    }
+
+    /** Like {@link #isFull(String)}. If the listener is full, {@code whenRoom} runs once when a connection closes. */
     synchronized boolean isFull(String listener, Runnable whenRoom) {
-        boolean full =
-                perListener.getOrDefault(listener, 0) >= limits.of(listener).maxConnections()
-                        || !isForBrokers(listener) && total >= limits.maxConnections()
-                        || isHeapFull(listener);
+        boolean full = isFull(listener);
         if (full && !onRoom.contains(whenRoom)) {
             onRoom.add(whenRoom);
         }

@@ -2,6 +2,7 @@ package io.barnabas.server.network;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -10,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Checks the connections of one event loop with a single timer. It closes those that are idle for too long, and those that hold
- * memory which others wait for. Used only on that event loop.
+ * Checks the connections of one event loop with a single timer. It closes those that are idle or take too long to log in, and those
+ * that hold memory which others wait for. Used only on that event loop.
  *
  * <p>A sweep counts as at most {@link #INTERVAL_MS}. A longer gap means that the process was paused or the thread was blocked, and no
  * client could make progress meanwhile.
@@ -20,15 +21,20 @@ final class ConnectionSweeper implements Runnable {
     /** How often a broker looks at its connections. */
     static final long INTERVAL_MS = 1_000;
 
+    /** A full listener closes one in so many of its late logins at each sweep. */
+    private static final int CLOSED_PARTS = 8;
+
     private final Set<Connection> connections = new LinkedHashSet<>();
     private final MutedConnections muted;
     private final Time time;
     private final long intervalMs;
+    private final ConnectionQuotas quotas;
     private ScheduledFuture<?> timer;
     private long lastSweepNs;
     private boolean draining;
 
-    ConnectionSweeper(Time time, long intervalMs) {
+    ConnectionSweeper(Time time, long intervalMs, ConnectionQuotas quotas) {
+        this.quotas = quotas;
         this.time = time;
         this.intervalMs = intervalMs;
         this.muted = new MutedConnections(time);
@@ -70,10 +76,24 @@ final class ConnectionSweeper implements Runnable {
         for (Connection connection : List.copyOf(connections)) {
             try {
                 connection.sweep(elapsedNs);
+                connection.gate().sweep(elapsedNs);
             } catch (RuntimeException | Error e) {
                 // It would cancel the timer of all connections.
                 connection.closeAfter(e);
             }
+        }
+        makeRoom();
+    }
+
+    /** Closes the oldest connections of full listeners that have not logged in, and silent ones before the others. */
+    private void makeRoom() {
+        List<LoginGate> late = connections.stream()
+                .filter(connection -> connection.gate().isLate() && quotas.isFull(connection.listenerName()))
+                .map(Connection::gate)
+                .sorted(Comparator.comparing(gate -> !gate.isSilent()))
+                .toList();
+        for (LoginGate gate : late.subList(0, (late.size() + CLOSED_PARTS - 1) / CLOSED_PARTS)) {
+            gate.abort("The login is slow, and the listener has no room for further connections");
         }
     }
 

@@ -2,6 +2,7 @@ package io.barnabas.server.network;
 
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.barnabas.server.security.listener.ListenerSecurity;
@@ -15,6 +16,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.net.InetAddress;
 import java.nio.channels.ClosedChannelException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;
 
@@ -25,8 +27,14 @@ import javax.net.ssl.SSLSession;
  * <p>On a SASL listener it holds back requests of a client that is not logged in. Only ApiVersions and the requests of the
  * login pass. It also serves the old forms of a login: tokens without a header after SaslHandshake 0, and GSSAPI tokens of
  * clients of Kafka 0.9 that send no handshake.
+ *
+ * <p>A login has {@link #LOGIN_NS} from the accept. The time in which it waits for the broker does not count.
  */
 final class LoginGate {
+    static final long LOGIN_NS = 30_000_000_000L;
+    /** The time after which a silent connection gives way to new ones. A client sends its first bytes at once. */
+    private static final long SILENCE_NS = 1_000_000_000L;
+
     private static final String GSSAPI = "GSSAPI";
     /** The first byte of a GSSAPI token (RFC 2743, section 3.1). As the begin of an API key it would be unknown. */
     private static final byte GSSAPI_TAG = 0x60;
@@ -57,6 +65,13 @@ final class LoginGate {
     private boolean isEncrypted;
     private int countedLogins;
 
+    /** Whether the first login is still to be completed. */
+    private boolean isLoggingIn;
+
+    private long loginNs;
+    private boolean hasBegunTls;
+    private volatile boolean isHandshakeQueued;
+
     LoginGate(ConnectionServices services, ListenerSecurity security, Connection connection, Channel channel) {
         this.security = security;
         this.peerLogger = services.peerLogger();
@@ -64,6 +79,7 @@ final class LoginGate {
         this.connection = connection;
         this.channel = channel;
         this.login = security.newLogin(services.loginThreads().blocking(), services.time());
+        this.isLoggingIn = security.protocol() != SecurityProtocol.PLAINTEXT;
         if (login == null && security.plugins().hasBuilder()) {
             next = Next.NOTHING;
         }
@@ -92,6 +108,58 @@ final class LoginGate {
         return next == Next.NOTHING;
     }
 
+    /** Whether the client has sent nothing. */
+    boolean isSilent() {
+        return !hasBegunTls && connection.receivedBytes() == 0;
+    }
+
+    /** Whether the login has taken so long that a full listener may close the connection. */
+    boolean isLate() {
+        return isLoggingIn && loginNs > (isSilent() ? SILENCE_NS : LoginMemory.PATIENCE_NS);
+    }
+
+    /** Closes the connection if the time for its login is over. The {@link ConnectionSweeper} calls it periodically. */
+    void sweep(long elapsedNs) {
+        if (isLoggingIn && !waitsForBroker()) {
+            loginNs += elapsedNs;
+            if (loginNs > LOGIN_NS) {
+                abort("The client did not complete its login in " + TimeUnit.NANOSECONDS.toSeconds(LOGIN_NS) + " s");
+            }
+        }
+    }
+
+    private boolean waitsForBroker() {
+        boolean isBeforeEncryption = security.protocol().usesTls() && !isEncrypted;
+        return isBeforeEncryption ? isHandshakeQueued : isBusy() || connection.waitsForBroker();
+    }
+
+    /** Closes a connection that has not logged in. A silent one is no failed login: brokers and health checks open such connections. */
+    void abort(String reason) {
+        isLoggingIn = false;
+        if (isSilent()) {
+            connection.close();
+        } else {
+            fail(reason);
+        }
+    }
+
+    /** Notes that a TLS handshake begins. Returns the executor for its steps, which runs them on the given threads. */
+    Executor beginHandshake(Executor threads) {
+        hasBegunTls = true;
+        return step -> {
+            isHandshakeQueued = true;
+            threads.execute(() -> {
+                isHandshakeQueued = false;
+                step.run();
+            });
+        };
+    }
+
+    private void onAuthenticated() {
+        isLoggingIn = false;
+        connection.onAuthenticated();
+    }
+
     /** Passes a new connection without TLS to the principal builder, if there is one. */
     void onOpened() {
         if (!security.protocol().usesTls() && security.plugins().hasBuilder()) {
@@ -118,7 +186,7 @@ final class LoginGate {
             if (security.protocol().usesTls()) {
                 connection.metrics().onLogin(false);
             }
-            connection.onAuthenticated();
+            onAuthenticated();
             connection.resumeRequests();
         }
     }
@@ -142,7 +210,7 @@ final class LoginGate {
             identity = new Identity(security.principalOf(session), false);
             if (login == null) {
                 connection.metrics().onLogin(false);
-                connection.onAuthenticated();
+                onAuthenticated();
             }
         } catch (IllegalArgumentException e) {
             fail(e.getMessage());
@@ -209,7 +277,7 @@ final class LoginGate {
                 connection.metrics().onReauthentication(login.lastDurationNs());
             } else {
                 connection.metrics().onLogin(canReauthenticate);
-                connection.onAuthenticated();
+                onAuthenticated();
             }
         }
     }

@@ -76,7 +76,8 @@ public final class SocketServer implements AutoCloseable {
         this.acceptors = transport.newGroup(1, "data-plane-kafka-socket-acceptor-" + config.brokerId());
         IdleTime idleTime = new IdleTime(transport.io(), time);
         Map<EventLoop, ConnectionSweeper> sweepers = new ConcurrentHashMap<>();
-        Consumer<EventLoop> addSweeper = loop -> sweepers.put(loop, new ConnectionSweeper(time, sweepIntervalMs));
+        Consumer<EventLoop> addSweeper =
+                loop -> sweepers.put(loop, new ConnectionSweeper(time, sweepIntervalMs, quotas));
         this.networkThreads = new DiskLoops(
                 config.numNetworkThreads(),
                 "data-plane-kafka-network-thread-" + config.brokerId(),

@@ -10,14 +10,13 @@ import java.util.concurrent.Executor;
 
 /**
  * The first handler of a connection on a TLS listener. It sets up TLS when the first byte arrives, so that a silent connection
- * costs nothing and has no time limit: other brokers keep one to notice a failure.
+ * costs little: other brokers keep one to notice a failure.
  *
  * <p>It closes the connection of a client without TLS. The usual TLS alert would do harm: Kafka's Java client takes it for the
  * length of a response, and runs out of memory.
  */
 final class TlsDetector extends ChannelInboundHandlerAdapter {
     private static final int HANDSHAKE_RECORD = 0x16;
-    private static final long HANDSHAKE_TIMEOUT_MS = 30_000;
 
     private final ListenerSecurity security;
     private final Executor handshakeTasks;
@@ -39,8 +38,10 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
             bytes.release();
             connection.gate().onMissingTls();
         } else {
-            SslHandler tls = new ClientSslHandler(security.newEngine(), handshakeTasks, connection);
-            tls.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT_MS);
+            Executor steps = connection.gate().beginHandshake(handshakeTasks);
+            SslHandler tls = new ClientSslHandler(security.newEngine(), steps, connection);
+            // The gate has the time limit. Netty's would include the waits for this broker.
+            tls.setHandshakeTimeoutMillis(0);
             ChannelPipeline pipeline = context.pipeline();
             pipeline.addAfter(context.name(), "files", new FileChunker(true));
             pipeline.addAfter(context.name(), "tls", tls);
