@@ -120,11 +120,15 @@ final class LoginGate {
 
     /** Closes the connection if the time for its login is over. The {@link ConnectionSweeper} calls it periodically. */
     void sweep(long elapsedNs) {
-        if (isLoggingIn && !waitsForBroker()) {
-            loginNs += elapsedNs;
-            if (loginNs > LOGIN_NS) {
-                abort("The client did not complete its login in " + TimeUnit.NANOSECONDS.toSeconds(LOGIN_NS) + " s");
-            }
+        LoginMemory.Share memory = isLoggingIn ? channel.pipeline().get(LoginMemory.Share.class) : null;
+        if (memory == null || memory.isWaiting() || waitsForBroker()) {
+            return;
+        }
+        loginNs += elapsedNs;
+        if (loginNs > LOGIN_NS) {
+            abort("The client did not complete its login in " + TimeUnit.NANOSECONDS.toSeconds(LOGIN_NS) + " s");
+        } else if (isLate() && memory.isInTheWay()) {
+            abort("The login is slow, and other logins wait for its memory");
         }
     }
 

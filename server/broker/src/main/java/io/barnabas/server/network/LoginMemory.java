@@ -1,6 +1,7 @@
 package io.barnabas.server.network;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Loop;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -15,8 +16,11 @@ import java.util.function.ToIntFunction;
  * Limits the memory of connections that are not authenticated yet, for one listener on one event loop. Used only there.
  *
  * <p>Everything that such a connection has sent counts, because TLS, the current frame or a SASL mechanism may keep it. A silent
- * connection counts nothing. No connection waits for this memory, because a login would then wait behind strangers. Instead,
- * connections are closed while the limit is exceeded:
+ * connection counts nothing.
+ *
+ * <p>New logins wait while so many are in progress that their fixed costs take two thirds of the memory, as when all clients reconnect.
+ * The {@link LoginGate} then closes those that are late. The newest waiting login begins first, so that it does not wait behind all
+ * strangers. A login in progress never waits for this memory. Instead, connections are closed while the limit is exceeded:
  * <ol>
  *   <li>those that have not finished their login in {@link #PATIENCE_NS},
  *   <li>then those that have sent most. Of similar ones the newest is closed, so that logins succeed while very many clients connect.
@@ -39,6 +43,7 @@ final class LoginMemory {
     private final TreeSet<Share> bySize =
             new TreeSet<>(Comparator.comparingLong((Share share) -> share.receivedBytes / USUAL_BYTES)
                     .thenComparingLong(share -> share.number));
+    private final TreeSet<Share> waiting = new TreeSet<>(Comparator.comparingLong(share -> share.number));
     private long usedBytes;
     private long shares;
 
@@ -70,6 +75,10 @@ final class LoginMemory {
         }
     }
 
+    private boolean hasRoomFor(Share share) {
+        return byAge.isEmpty() || (byAge.size() + 1L) * share.fixedBytes <= capacityBytes / 3 * 2;
+    }
+
     /** Counts the bytes of one connection. */
     final class Share extends ChannelInboundHandlerAdapter {
         private final int fixedBytes;
@@ -79,6 +88,9 @@ final class LoginMemory {
         private long startNs;
         private long receivedBytes;
         private boolean ended;
+        private ChannelHandlerContext context;
+        /** The first bytes of a login that waits; otherwise null. */
+        private ByteBuf firstBytes;
 
         private Share(int fixedBytes, ToIntFunction<ByteBuf> newBytes, Consumer<String> close) {
             this.fixedBytes = fixedBytes;
@@ -86,18 +98,64 @@ final class LoginMemory {
             this.close = close;
         }
 
+        /** Whether the login waits for room. */
+        boolean isWaiting() {
+            return firstBytes != null;
+        }
+
+        /** Whether the login is in progress while others wait. */
+        boolean isInTheWay() {
+            return !waiting.isEmpty() && byAge.contains(this);
+        }
+
         @Override
-        public void channelRead(ChannelHandlerContext context, Object message) {
-            int bytes = newBytes.applyAsInt((ByteBuf) message);
+        public void channelRead(ChannelHandlerContext ctx, Object message) {
+            context = ctx;
+            ByteBuf bytes = (ByteBuf) message;
+            if (isWaiting()) {
+                // Only the last bytes of a peer that has closed its socket are read unrequested.
+                bytes.release();
+                context.close();
+                return;
+            }
+            if (number == 0 && bytes.isReadable()) {
+                number = ++shares;
+                if (!hasRoomFor(this)) {
+                    firstBytes = bytes;
+                    waiting.add(this);
+                    context.channel().config().setAutoRead(false);
+                    return;
+                }
+                begin();
+            }
+            pass(bytes);
+        }
+
+        private void begin() {
+            startNs = time.nanoseconds();
+            usedBytes += fixedBytes;
+            byAge.add(this);
+            bySize.add(this);
+        }
+
+        private void resume() {
+            ByteBuf bytes = firstBytes;
+            firstBytes = null;
+            if (bytes != null && context.channel().isActive()) {
+                context.channel().config().setAutoRead(true);
+                pass(bytes);
+                context.fireChannelReadComplete();
+            } else if (bytes != null) {
+                bytes.release();
+            }
+        }
+
+        private void pass(ByteBuf message) {
+            int bytes = newBytes.applyAsInt(message);
             // First, because these bytes may complete the login.
             context.fireChannelRead(message);
             if (ended || bytes == 0) {
                 return;
-            }
-            if (byAge.add(this)) {
-                number = ++shares;
-                startNs = time.nanoseconds();
-                usedBytes += fixedBytes;
             }
             bySize.remove(this);
             receivedBytes += bytes;
@@ -108,8 +166,17 @@ final class LoginMemory {
 
         /** Releases the connection's share, after its login or when it is closed. */
         @Override
-        public void handlerRemoved(ChannelHandlerContext context) {
+        public void handlerRemoved(ChannelHandlerContext ctx) {
             end();
+            waiting.remove(this);
+            // A principal builder can authenticate a connection without its bytes.
+            resume();
+            if (!waiting.isEmpty() && hasRoomFor(waiting.last())) {
+                Share next = waiting.pollLast();
+                next.begin();
+                // Not at once: this is called in the middle of another connection's request.
+                Loop.tryExecute(next.context.executor(), next::resume);
+            }
         }
 
         private void end() {
