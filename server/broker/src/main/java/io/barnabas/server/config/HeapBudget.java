@@ -11,6 +11,7 @@ public enum HeapBudget {
     REQUESTS(16),
     SMALL_REQUESTS(1),
     UNSENT_RESPONSES(1),
+    /** A small heap gives them more: see {@link #connectionBytes}. */
     CONNECTIONS(6),
     FETCH_SESSIONS(4),
     /** The log cleaner's map of keys, unless {@code log.cleaner.dedupe.buffer.size} is set. */
@@ -38,5 +39,10 @@ public enum HeapBudget {
 
     public long of(long sharedBytes) {
         return sharedBytes / 64 * sixtyFourths;
+    }
+
+    /** The heap for connections. From a heap of 512 MB on, it has room for 10,000 with TLS. */
+    public static long connectionBytes(long sharedBytes) {
+        return Math.max(CONNECTIONS.of(sharedBytes), Math.min(96 << 20, sharedBytes / 4));
     }
 }

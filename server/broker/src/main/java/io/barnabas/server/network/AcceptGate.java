@@ -39,8 +39,9 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
      */
     private static final int MAX_REFUSED = 1_000;
 
+    // Measured with the TLS of the JDK.
     private static final int HEAP_BYTES = 2 * 1024;
-    private static final int HEAP_BYTES_WITH_TLS = 12 * 1024;
+    private static final int HEAP_BYTES_WITH_TLS = 8 * 1024;
     private static final long WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final String listener;

@@ -56,7 +56,7 @@ public final class SocketServer implements AutoCloseable {
                 time,
                 NetworkTransport.best(),
                 ConnectionSweeper.INTERVAL_MS,
-                new ConnectionQuotas(config.connectionLimits(), HeapBudget.CONNECTIONS.bytes()),
+                new ConnectionQuotas(config.connectionLimits(), HeapBudget.connectionBytes(HeapBudget.sharedBytes())),
                 MemoryPools.of(config.requestLimits(), time));
     }
 

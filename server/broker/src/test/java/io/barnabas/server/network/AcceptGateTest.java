@@ -1,9 +1,12 @@
 package io.barnabas.server.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.network.SocketServerConfig.ConnectionLimits;
 import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.quota.QuotaWindows;
@@ -13,7 +16,10 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AcceptGateTest {
     private final ConnectionQuotas roomForOne = new ConnectionQuotas(ConnectionLimits.DEFAULT, 1);
@@ -21,13 +27,8 @@ class AcceptGateTest {
     @Test
     void shouldKeepAcceptingIfAConnectionClosesJustBeforeThePause() {
         // Given
-        EmbeddedChannel connection = new EmbeddedChannel() {
-            @Override
-            protected SocketAddress remoteAddress0() {
-                return new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
-            }
-        };
-        EmbeddedChannel server = new EmbeddedChannel(gate()) {
+        EmbeddedChannel connection = connection();
+        EmbeddedChannel server = new EmbeddedChannel(gate(ListenerSecurity.PLAINTEXT, roomForOne)) {
             /** The gate calls it to pause. Connections close on other threads, so one can do so at this moment. */
             @Override
             public ChannelConfig config() {
@@ -46,10 +47,36 @@ class AcceptGateTest {
         assertTrue(server.config().isAutoRead());
     }
 
-    private AcceptGate gate() {
+    @ParameterizedTest
+    @CsvSource({"256, 5824", "512, 10752", "1024, 10752", "4096, 42504"})
+    void shouldAcceptAsManyTlsConnectionsAsTheHeapHolds(long heapMib, int expected) {
+        // Given the heap of all connections but three, at 8 KiB each
+        var quotas = new ConnectionQuotas(ConnectionLimits.DEFAULT, HeapBudget.connectionBytes((heapMib - 48) << 20));
+        quotas.tryAdd("CLIENTS", InetAddress.getLoopbackAddress(), (expected - 3) * 8 * 1024);
+        EmbeddedChannel server = new EmbeddedChannel(gate(TestSecurity.listener(SecurityProtocol.SSL), quotas));
+        List<EmbeddedChannel> last = List.of(connection(), connection(), connection());
+
+        // When, then
+        server.writeInbound(last.get(0), last.get(1));
+        assertTrue(server.config().isAutoRead());
+        server.writeInbound(last.get(2));
+        assertFalse(server.config().isAutoRead());
+        last.forEach(EmbeddedChannel::close);
+    }
+
+    private static EmbeddedChannel connection() {
+        return new EmbeddedChannel() {
+            @Override
+            protected SocketAddress remoteAddress0() {
+                return new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+            }
+        };
+    }
+
+    private static AcceptGate gate(ListenerSecurity security, ConnectionQuotas quotas) {
         return new AcceptGate(
-                new ListenerEndpoint("PLAINTEXT", ListenerSecurity.PLAINTEXT, "127.0.0.1", 0),
-                roomForOne,
+                new ListenerEndpoint("CLIENTS", security, "127.0.0.1", 0),
+                quotas,
                 new ClientQuotas(QuotaWindows.DEFAULT, QuotaWindows.DEFAULT, Time.SYSTEM).connections(),
                 () -> 0,
                 new ListenerMetrics(),
