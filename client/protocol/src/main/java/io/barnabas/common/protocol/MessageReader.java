@@ -31,9 +31,10 @@ public final class MessageReader {
 
     static final int BYTES_PER_FURTHER_ELEMENT = 16;
 
-    // A broker repeats most elements and names of a request in its own objects and in the response.
-    private static final int HEAP_PER_ELEMENT = 512;
-    private static final int HEAP_PER_NUMBER = 256;
+    /** The usual heap for an array element. A broker repeats most elements and names in its own objects and in the response. */
+    public static final int HEAP_PER_ELEMENT = 512;
+
+    private static final int HEAP_PER_TAGGED_FIELD = 256;
     private static final int HEAP_PER_TEXT_BYTE = 4;
 
     private static final int MAX_STRING_LENGTH = Short.MAX_VALUE;
@@ -47,6 +48,7 @@ public final class MessageReader {
     private int elementsLeft;
     private int textBytesLeft = Integer.MAX_VALUE;
     private long heapBytes = HEAP_PER_ELEMENT;
+    private int heapPerElement = HEAP_PER_ELEMENT;
     private long maxHeapBytes = Long.MAX_VALUE;
 
     /**
@@ -77,6 +79,11 @@ public final class MessageReader {
     /** Refuses a message as soon as its {@link #heapBytes} would exceed this. */
     public void limitHeap(long maxBytes) {
         maxHeapBytes = maxBytes;
+    }
+
+    /** Sets the heap that each array element adds to {@link #heapBytes}. Numbers count half. */
+    public void setHeapPerElement(int bytes) {
+        heapPerElement = bytes;
     }
 
     /** An estimate of the heap that a broker needs for what was read, and for the parts of the response that answer it. */
@@ -281,13 +288,13 @@ public final class MessageReader {
                     field + " claims " + count + " elements, more than a message of this size may have");
         }
         elementsLeft -= Math.max(count, 0);
-        countHeap(field, count, HEAP_PER_ELEMENT);
+        countHeap(field, count, heapPerElement);
         return count;
     }
 
     private int readNumberCount(String field, boolean flexible, boolean nullable, int size) {
         int count = readLength(field, flexible, nullable, size);
-        countHeap(field, count, HEAP_PER_NUMBER);
+        countHeap(field, count, heapPerElement / 2);
         return count;
     }
 
@@ -417,7 +424,7 @@ public final class MessageReader {
             throw new SchemaException("The message has more than " + MAX_TAGGED_FIELDS + " unknown tagged fields");
         }
         List<RawTaggedField> list = fields == null ? new ArrayList<>(1) : fields;
-        countHeap("a tagged field", 1, HEAP_PER_NUMBER);
+        countHeap("a tagged field", 1, HEAP_PER_TAGGED_FIELD);
         list.add(new RawTaggedField(tag, copy("a tagged field", size)));
         return list;
     }

@@ -3,6 +3,7 @@ package io.barnabas.server.handler;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.protocol.MessageReader;
 
 /**
  * Serves one Kafka API. ApiVersions advertises its range of versions, and the dispatcher accepts only those.
@@ -15,13 +16,10 @@ import io.barnabas.common.protocol.Errors;
  * @param <Q> the generated class of this API's requests
  */
 public interface RequestHandler<Q extends ApiMessage> {
-    /** The default size limit of a request. Unlike records, its fields become objects that take several times their bytes. */
+    /** The size limit of a request, unless the heap allows more. Unlike records, its fields become much larger objects. */
     int DEFAULT_MAX_REQUEST_BYTES = 8 * 1024 * 1024;
 
-    /** The default of {@link #maxRequestElements}. */
-    int DEFAULT_MAX_REQUEST_ELEMENTS = 100_000;
-
-    /** The value of {@link #maxRequestElements} for requests between brokers. */
+    /** The most array elements in a message between brokers. For other requests the heap decides. */
     int MAX_CLUSTER_REQUEST_ELEMENTS = 10_000_000;
 
     /** The API served. */
@@ -63,12 +61,11 @@ public interface RequestHandler<Q extends ApiMessage> {
     }
 
     /**
-     * The most array elements in one request, counted through all its arrays: an element of two or three bytes on the
-     * wire is an object of up to a hundred on the heap. Requests between brokers describe the whole cluster at once and
-     * may have more. For these APIs, a sender without ClusterAction gets the default limits of elements and bytes.
+     * An estimate of the heap for one array element of a request, with its copies in the handler and in the response. Numbers count
+     * half. It limits the size of a request.
      */
-    default int maxRequestElements() {
-        return apiKey().clusterAction ? MAX_CLUSTER_REQUEST_ELEMENTS : DEFAULT_MAX_REQUEST_ELEMENTS;
+    default int heapPerElement() {
+        return MessageReader.HEAP_PER_ELEMENT;
     }
 
     /**

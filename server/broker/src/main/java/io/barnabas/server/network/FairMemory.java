@@ -36,6 +36,11 @@ final class FairMemory {
         return capacity / 2;
     }
 
+    /** The most that a single user can hold. It gets that much only while the others hold little. */
+    long maxShare() {
+        return capacity / 4 * 3;
+    }
+
     /** A claim that holds nothing yet. */
     Claim claim(KafkaPrincipal user, long bytes) {
         return new Claim(user, bytes);

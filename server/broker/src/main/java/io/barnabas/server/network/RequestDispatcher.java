@@ -37,10 +37,16 @@ final class RequestDispatcher {
 
     /** The divisor of the heap limit for a request for brokers that comes from another sender. The threads of plugins read it uncounted. */
     private static final int UNAUTHORIZED_SHARES = 8;
+    /** A request for brokers up to this size is read like that of any client. */
+    private static final int SMALL_CLUSTER_REQUEST_BYTES = 100_000;
+    /** The heap of a user for each byte of the largest request. */
+    private static final int HEAP_PER_REQUEST_BYTE = 8;
 
     private final RequestHandlers handlers;
     private final MemoryPools pools;
     private final FairMemory heap;
+    /** The size that this heap allows a request of any API. */
+    private final int maxBytesByHeap;
 
     /** The dispatcher for plugin threads; null unless requests wait for plugins. */
     private final PluginDispatcher plugins;
@@ -49,6 +55,7 @@ final class RequestDispatcher {
         this.handlers = handlers;
         this.pools = pools;
         this.heap = pools.requestHeap();
+        this.maxBytesByHeap = (int) Math.min(heap.share() / HEAP_PER_REQUEST_BYTE, Integer.MAX_VALUE);
         this.plugins = handlers.authorizer().mayBlock() || handlers.quotas().hasCallback()
                 ? new PluginDispatcher(handlers, time)
                 : null;
@@ -173,7 +180,9 @@ final class RequestDispatcher {
         int bodyBytes = reader.remaining();
         message.read(reader, header.apiVersion());
         // A request with a larger response than that is served alone.
-        long heapBytes = Math.min(reader.heapBytes() + handler.responseHeapBytes(message), heap.share());
+        long heapBytes = Math.min(
+                reader.heapBytes() + handler.responseHeapBytes(message),
+                reader.heapBytes() > heap.share() ? heap.maxShare() : heap.share());
         return new InFlightRequest(connection, handler, header, message, frame, bytes, bodyBytes, heapBytes);
     }
 
@@ -197,29 +206,31 @@ final class RequestDispatcher {
         return mayExceedLimits(handler, frameBytes) && handlers.authorizer().mayBlock();
     }
 
-    /** Whether the request may need the higher limits of brokers. An element has at least one byte. */
+    /** Whether the request may need the higher limits of brokers. */
     private static boolean mayExceedLimits(RequestHandler<ApiMessage> handler, int frameBytes) {
-        return handler.apiKey().clusterAction && frameBytes > RequestHandler.DEFAULT_MAX_REQUEST_ELEMENTS;
+        return handler.apiKey().clusterAction && frameBytes > SMALL_CLUSTER_REQUEST_BYTES;
     }
 
     private MessageReader reader(RequestHandler<ApiMessage> handler, ByteBuf frame, boolean unauthorized) {
         throwIfTooLarge(handler, frame.readableBytes(), unauthorized);
-        int maxElements = unauthorized ? RequestHandler.DEFAULT_MAX_REQUEST_ELEMENTS : handler.maxRequestElements();
-        MessageReader reader = new MessageReader(frame, maxElements);
+        MessageReader reader = new MessageReader(frame, RequestHandler.MAX_CLUSTER_REQUEST_ELEMENTS);
+        reader.setHeapPerElement(handler.heapPerElement());
         if (!handler.apiKey().clusterAction) {
             // A Produce may be larger only because of its records.
-            reader.limitText(RequestHandler.DEFAULT_MAX_REQUEST_BYTES);
+            reader.limitText(Math.max(RequestHandler.DEFAULT_MAX_REQUEST_BYTES, maxBytesByHeap));
         }
         if (unauthorized) {
             reader.limitHeap(heap.share() / UNAUTHORIZED_SHARES);
         } else if (!mayExceedLimits(handler, frame.readableBytes())) {
-            reader.limitHeap(heap.share());
+            reader.limitHeap(heap.maxShare());
         }
         return reader;
     }
 
-    private static void throwIfTooLarge(RequestHandler<ApiMessage> handler, int frameBytes, boolean unauthorized) {
-        int maxBytes = unauthorized ? RequestHandler.DEFAULT_MAX_REQUEST_BYTES : handler.maxRequestBytes();
+    private void throwIfTooLarge(RequestHandler<ApiMessage> handler, int frameBytes, boolean unauthorized) {
+        int maxBytes = unauthorized
+                ? RequestHandler.DEFAULT_MAX_REQUEST_BYTES
+                : Math.max(handler.maxRequestBytes(), maxBytesByHeap);
         if (frameBytes > maxBytes) {
             throw new InvalidRequestException(handler.apiKey().name + " request of " + frameBytes
                     + " bytes is larger than the " + maxBytes + " bytes allowed for this API"

@@ -70,8 +70,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class EveryApiTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    /** What one request may have of the default heap. */
+    // The size of the largest requests. A larger heap allows more, at the same cost for each element.
     private static final long MAX_HEAP_BYTES = 128 << 20;
+    private static final int MAX_ELEMENTS = 100_000;
+    private static final int MAX_FETCH_ELEMENTS = 250_000;
 
     /** For describing all that this broker has, once. */
     private static final long STATE_BYTES = 128 << 10;
@@ -259,7 +261,7 @@ class EveryApiTest {
         assertEquals(List.of(), findings);
     }
 
-    /** The most elements that the limits for a client allow, within one percent. */
+    /** The most elements that these limits allow, within one percent. */
     private static int largestCount(ApiKeys api, short version, int array, Shape shape) {
         int count = 100;
         FilledRequests filled = new FilledRequests(api, version, topicId);
@@ -267,14 +269,18 @@ class EveryApiTest {
         int perElement = 1 + FilledRequests.nestedElements(((List<?>) slot.get()).get(0));
         boolean areNumbers = ((List<?>) slot.get()).get(0) instanceof Number;
         byte[] bytes = filled.with(slot, shape, count).encode();
-        MessageReader reader = new MessageReader(Unpooled.wrappedBuffer(bytes));
+        MessageReader reader = reader(api, bytes);
         ApiMessages.newRequest(api).read(reader, version);
-        long elements = api.clusterAction
-                ? RequestHandler.DEFAULT_MAX_REQUEST_ELEMENTS
-                : handler(api).maxRequestElements();
+        long elements = api == ApiKeys.FETCH ? MAX_FETCH_ELEMENTS : MAX_ELEMENTS;
         long byElements = areNumbers ? Long.MAX_VALUE : elements / perElement;
         long bySize = (long) RequestHandler.DEFAULT_MAX_REQUEST_BYTES * count / bytes.length;
         return (int) Math.min(byElements, Math.min(bySize, MAX_HEAP_BYTES * count / reader.heapBytes()));
+    }
+
+    private static MessageReader reader(ApiKeys api, byte[] bytes) {
+        MessageReader reader = new MessageReader(Unpooled.wrappedBuffer(bytes));
+        reader.setHeapPerElement(handler(api).heapPerElement());
+        return reader;
     }
 
     private static void fillEachArray(ApiKeys api, short version, List<String> findings) {
@@ -296,7 +302,7 @@ class EveryApiTest {
     private static void measure(ApiKeys api, short version, byte[] bytes, String what, List<String> findings) {
         for (Authorizer user : List.of(NOBODY, CLIENT)) {
             long before = THREADS.getCurrentThreadAllocatedBytes();
-            MessageReader reader = new MessageReader(Unpooled.wrappedBuffer(bytes));
+            MessageReader reader = reader(api, bytes);
             ApiMessage request = ApiMessages.newRequest(api);
             request.read(reader, version);
             long counted = reader.heapBytes() + handler(api).responseHeapBytes(request);

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.ManualTime;
 import io.barnabas.common.message.ApiMessages;
+import io.barnabas.common.message.DescribeConfigsRequestData;
+import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import io.barnabas.common.message.DescribeProducersRequestData;
 import io.barnabas.common.message.DescribeProducersRequestData.TopicRequest;
 import io.barnabas.common.message.DescribeProducersResponseData;
@@ -22,6 +24,10 @@ import io.barnabas.common.message.ListPartitionReassignmentsRequestData;
 import io.barnabas.common.message.ListPartitionReassignmentsRequestData.ListPartitionReassignmentsTopics;
 import io.barnabas.common.message.MetadataResponseData;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
+import io.barnabas.common.message.OffsetFetchRequestData;
+import io.barnabas.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
+import io.barnabas.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
+import io.barnabas.common.message.OffsetFetchResponseData;
 import io.barnabas.common.message.ProduceRequestData;
 import io.barnabas.common.message.ProduceRequestData.PartitionProduceData;
 import io.barnabas.common.message.ProduceRequestData.TopicProduceData;
@@ -46,6 +52,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The heap of requests and the memory of unread responses are limited for each user. */
 class RequestHeapTest {
@@ -279,6 +287,45 @@ class RequestHeapTest {
 
             next().respond(ApiMessages.newResponse(api));
         }
+    }
+
+    /** The heaps are those that requests share with -Xmx512m and -Xmx1g. */
+    @ParameterizedTest
+    @CsvSource({"447, 1, true", "447, 1000, true", "447, 3000, false", "942, 3000, true"})
+    void shouldLetTheHeapDecideAboutTheOffsetsOfAHundredGroups(long heapMib, int topics, boolean isRead) {
+        // Given 3,000 partitions for each group
+        var topic = new OffsetFetchRequestTopics()
+                .setName("t".repeat(25))
+                .setPartitionIndexes(Collections.nCopies(3_000 / topics, 0));
+        var group = new OffsetFetchRequestGroup().setGroupId("g").setTopics(Collections.nCopies(topics, topic));
+        server = builder(heapMib << 20)
+                .with(ApiKeys.OFFSET_FETCH, false, (context, request) -> context.respond(new OffsetFetchResponseData()))
+                .start();
+
+        // When
+        TestClient client =
+                send(anonymous(), 8, new OffsetFetchRequestData().setGroups(Collections.nCopies(100, group)));
+
+        // Then
+        if (isRead) {
+            client.receive();
+        } else {
+            assertTrue(client.isClosedByServer());
+        }
+    }
+
+    @Test
+    void shouldReadTwelveSettingsOfTenThousandTopicsWithASmallHeap() throws InterruptedException {
+        server = builder(447 << 20)
+                .with(ApiKeys.DESCRIBE_CONFIGS, false, (context, request) -> begun.add(context))
+                .start();
+        var topic = new DescribeConfigsResource()
+                .setResourceName("t".repeat(25))
+                .setConfigurationKeys(Collections.nCopies(12, "k".repeat(25)));
+
+        send(anonymous(), 4, new DescribeConfigsRequestData().setResources(Collections.nCopies(10_000, topic)));
+
+        assertEquals(ApiKeys.DESCRIBE_CONFIGS, next().apiKey());
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.feature.group.handler.OffsetFetchHandler;
 import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.handler.RequestContext;
@@ -277,6 +278,13 @@ final class TestSocketServer implements AutoCloseable {
         @Override
         public boolean pipelined(ApiMessage request) {
             return pipelined;
+        }
+
+        @Override
+        public int heapPerElement() {
+            return apiKey == ApiKeys.OFFSET_FETCH
+                    ? OffsetFetchHandler.HEAP_PER_ELEMENT
+                    : RequestHandler.super.heapPerElement();
         }
 
         @Override

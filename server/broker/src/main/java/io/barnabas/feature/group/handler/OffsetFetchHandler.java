@@ -17,6 +17,7 @@ import io.barnabas.common.message.OffsetFetchResponseData.OffsetFetchResponseTop
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.protocol.MessageReader;
 import io.barnabas.feature.group.coordinator.GroupCoordinator;
 import io.barnabas.feature.group.rules.common.GroupRequest;
 import io.barnabas.server.coordinator.runtime.ShardResponses;
@@ -36,6 +37,9 @@ import org.slf4j.LoggerFactory;
 
 /** Handles OffsetFetch 0 to 9: one group, from version 8 on several (KIP-709). Version 0 reads from ZooKeeper. */
 public final class OffsetFetchHandler implements RequestHandler<OffsetFetchRequestData> {
+    /** Monitoring tools name all partitions for all groups. Each topic or partition becomes only one small object of the response. */
+    public static final int HEAP_PER_ELEMENT = MessageReader.HEAP_PER_ELEMENT / 2;
+
     private static final short FIRST_VERSION_WITH_ERROR = 2;
     private static final long NO_OFFSET = -1;
 
@@ -64,6 +68,17 @@ public final class OffsetFetchHandler implements RequestHandler<OffsetFetchReque
     @Override
     public short maxVersion() {
         return 9;
+    }
+
+    @Override
+    public int heapPerElement() {
+        return HEAP_PER_ELEMENT;
+    }
+
+    /** A group costs as much as the elements of other requests. */
+    @Override
+    public long responseHeapBytes(OffsetFetchRequestData request) {
+        return (long) request.groups().size() * HEAP_PER_ELEMENT;
     }
 
     @Override

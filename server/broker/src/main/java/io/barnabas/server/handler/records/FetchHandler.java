@@ -55,7 +55,6 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
     private static final short FIRST_VERSION_WITH_REPLICA_STATE = 15;
     private static final short VERSION_OF_KAFKA_GO = 10;
     private static final byte READ_COMMITTED = 1;
-    private static final int MAX_ELEMENTS = 250_000;
 
     private static final MemoryRecords NO_RECORDS = new MemoryRecords(ByteBuffer.allocate(0));
 
@@ -86,12 +85,6 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
     @Override
     public short maxVersion() {
         return 17;
-    }
-
-    /** Allows more elements than the default. A fetch without a session names all partitions that the fetcher reads from this broker. */
-    @Override
-    public int maxRequestElements() {
-        return MAX_ELEMENTS;
     }
 
     @Override
