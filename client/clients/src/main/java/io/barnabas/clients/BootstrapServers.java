@@ -16,17 +16,31 @@ public final class BootstrapServers {
     private BootstrapServers() {}
 
     /**
+     * Splits a list at commas, and its entries at white space and semicolons. Apache Kafka reads only the last address of such an entry.
+     * So the words before it are no error: those with a port are further servers, and the others are ignored.
+     */
+    public static List<String> split(String list) {
+        List<String> servers = new ArrayList<>();
+        for (String entry : list.split(",")) {
+            String[] words = entry.split("[\\s;]+");
+            for (int i = 0; i < words.length; i++) {
+                if (i == words.length - 1 ? !words[i].isEmpty() : words[i].matches(".+:\\d+")) {
+                    servers.add(words[i]);
+                }
+            }
+        }
+        return servers;
+    }
+
+    /**
      * Returns the servers as nodes -1, -2 and so on. It skips names that cannot be resolved, with a warning.
      *
-     * @param servers {@code host:port} each; a scheme before the host is ignored
+     * @param servers {@code host:port} each, or several as for {@link #split}; a scheme before the host is ignored
      * @throws ConfigException when one is malformed or none is left
      */
     public static List<Node> resolve(List<String> servers, ClientLogger log) {
         List<Node> nodes = new ArrayList<>();
-        for (String server : servers) {
-            if (server.isEmpty()) {
-                continue;
-            }
+        for (String server : split(String.join(",", servers))) {
             Node node = parse(server, -1 - nodes.size());
             if (isResolvable(node.host())) {
                 nodes.add(node);
@@ -52,7 +66,7 @@ public final class BootstrapServers {
         }
     }
 
-    /** Reads {@code [scheme://]host:port}. An IPv6 address stands in brackets. */
+    /** Reads {@code [scheme://]host:port}. An IPv6 address may stand in brackets. */
     public static Node parse(String server, int id) {
         if (server.contains("@")) {
             throw new ConfigException("Invalid url in bootstrap.servers: " + UrlSecrets.hideInAddress(server));
@@ -66,8 +80,6 @@ public final class BootstrapServers {
         String host = address.substring(0, colon);
         if (host.startsWith("[") && host.endsWith("]")) {
             host = host.substring(1, host.length() - 1);
-        } else if (host.indexOf(':') >= 0) {
-            throw new ConfigException("Invalid url in bootstrap.servers: " + server);
         }
         long port = Long.parseLong(address.substring(colon + 1));
         if (port > MAX_PORT) {

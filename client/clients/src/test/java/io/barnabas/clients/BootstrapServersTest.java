@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BootstrapServersTest {
     @ParameterizedTest
@@ -17,6 +18,7 @@ class BootstrapServersTest {
         "http://localhost:9092, localhost, 9092",
         "PLAINTEXT://10.0.0.1:19092, 10.0.0.1, 19092",
         "[::1]:9092, ::1, 9092",
+        "::1:9092, ::1, 9092",
         ":9092, '', 9092",
     })
     void shouldReadServers(String server, String host, int port) {
@@ -29,7 +31,6 @@ class BootstrapServersTest {
         "localhost:abc, Invalid url in bootstrap.servers: localhost:abc",
         "localhost:, Invalid url in bootstrap.servers: localhost:",
         "localhost:99999, Invalid port in bootstrap.servers: localhost:99999",
-        "::1:9092, Invalid url in bootstrap.servers: ::1:9092",
     })
     void shouldNameWhatIsWrongWithAServer(String server, String message) {
         ConfigException failure = assertThrows(ConfigException.class, () -> BootstrapServers.parse(server, -1));
@@ -40,6 +41,20 @@ class BootstrapServersTest {
     void shouldNumberServersDownwards() {
         List<Node> nodes = BootstrapServers.resolve(List.of("127.0.0.1:1", "127.0.0.1:2"), new ClientLogger(""));
         assertEquals(List.of(new Node(-1, "127.0.0.1", 1), new Node(-2, "127.0.0.1", 2)), nodes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1:1 127.0.0.1:2", "127.0.0.1:1;\t127.0.0.1:2", "x 127.0.0.1:1 SSL://127.0.0.1:2"})
+    void shouldUseEachServerOfAListWithoutCommas(String list) {
+        List<Node> nodes = BootstrapServers.resolve(List.of(list), new ClientLogger(""));
+        assertEquals(List.of(new Node(-1, "127.0.0.1", 1), new Node(-2, "127.0.0.1", 2)), nodes);
+    }
+
+    @Test
+    void shouldRefuseAnEntryWhoseLastWordHasNoPort() {
+        ConfigException failure = assertThrows(
+                ConfigException.class, () -> BootstrapServers.resolve(List.of("127.0.0.1:1 b"), new ClientLogger("")));
+        assertEquals("Invalid url in bootstrap.servers: b", failure.getMessage());
     }
 
     @Test

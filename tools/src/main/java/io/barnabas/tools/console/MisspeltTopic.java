@@ -55,9 +55,9 @@ final class MisspeltTopic {
 
     /** Returns the similar topic, or null if the topic exists, none is similar, or no server answers. */
     private static String meant(String topic, Map<String, String> settings) {
-        for (String server : settings.get(ClientConfigs.BOOTSTRAP_SERVERS).split(",")) {
+        for (String server : BootstrapServers.split(settings.get(ClientConfigs.BOOTSTRAP_SERVERS))) {
             try {
-                return meant(topic, BootstrapServers.parse(server.trim(), -1), settings);
+                return meant(topic, BootstrapServers.parse(server, -1), settings);
             } catch (IOException | RuntimeException e) {
                 // The command's own client reports what is wrong with this server.
             }

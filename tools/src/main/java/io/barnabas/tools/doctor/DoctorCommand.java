@@ -3,6 +3,7 @@ package io.barnabas.tools.doctor;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
+import io.barnabas.clients.BootstrapServers;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.tools.SharedHelp;
@@ -150,7 +151,7 @@ public final class DoctorCommand extends Tool {
             return mayStop();
         }
         Examination examination = new Examination(
-                servers(bootstrapServer, "bootstrap-server", USUAL_BROKER_PORT),
+                servers(BootstrapServers.split(bootstrapServer), "bootstrap-server", USUAL_BROKER_PORT),
                 commandConfig == null ? Map.of() : propertiesFrom(commandConfig),
                 timeoutMs);
         suitCommand(new HashMap<>());
@@ -176,13 +177,13 @@ public final class DoctorCommand extends Tool {
         return FAILURE;
     }
 
-    private static List<Server> servers(String text, String option, int usualPort) {
-        if (text.contains("@")) {
+    private static List<Server> servers(List<String> addresses, String option, int usualPort) {
+        if (addresses.stream().anyMatch(address -> address.contains("@"))) {
             // Every step prints the address.
             throw new UsageException("--" + option + " takes no login: write host:port");
         }
         List<Server> servers = new ArrayList<>();
-        for (String each : text.split(",")) {
+        for (String each : addresses) {
             if (!each.isBlank()) {
                 servers.add(Server.parse(each.trim(), usualPort));
             }
@@ -212,7 +213,7 @@ public final class DoctorCommand extends Tool {
         }
         if (zooKeeper != null) {
             String withoutChroot = zooKeeper.split("/", 2)[0];
-            steps.add(new ZooKeeperStep(servers(withoutChroot, "zookeeper", USUAL_ZOOKEEPER_PORT)));
+            steps.add(new ZooKeeperStep(servers(List.of(withoutChroot.split(",")), "zookeeper", USUAL_ZOOKEEPER_PORT)));
         }
         steps.add(new BrokersStep(commandConfig));
         steps.add(new LeadersStep(topic));

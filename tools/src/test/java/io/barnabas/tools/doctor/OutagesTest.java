@@ -44,6 +44,7 @@ class OutagesTest {
     private final DescribeTierResponseData tier = new DescribeTierResponseData();
     private final MetadataResponseData cluster = new MetadataResponseData();
     private final ScriptedBroker broker = new ScriptedBroker(Map.of());
+    private String servers = broker.address();
 
     OutagesTest() throws IOException {
         cluster.setClusterId("c")
@@ -88,7 +89,7 @@ class OutagesTest {
     }
 
     private void assertDoctor(int exitCode, String text, String... options) {
-        List<String> args = new ArrayList<>(List.of("--bootstrap-server", broker.address(), "--timeout-ms", "30000"));
+        List<String> args = new ArrayList<>(List.of("--bootstrap-server", servers, "--timeout-ms", "30000"));
         args.addAll(List.of(options));
         var bytes = new ByteArrayOutputStream();
         var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
@@ -100,6 +101,13 @@ class OutagesTest {
 
     @Test
     void shouldPassIfTheLeadersAnswer() {
+        assertDoctor(0, "All checks passed");
+    }
+
+    @Test
+    void shouldTakeServersThatAreSeparatedBySpaces() {
+        servers = broker.address() + " " + broker.address();
+
         assertDoctor(0, "All checks passed");
     }
 
