@@ -8,13 +8,14 @@ import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsReso
 import io.barnabas.common.message.DescribeConfigsResponseData;
 import io.barnabas.common.message.MetadataResponseData;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
+import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.SchemaException;
 import java.io.IOException;
 import java.util.List;
 
-/** Checks whether the offsets topic exists or can be created. Without it, consumers in a group wait without an error. */
+/** Checks whether the offsets topic works or can be created. Without it, consumers in a group wait without an error. */
 final class GroupsStep implements Step {
     private static final String TOPIC = InternalTopics.GROUP_METADATA;
     private static final String FACTOR = "offsets.topic.replication.factor";
@@ -25,10 +26,17 @@ final class GroupsStep implements Step {
     }
 
     @Override
+    public boolean isPrerequisite() {
+        return false;
+    }
+
+    @Override
     public Finding examine(Examination examination) {
         MetadataResponseData cluster = examination.metadata();
-        if (cluster.topics().stream().anyMatch(each -> TOPIC.equals(each.name()))) {
-            return Finding.ok("the topic " + TOPIC + " exists");
+        for (MetadataResponseTopic topic : cluster.topics()) {
+            if (TOPIC.equals(topic.name())) {
+                return examineExisting(examination, topic);
+            }
         }
         MetadataResponseBroker broker = cluster.brokers().get(0);
         DescribeConfigsRequestData request = new DescribeConfigsRequestData()
@@ -49,6 +57,23 @@ final class GroupsStep implements Step {
         } catch (IOException | SchemaException | ApiException | NumberFormatException e) {
             return Finding.skipped("not looked at: broker " + broker.nodeId() + " did not report " + FACTOR);
         }
+    }
+
+    private static Finding examineExisting(Examination examination, MetadataResponseTopic topic) {
+        long offline = topic.partitions().stream()
+                .filter(partition -> partition.leaderId() < 0)
+                .count();
+        if (offline > 0) {
+            return Finding.fail(
+                    TOPIC + " has no leader for " + offline + " of "
+                            + MetadataStep.counted(topic.partitions().size(), "partition"),
+                    "The groups of these partitions can neither join nor commit. The step metadata has the way out.");
+        }
+        if (ToleranceStep.isWeakened(topic)
+                && ToleranceStep.examine(examination, List.of(topic)).failed()) {
+            return Finding.fail("groups may be unable to join and commit: " + TOPIC + " lacks in-sync replicas");
+        }
+        return Finding.ok("the topic " + TOPIC + " exists, and its partitions have leaders");
     }
 
     private static Finding judge(int factor, int brokers) {

@@ -3,6 +3,7 @@ package io.barnabas.tools.doctor;
 import io.barnabas.clients.DirectConnection;
 import io.barnabas.common.message.MetadataRequestData;
 import io.barnabas.common.message.MetadataResponseData;
+import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponsePartition;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.barnabas.common.protocol.ApiException;
@@ -12,12 +13,17 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Checks the broker's metadata: the brokers, the controller, and partitions without a leader or in-sync replicas. */
 final class MetadataStep implements Step {
     private static final int NOBODY = -1;
     private static final int NAMES_SHOWN = 3;
+
+    /** The default of reserved.broker.max.id. Generated ids are higher. */
+    private static final int MAX_RESERVED_ID = 1_000;
 
     private final LeaderlessAdvice leaderless;
 
@@ -74,12 +80,37 @@ final class MetadataStep implements Step {
         }
         Partitions partitions = new Partitions(cluster.topics());
         partitions.advise(advice);
+        adviseOnMissingBrokers(cluster, partitions.hosts, advice);
         String text = "cluster " + cluster.clusterId() + ": "
                 + counted(cluster.brokers().size(), "broker")
                 + ", controller "
                 + (cluster.controllerId() == NOBODY ? "none" : cluster.controllerId()) + ", "
                 + counted(cluster.topics().size(), "topic") + ", " + counted(partitions.count, "partition");
         return advice.isEmpty() ? Finding.ok(text) : Finding.warn(text, advice.toArray(String[]::new));
+    }
+
+    /** @param hosts the brokers to which replicas are assigned */
+    private static void adviseOnMissingBrokers(MetadataResponseData cluster, Set<Integer> hosts, List<String> advice) {
+        List<Integer> running =
+                cluster.brokers().stream().map(MetadataResponseBroker::nodeId).toList();
+        String missing = hosts.stream()
+                .filter(id -> !running.contains(id))
+                .map(String::valueOf)
+                .collect(Collectors.joining(", "));
+        if (missing.isEmpty()) {
+            return;
+        }
+        advice.add("Brokers that have replicas, but are down or lack this listener: " + missing + ".");
+        List<Integer> fresh = running.stream()
+                .filter(id -> id > MAX_RESERVED_ID && !hosts.contains(id))
+                .toList();
+        if (!fresh.isEmpty()) {
+            advice.add("Brokers without replicas whose ids look generated: " + some(fresh) + ". A broker without"
+                    + " broker.id gets a new id when it starts with empty log.dirs.");
+            advice.add("If one of them is a missing broker, stop it, and give it its old data. If that is lost, empty"
+                    + " its log.dirs, set broker.id to the old id and broker.id.generation.enable=false, and follow"
+                    + " 'A lost disk or machine' in docs/storage.md.");
+        }
     }
 
     static String counted(int count, String noun) {
@@ -100,12 +131,14 @@ final class MetadataStep implements Step {
     private static final class Partitions {
         private final List<String> leaderless = new ArrayList<>();
         private final List<String> lagging = new ArrayList<>();
+        private final Set<Integer> hosts = new TreeSet<>();
         private int count;
 
         Partitions(List<MetadataResponseTopic> topics) {
             for (MetadataResponseTopic topic : topics) {
                 for (MetadataResponsePartition partition : topic.partitions()) {
                     count++;
+                    hosts.addAll(partition.replicaNodes());
                     String name = topic.name() + "-" + partition.partitionIndex();
                     if (partition.leaderId() == NOBODY) {
                         leaderless.add(name);

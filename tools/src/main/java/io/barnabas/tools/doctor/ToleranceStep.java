@@ -60,6 +60,10 @@ final class ToleranceStep implements Step {
         if (topics.isEmpty()) {
             return Finding.skipped("no topic to look at");
         }
+        return examine(examination, topics);
+    }
+
+    static Finding examine(Examination examination, List<MetadataResponseTopic> topics) {
         try {
             return judge(examination.metadata(), topics, minIsrs(examination, topics));
         } catch (IOException | SchemaException | ApiException e) {
@@ -77,7 +81,7 @@ final class ToleranceStep implements Step {
         return InternalTopics.contains(topic.name()) && isWeakened(topic);
     }
 
-    private static boolean isWeakened(MetadataResponseTopic topic) {
+    static boolean isWeakened(MetadataResponseTopic topic) {
         return topic.partitions().stream()
                 .anyMatch(each -> each.isrNodes().size() < each.replicaNodes().size());
     }

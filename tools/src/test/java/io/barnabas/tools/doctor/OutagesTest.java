@@ -214,6 +214,29 @@ class OutagesTest {
     }
 
     @Test
+    void shouldFailForGroupsAndGoOnIfTheOffsetsTopicIsOffline() {
+        offsets.setLeaderId(-1);
+
+        assertDoctor(1, "FAIL __consumer_offsets has no leader for 1 of 1 partition");
+        assertDoctor(1, "no broker reports an audit log");
+    }
+
+    @Test
+    void shouldFailForGroupsOnlyIfTheOffsetsTopicHasFewerInSyncReplicasThanItsMinimum() {
+        // The scripted broker gives every setting the value 2.
+        MetadataResponseBroker first = cluster.brokers().get(0);
+        cluster.setBrokers(List.of(
+                first,
+                new MetadataResponseBroker().setNodeId(2).setHost(first.host()).setPort(first.port())));
+
+        offsets.setReplicaNodes(List.of(1, 2, 3)).setIsrNodes(List.of(1, 2));
+        assertDoctor(0, "ok   the topic __consumer_offsets exists");
+
+        offsets.setIsrNodes(List.of(1));
+        assertDoctor(1, "FAIL groups may be unable to join and commit");
+    }
+
+    @Test
     void shouldGoOnAfterATopicThatToleratesNoFailure() {
         own.setLeaderId(-1);
 

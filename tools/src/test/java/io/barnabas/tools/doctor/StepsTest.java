@@ -1,6 +1,7 @@
 package io.barnabas.tools.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.message.MetadataResponseData;
@@ -44,9 +45,39 @@ class StepsTest {
         Finding finding = MetadataStep.judge(
                 cluster(-1, partition(-1, List.of(0), List.of()), partition(0, List.of(0, 1), List.of(0))));
         assertEquals(Verdict.WARN, finding.verdict());
-        assertEquals(4, finding.advice().size(), finding.toString());
+        assertEquals(5, finding.advice().size(), finding.toString());
         assertTrue(finding.advice().get(1).startsWith("1 partition without a leader (t-0)"), finding.toString());
         assertTrue(finding.advice().get(2).startsWith("1 partition with fewer in-sync replicas"), finding.toString());
+    }
+
+    @Test
+    void shouldNameTheBrokersThatAreDown() {
+        Finding finding = MetadataStep.judge(cluster(0, partition(-1, List.of(3, 0, 2), List.of(3))));
+
+        assertEquals(
+                List.of("Brokers that have replicas, but are down or lack this listener: 2, 3."),
+                finding.advice().stream().skip(1).toList());
+    }
+
+    /** Judges a cluster in which only broker 0 and one other run. */
+    private static String adviceBeside(int other, Integer... replicas) {
+        MetadataResponseData cluster = cluster(0, partition(0, List.of(replicas), List.of(0)));
+        cluster.setBrokers(List.of(cluster.brokers().get(0), new MetadataResponseBroker().setNodeId(other)));
+        return String.join("\n", MetadataStep.judge(cluster).advice());
+    }
+
+    @Test
+    void shouldSuggestTheOldIdIfABrokerIsMissingAndAnEmptyOneHasAGeneratedId() {
+        String advice = adviceBeside(1001, 0, 1);
+
+        assertTrue(advice.contains("look generated: 1001.") && advice.contains("set broker.id to the old id"), advice);
+    }
+
+    @Test
+    void shouldNotSuggestAnIdForABrokerThatIsNumberedByHandHasReplicasOrReplacesNone() {
+        assertFalse(adviceBeside(1000, 0, 1).contains("broker.id"));
+        assertFalse(adviceBeside(1001, 0, 1, 1001).contains("broker.id"));
+        assertEquals("", adviceBeside(1001, 0));
     }
 
     @Test
