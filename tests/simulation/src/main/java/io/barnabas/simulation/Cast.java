@@ -53,13 +53,17 @@ final class Cast {
     }
 
     SimProducer addProducer(List<TopicPartition> partitions) {
+        return addProducer(partitions, pace());
+    }
+
+    SimProducer addProducer(List<TopicPartition> partitions, int paceMs) {
         SimProducer producer = new SimProducer(
                 cluster.network(),
                 "producer-" + producers.size(),
                 nodes.getAsInt(),
                 ids,
                 partitions,
-                pace(),
+                paceMs,
                 cluster.witness());
         producers.add(producer);
         return producer;

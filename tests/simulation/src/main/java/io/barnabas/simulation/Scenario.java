@@ -17,17 +17,17 @@ import java.util.function.BooleanSupplier;
 
 /** One simulation run. The seed determines the cluster size, the topics, the clients and the faults. */
 public final class Scenario {
-    private static final int FIRST_CLIENT_NODE = 10;
+    static final int FIRST_CLIENT_NODE = 10;
     private static final long START_LIMIT_MS = 60_000;
     private static final long MIN_CHAOS_MS = 8_000;
     private static final long MORE_CHAOS_MS = 22_000;
     private static final long RECOVERY_LIMIT_MS = 180_000;
 
     /** In real time. An event takes microseconds. */
-    private static final long EVENT_LIMIT_MS = 120_000;
+    static final long EVENT_LIMIT_MS = 120_000;
 
     /** In real time. A seed takes about a second. */
-    private static final long SEED_LIMIT_MS = 240_000;
+    static final long SEED_LIMIT_MS = 240_000;
 
     /** Of each thousand seeds, those from this one on have a balancer that moves replicas. */
     static final long FIRST_BALANCER_SEED = 800;
@@ -129,7 +129,7 @@ public final class Scenario {
         try {
             Watchdog.run(() -> run(focus), queue::happened, EVENT_LIMIT_MS, SEED_LIMIT_MS);
         } catch (RuntimeException e) {
-            throw new SimulationFailure(seed, cluster, e);
+            throw new SimulationFailure(seed, Long.toString(seed), cluster, e);
         }
         return outcome();
     }

@@ -6,12 +6,14 @@ import java.util.TreeMap;
 
 /** The program behind scripts/simulate. It runs all given seeds in order and exits with 1 if any violates an invariant. */
 public final class Simulate {
+    static final String HARMLESS = "--harmless";
+
     private Simulate() {}
 
     /** Brokers with other settings, as in -Dsimulation.settings=key=value,key=value. */
-    private record Settings(Map<String, String> settings) implements Hooks {}
+    record Settings(Map<String, String> settings) implements Hooks {}
 
-    /** @param args seeds, or ranges of them as in 1-1000 */
+    /** @param args seeds, or ranges of them as in 1-1000. Those after --harmless select runs of {@link HarmlessScenario} */
     public static void main(String[] args) {
         boolean calm = Boolean.getBoolean("simulation.calm");
         Map<String, String> settings = new TreeMap<>();
@@ -22,13 +24,21 @@ public final class Simulate {
             }
         }
         int failures = 0;
+        boolean harmless = false;
         for (String arg : args) {
+            if (arg.equals(HARMLESS)) {
+                harmless = true;
+                continue;
+            }
             String[] range = arg.split("-", 2);
             long last = Long.parseLong(range[range.length - 1]);
             for (long seed = Long.parseLong(range[0]); seed <= last; seed++) {
                 long begin = System.nanoTime();
                 try {
-                    Outcome outcome = new Scenario(seed, new Settings(settings), calm).play();
+                    Hooks hooks = new Settings(settings);
+                    Object outcome = harmless
+                            ? new HarmlessScenario(seed, hooks).play()
+                            : new Scenario(seed, hooks, calm).play();
                     System.out.printf("seed %d: %s (%d ms)%n", seed, outcome, (System.nanoTime() - begin) / 1_000_000);
                 } catch (SimulationFailure e) {
                     failures++;

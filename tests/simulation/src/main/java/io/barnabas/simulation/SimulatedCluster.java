@@ -38,9 +38,9 @@ public final class SimulatedCluster {
     public SimulatedCluster(long seed, int size, Map<String, String> settings, Hooks hooks) {
         this.queue = new EventQueue(new Random(seed * 0x9E3779B97F4A7C15L + 1));
         this.network = new SimNetwork(queue);
-        this.zooKeeper = new SimZooKeeper(network);
         Map<String, String> all = new TreeMap<>(settings(size));
         all.putAll(settings);
+        this.zooKeeper = new SimZooKeeper(network, Integer.parseInt(all.get("zookeeper.session.timeout.ms")));
         for (int id = 0; id < size; id++) {
             brokers.add(new SimBroker(id, network, zooKeeper, all, hooks));
         }

@@ -8,10 +8,11 @@ import io.barnabas.simulation.invariant.InvariantViolation;
 public final class SimulationFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    SimulationFailure(long seed, SimulatedCluster cluster, RuntimeException cause) {
+    /** @param arguments those of scripts/simulate that repeat the run */
+    SimulationFailure(long seed, String arguments, SimulatedCluster cluster, RuntimeException cause) {
         super(
                 "seed " + seed + ": " + cause.getMessage() + "\n\nThe last of what happened:\n"
-                        + cluster.queue().recent() + "\n\nTo see it again: scripts/simulate " + seed,
+                        + cluster.queue().recent() + "\n\nTo see it again: scripts/simulate " + arguments,
                 cause);
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.simulation.broker;
 
+import io.barnabas.common.message.ProduceRequestData;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
@@ -40,6 +41,7 @@ public final class SimLink implements BrokerLink {
         private final int timeoutMs;
         private EventQueue.Event timeout;
         private Runnable onResponded;
+        private boolean getsNoResponse;
 
         Pending(Frame frame, String what, ResponseHandler handler, int timeoutMs) {
             this.frame = frame;
@@ -73,6 +75,7 @@ public final class SimLink implements BrokerLink {
             loop.execute(() -> handler.onFailure(failure(LinkException.Cause.CLOSED)));
             return;
         }
+        one.getsNoResponse = request instanceof ProduceRequestData produce && produce.acks() == 0;
         pending.add(one);
         one.onResponded = network.callObserver().onCall(process, request);
         one.timeout = network.queue()
@@ -86,6 +89,10 @@ public final class SimLink implements BrokerLink {
 
     private void transmit(Pending one) {
         connection.toServer(one.what, one.frame);
+        if (one.getsNoResponse) {
+            pending.remove(one);
+            one.timeout.cancel();
+        }
     }
 
     private void connect() {
@@ -162,7 +169,6 @@ public final class SimLink implements BrokerLink {
                 return;
             }
             Pending one = pending.poll();
-            // Produce without acks has no response. No client here sends it.
             if (one == null || one.frame.correlationId() != frame.correlationId()) {
                 throw new IllegalStateException("an answer out of order from node " + target);
             }

@@ -56,7 +56,7 @@ abstract class SimClient {
         return brokers.get(queue.random().nextInt(brokers.size()));
     }
 
-    /** Sends a request. Exactly one of the two callbacks is called. */
+    /** Sends a request. Exactly one of the two callbacks is called, or neither once a write with acks=0 is sent. */
     <T extends ApiMessage> void send(int broker, ApiMessage request, int version, Consumer<T> then, Runnable failed) {
         send(broker, request, version, TIMEOUT_MS, then, failed);
     }

@@ -14,6 +14,8 @@ import io.barnabas.simulation.world.SimNetwork;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Writes to some partitions, idempotently, with acks=all and up to five batches in flight per partition. Repeats the
@@ -22,6 +24,7 @@ import java.util.List;
 public final class SimProducer extends SimClient {
     private static final short INIT_VERSION = 4;
     private static final short PRODUCE_VERSION = 9;
+    private static final short ACKS_ALL = -1;
     private static final long BACKOFF_MS = 100;
     private static final int MAX_RECORDS = 3;
     private static final int MAX_IN_FLIGHT = 5;
@@ -34,7 +37,10 @@ public final class SimProducer extends SimClient {
     private long producerId = -1;
     private boolean stopping;
     private int keys;
-    private boolean acksOne;
+    private short acks = ACKS_ALL;
+    private int requestTimeoutMs = TIMEOUT_MS;
+    private int acksTimeoutMs = TIMEOUT_MS / 2;
+    private Consumer<String> failureListener = description -> {};
 
     private record Batch(int sequence, int records) {}
 
@@ -74,7 +80,37 @@ public final class SimProducer extends SimClient {
 
     /** Writes with acks=1, and so without idempotence. */
     public void useAcksOne() {
-        acksOne = true;
+        acks = 1;
+    }
+
+    /**
+     * Reports each write that fails.
+     *
+     * @param newAcks 0, 1, or -1 for all. Only the last is idempotent
+     * @param timeoutMs as request.timeout.ms
+     */
+    public void expectNoFailure(int newAcks, int timeoutMs, Consumer<String> listener) {
+        acks = (short) newAcks;
+        requestTimeoutMs = timeoutMs;
+        acksTimeoutMs = timeoutMs;
+        failureListener = listener;
+    }
+
+    /** The values of all records that it has made for a partition, in their order. */
+    public List<String> values(TopicPartition partition) {
+        return streams.stream()
+                .filter(stream -> stream.partition.equals(partition))
+                .flatMap(stream -> IntStream.range(0, stream.nextSequence).mapToObj(this::value))
+                .toList();
+    }
+
+    /** Whether a record with this value comes from this producer. */
+    public boolean isOwn(String value) {
+        return value.startsWith(name + "/");
+    }
+
+    private String value(int sequence) {
+        return name + "/" + sequence;
     }
 
     /** Begins to write. */
@@ -148,6 +184,7 @@ public final class SimProducer extends SimClient {
                     leader.brokerId(),
                     request(stream, batch),
                     PRODUCE_VERSION,
+                    requestTimeoutMs,
                     response -> {
                         onResponse(
                                 stream,
@@ -156,8 +193,19 @@ public final class SimProducer extends SimClient {
                                 response.responses().get(0).partitionResponses().get(0));
                         onReturned(stream);
                     },
-                    () -> onReturned(stream));
+                    () -> {
+                        onFailure(stream, "no response");
+                        onReturned(stream);
+                    });
         }
+        if (acks == 0) {
+            stream.unacknowledged.clear();
+            later(paceMs, () -> next(stream));
+        }
+    }
+
+    private void onFailure(Stream stream, String reason) {
+        failureListener.accept(name + " cannot write to " + stream.partition + " with acks=" + acks + ": " + reason);
     }
 
     private void onReturned(Stream stream) {
@@ -173,11 +221,11 @@ public final class SimProducer extends SimClient {
 
     private ProduceRequestData request(Stream stream, Batch batch) {
         RecordBatchBuilder records = new RecordBatchBuilder(Compression.NONE);
-        if (!acksOne) {
+        if (acks == ACKS_ALL) {
             records.producerState(producerId, (short) 0, batch.sequence);
         }
         for (int i = 0; i < batch.records; i++) {
-            String value = name + "/" + (batch.sequence + i);
+            String value = value(batch.sequence + i);
             byte[] key = keys == 0 ? null : ("k" + (batch.sequence + i) % keys).getBytes(StandardCharsets.US_ASCII);
             records.append(1_700_000_000_000L, key, value.getBytes(StandardCharsets.US_ASCII));
         }
@@ -186,8 +234,7 @@ public final class SimProducer extends SimClient {
                 .add(new PartitionProduceData()
                         .setIndex(stream.partition.partition())
                         .setRecords(records.build()));
-        ProduceRequestData request =
-                new ProduceRequestData().setAcks((short) (acksOne ? 1 : -1)).setTimeoutMs(TIMEOUT_MS / 2);
+        ProduceRequestData request = new ProduceRequestData().setAcks(acks).setTimeoutMs(acksTimeoutMs);
         request.topicData().add(topic);
         return request;
     }
@@ -195,6 +242,9 @@ public final class SimProducer extends SimClient {
     private void onResponse(
             Stream stream, Batch batch, Leader leader, ProduceResponseData.PartitionProduceResponse response) {
         Errors error = Errors.forCode(response.errorCode());
+        if (error != Errors.NONE) {
+            onFailure(stream, error.name());
+        }
         if (error == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER && !batch.equals(stream.unacknowledged.get(0))) {
             // A batch before it has failed.
             return;
@@ -207,7 +257,7 @@ public final class SimProducer extends SimClient {
         }
         switch (error) {
             case NONE -> {
-                if (!acksOne) {
+                if (acks == ACKS_ALL) {
                     witness.onAcknowledged(
                             stream.partition, response.baseOffset(), producerId, batch.sequence, batch.records);
                 }

@@ -96,7 +96,9 @@ public final class WatchedLog extends ForwardingLog {
     /** Only the first directory is ever slow, so that the same broker also has partitions that are not. */
     @Override
     public boolean appendsMayBlock() {
-        return threads.isSlow() && real.logDir().path().equals(disk.paths().get(0)) || real.appendsMayBlock();
+        return threads.isSlow() && real.logDir().path().equals(disk.paths().get(0))
+                || threads.isFrozen(real.logDir())
+                || real.appendsMayBlock();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.barnabas.simulation.disk.WatchedLog;
 import io.barnabas.simulation.tier.SimBucket;
 import io.barnabas.simulation.tier.TieredTopic;
 import io.barnabas.simulation.world.EventQueue;
+import io.barnabas.simulation.world.SimNetwork;
 import io.barnabas.storage.log.UnifiedLog;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -93,6 +94,13 @@ public final class Checker {
         tier = new TierRules(histories, queue, bucket, topics);
         invariants.add(tier);
         return tier;
+    }
+
+    /** Adds the rules of a run that has only delays. */
+    public DelaysAreHarmless addHarmless(SimNetwork network) {
+        DelaysAreHarmless rules = new DelaysAreHarmless(histories, network);
+        invariants.add(rules);
+        return rules;
     }
 
     /** ZooKeeper has gone back to an older copy, while all brokers are down. */

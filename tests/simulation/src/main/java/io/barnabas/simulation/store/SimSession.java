@@ -113,7 +113,7 @@ public final class SimSession {
         if (process.isAlive() && !process.isPaused() && !suspended && silenceNs > noticeNs) {
             suspend();
         }
-        if (silenceNs > SimZooKeeper.SESSION_TIMEOUT_MS * 1_000_000L && isLiveAtServer()) {
+        if (silenceNs > zooKeeper.sessionTimeoutMs * 1_000_000L && isLiveAtServer()) {
             expire();
         }
         over = !process.isAlive() && !isLiveAtServer();

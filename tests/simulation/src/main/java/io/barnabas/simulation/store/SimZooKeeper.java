@@ -16,21 +16,24 @@ public final class SimZooKeeper {
     /** The node it runs on. */
     public static final int NODE = 100;
 
-    /** Session timeout, milliseconds. */
+    /** The session timeout of most runs, milliseconds. */
     public static final int SESSION_TIMEOUT_MS = 6_000;
 
     private static final long TICK_MS = 100;
     private static final long BEGINNING_MS = 1_700_000_000_000L;
+
+    final int sessionTimeoutMs;
 
     private final EventQueue queue;
     private final SimNetwork network;
     private final InMemoryMetadataServer server;
     private final List<SimSession> sessions = new ArrayList<>();
 
-    public SimZooKeeper(SimNetwork network) {
+    public SimZooKeeper(SimNetwork network, int sessionTimeoutMs) {
+        this.sessionTimeoutMs = sessionTimeoutMs;
         this.network = network;
         this.queue = network.queue();
-        this.server = new InMemoryMetadataServer(Runnable::run, () -> BEGINNING_MS + queue.nowMs(), SESSION_TIMEOUT_MS);
+        this.server = new InMemoryMetadataServer(Runnable::run, () -> BEGINNING_MS + queue.nowMs(), sessionTimeoutMs);
         tick();
     }
 

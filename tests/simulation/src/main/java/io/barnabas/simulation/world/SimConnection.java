@@ -100,6 +100,7 @@ public final class SimConnection {
 
     /** The server's side closes it, or its process ended. */
     public void closeByServer() {
+        network.onClosingByServer(this);
         if (end()) {
             notifyOf(server, client, clientEnd);
         } else {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** The network between nodes. It simulates delays, one-way and two-way cuts, slow routes and broken connections. */
 public final class SimNetwork {
@@ -21,11 +22,13 @@ public final class SimNetwork {
     private final Map<Integer, Listening> listening = new HashMap<>();
     private final Set<Long> cuts = new HashSet<>();
     private final Map<Long, Integer> slowness = new HashMap<>();
+    private final Map<Long, Integer> addedLatencyMs = new HashMap<>();
     private final Set<SimConnection> connections = new LinkedHashSet<>();
     private final Set<Wire> holding = new LinkedHashSet<>();
     private BiConsumer<SimConnection, Frame> requestObserver = (connection, frame) -> {};
     private BiConsumer<SimConnection, Frame> responseObserver = (connection, frame) -> {};
 
+    private Consumer<SimConnection> closeObserver = connection -> {};
     private CallObserver callObserver = (client, request) -> () -> {};
     private int restores;
 
@@ -155,6 +158,11 @@ public final class SimNetwork {
         responseObserver = newObserver;
     }
 
+    /** The observer sees each connection that its server closes, also by ending. */
+    public void observeClosesByServers(Consumer<SimConnection> observer) {
+        closeObserver = observer;
+    }
+
     public void observeCalls(CallObserver observer) {
         callObserver = observer;
     }
@@ -171,6 +179,10 @@ public final class SimNetwork {
         requestObserver.accept(connection, frame);
     }
 
+    void onClosingByServer(SimConnection connection) {
+        closeObserver.accept(connection);
+    }
+
     void forget(SimConnection connection) {
         connections.remove(connection);
     }
@@ -185,7 +197,7 @@ public final class SimNetwork {
         if (queue.random().nextInt(SPIKE_ONE_IN) == 0) {
             latency += queue.random().nextInt(SPIKE_NS);
         }
-        return latency * factor;
+        return latency * factor + addedLatencyMs.getOrDefault(key(from, to), 0) * 1_000_000L;
     }
 
     public boolean isCut(int from, int to) {
@@ -209,6 +221,12 @@ public final class SimNetwork {
     /** Multiplies the latency of this route by the factor. 1 is normal. */
     public void slow(int from, int to, int factor) {
         slowness.put(key(from, to), factor);
+    }
+
+    /** Adds a fixed time to the latency between two nodes, in both directions. 0 is normal. */
+    public void addLatency(int one, int other, int latencyMs) {
+        addedLatencyMs.put(key(one, other), latencyMs);
+        addedLatencyMs.put(key(other, one), latencyMs);
     }
 
     /** Resets one connection, if there is any. */
