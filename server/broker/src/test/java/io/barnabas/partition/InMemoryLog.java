@@ -72,8 +72,8 @@ public final class InMemoryLog extends FakePartitionLog {
     }
 
     @Override
-    public int producerEntries() {
-        return producers == null ? 0 : producers.entryCount();
+    public long producerBytes() {
+        return producers == null ? 0 : producers.heapBytes();
     }
 
     @Override
@@ -82,8 +82,8 @@ public final class InMemoryLog extends FakePartitionLog {
     }
 
     @Override
-    public boolean hasProducer(long producerId) {
-        return producers != null && producers.lastEntry(producerId).isPresent();
+    public int producerBatches(long producerId) {
+        return producers == null ? -1 : producers.batchCount(producerId);
     }
 
     @Override

@@ -4,6 +4,10 @@ import java.util.function.Consumer;
 
 /** One shard's part of the {@link CoordinatorMemory}. It counts from the end of the load to the unload. */
 public final class ShardMemory {
+    /** The advice for a refusal. */
+    public static final String CURE =
+            "Delete unused groups, lower transactional.id.expiration.ms or producer.id.expiration.ms, or give the brokers more heap";
+
     private static final long WARNING_INTERVAL_MS = 60_000;
 
     private final CoordinatorMemory ofBroker;
@@ -32,19 +36,38 @@ public final class ShardMemory {
         }
     }
 
+    /** Whether the broker is below its limit. */
+    public boolean hasRoom() {
+        return ofBroker.hasRoom(0);
+    }
+
     /**
-     * Whether a request may make something grow. It warns if not, because most of these responses have no message.
+     * Whether a request may make a group grow. Beyond the limit, a known group grows out of the user's share of the reserve.
+     *
+     * @param user the sender of the request
+     */
+    public boolean mayGrow(String groupId, boolean isKnown, Object user, long moreBytes, long nowMs) {
+        if (moreBytes <= 0
+                || ofBroker.hasRoom(moreBytes)
+                || (isKnown && ofBroker.reserve().take(user, moreBytes))) {
+            return true;
+        }
+        onRefusal(groupId, nowMs);
+        return false;
+    }
+
+    /**
+     * Counts a refusal. It also warns, because most of these responses have no message.
      *
      * @param id of the group, or the transactional id
      */
-    public boolean mayGrow(String id, boolean isKnown, long moreBytes, long nowMs) {
-        boolean hasRoom = ofBroker.hasRoom(moreBytes, isKnown);
-        if (!hasRoom && nowMs >= nextWarningMs) {
+    public void onRefusal(String id, long nowMs) {
+        ofBroker.onRefusal();
+        if (nowMs >= nextWarningMs) {
             nextWarningMs = nowMs + WARNING_INTERVAL_MS;
-            warn.accept("Refusing requests of " + id + ". Groups, offsets, transactional ids and producer ids take "
-                    + (ofBroker.totalBytes() >> 20) + " MiB, and the heap allows no more. Delete unused groups, lower"
-                    + " transactional.id.expiration.ms or producer.id.expiration.ms, or give the brokers more heap");
+            warn.accept("Refusing requests of " + id + ". Groups, offsets and transactional ids take "
+                    + (ofBroker.bytes() >> 20) + " MiB, and the heap allows no more beside the producer state. "
+                    + CURE);
         }
-        return hasRoom;
     }
 }

@@ -5,8 +5,8 @@ package io.barnabas.server.config;
  * the heap. docs/sizing.md adds them up.
  */
 public enum HeapBudget {
-    /** Groups, offsets, transactional ids and producer ids. Their reserves are 9 more. */
-    STATE(16),
+    /** Groups, offsets, transactional ids and producer ids. Their two reserves are 3.4 more. */
+    STATE(27),
     /** The objects of requests in progress. Their reserve is 2 more. */
     REQUESTS(16),
     SMALL_REQUESTS(1),
@@ -28,7 +28,11 @@ public enum HeapBudget {
 
     /** The bytes of this process's heap that the budgets divide. */
     public static long sharedBytes() {
-        long heapBytes = Runtime.getRuntime().maxMemory();
+        return sharedBytes(Runtime.getRuntime().maxMemory());
+    }
+
+    /** The bytes that the budgets divide in a heap of this size. */
+    public static long sharedBytes(long heapBytes) {
         return Math.max(heapBytes - BASE_BYTES, heapBytes / 2);
     }
 

@@ -6,6 +6,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.server.security.AuthorizableRequest;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.Authorizer.Audit;
+import io.barnabas.server.security.KafkaPrincipal;
 import io.barnabas.server.security.sasl.SaslServerAuthenticator;
 import java.util.concurrent.Executor;
 
@@ -18,6 +19,11 @@ import java.util.concurrent.Executor;
 public interface RequestContext extends AuthorizableRequest {
     /** The version the request came in and the response leaves in. */
     short apiVersion();
+
+    /** The user whose limits apply. Anonymous ones are told apart by their address. */
+    default Object user() {
+        return principal().equals(KafkaPrincipal.ANONYMOUS) ? clientAddress() : principal();
+    }
 
     /** The client's number for this request. */
     int correlationId();

@@ -33,7 +33,7 @@ final class HostedPartition implements OwnedPartition {
     private final PendingDuplicates duplicates = new PendingDuplicates(this);
     private final List<AppendCheck> checks;
     private final Map<Integer, FollowerFetch> waitingFollowerFetches = new ConcurrentHashMap<>(2);
-    private int producerEntries;
+    private long producerBytes;
     private int fences;
     private volatile DiskState diskState = DiskState.RESPONSIVE;
     private volatile Uuid topicId = Uuid.ZERO_UUID;
@@ -206,13 +206,13 @@ final class HostedPartition implements OwnedPartition {
         return added != null && added.contains(brokerId);
     }
 
-    /** Reports new producers after appends. Runs as an event of the partition's owner. */
+    /** Reports the growth of the producer state after appends. Runs as an event of the partition's owner. */
     void countProducers() {
         PartitionLog log = partition.log();
-        int before = producerEntries;
-        producerEntries = log == null ? 0 : log.producerEntries();
-        if (producerEntries > before) {
-            producerMemory.onGrowth(producerEntries - before);
+        long before = producerBytes;
+        producerBytes = log == null ? 0 : log.producerBytes();
+        if (producerBytes > before) {
+            producerMemory.onGrowth(producerBytes - before);
         }
     }
 

@@ -255,21 +255,20 @@ public final class PartitionAppend {
         return rejectionWithoutState(refusal);
     }
 
-    /** The check that refuses a producer that is new to the partition if there is no heap for it. The log keeps nothing of it. */
+    /** The check that refuses a batch if there is no heap for the producer state that it adds. The log keeps nothing of it. */
     AppendCheck.Result checkProducerMemory(ProducerMemory memory, RefusedFirstBatches refusals) {
         RecordBatch batch = memory.isTight() && !isMarker() ? records.firstBatch() : null;
         if (batch == null
                 || !batch.hasProducerId()
                 || !(hosted.partition().state() instanceof Leader)
-                || hosted.partition().log().hasProducer(batch.producerId())
-                || memory.admit(operation.user())) {
+                || memory.admit(operation.user(), hosted.partition().log().producerBatches(batch.producerId()))) {
             return AppendCheck.Step.CONTINUE;
         }
         refusals.add(this, batch);
         // All producers retry after this error, and none refreshes its metadata because of it.
         return rejectionWithoutState(new RecordValidationException(
                 Errors.NOT_ENOUGH_REPLICAS,
-                "The broker has no heap for further producer ids. " + ProducerMemory.CURE,
+                "The broker has no heap for further producer state. " + ProducerMemory.CURE,
                 List.of()));
     }
 

@@ -104,11 +104,11 @@ final class PartitionRegistry {
     }
 
     /** The entries of the producer state of all logs. */
-    long producerEntries() {
+    long producerBytes() {
         long[] sum = {0};
         forEach((tp, hosted) -> {
             PartitionLog log = hosted.partition().log();
-            sum[0] += log == null ? 0 : log.producerEntries();
+            sum[0] += log == null ? 0 : log.producerBytes();
         });
         return sum[0];
     }

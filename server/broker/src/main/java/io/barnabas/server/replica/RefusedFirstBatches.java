@@ -53,7 +53,7 @@ final class RefusedFirstBatches implements AppendCheck {
         }
     }
 
-    /** Records a refused batch of a producer that the log does not know. If it has expired, its first batch can have any number. */
+    /** Records a refused batch, which matters if the log does not know the producer. An expired one can begin with any number. */
     void add(PartitionAppend append, RecordBatch batch) {
         if (refused.size() >= MAX_ENTRIES) {
             refused.clear();

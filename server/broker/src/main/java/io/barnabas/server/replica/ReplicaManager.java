@@ -111,7 +111,7 @@ public final class ReplicaManager {
         this.nowMs = steady(time);
         this.refusedFirstBatches = new RefusedFirstBatches(nowMs);
         this.partitions = new PartitionRegistry(metadataCache);
-        this.producerMemory = new ProducerMemory(config.stateBytes(), partitions::producerEntries, nowMs, metrics);
+        this.producerMemory = new ProducerMemory(config.stateBytes(), partitions::producerBytes, nowMs, metrics);
         this.traffic = new BrokerTraffic(metrics);
         this.waits = WaitCounter.All.register(metrics);
         ReplicaMetrics.register(metrics, partitions, config.maxTransactionTimeoutMs());
@@ -149,6 +149,10 @@ public final class ReplicaManager {
     /** The heap of this broker's coordinators, which they share with its producers. */
     public CoordinatorMemory coordinatorMemory() {
         return producerMemory.coordinators();
+    }
+
+    ProducerMemory producerMemory() {
+        return producerMemory;
     }
 
     /** Wall-clock time that never jumps. A clock correction would otherwise remove all followers from the in-sync sets. */

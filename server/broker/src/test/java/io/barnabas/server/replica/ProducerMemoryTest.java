@@ -4,16 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.coordinator.common.ShardMemory;
+import io.barnabas.server.config.HeapBudget;
+import io.barnabas.storage.producer.ProducerStateEntry;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** A broker whose limit is 640 producer ids. Quotas of 20 begin at 560, and the reserve ends at 960. */
+/** A broker with quotas of 20 new ids. They begin at about 2,250 ids with one batch each. */
 class ProducerMemoryTest {
     private final ReplicaFixture broker = new ReplicaFixture();
     private final ShardMemory groups = new ShardMemory(broker.manager.coordinatorMemory(), warning -> {});
@@ -30,21 +36,55 @@ class ProducerMemoryTest {
     @Test
     void shouldStopAFloodButNoKnownProducerOtherUserOrGroup() {
         // When
-        int accepted = flood("mallory", 2_000);
+        int accepted = flood("mallory", 3_000);
 
         // Then
-        assertTrue(accepted >= 580 && accepted < 600, "accepted: " + accepted);
+        assertTrue(accepted >= 2_268 && accepted < 2_280, "accepted: " + accepted);
         assertEquals(accepted, entries());
         assertEquals(Errors.NOT_ENOUGH_REPLICAS, produce("mallory", nextId, 0));
         assertEquals(Errors.NONE, produce("mallory", 0, 1));
         assertEquals(Errors.NONE, produce("mallory", -1, -1));
         assertEquals(20, flood("alice", 30));
-        assertTrue(groups.mayGrow("group", false, 1_000, 0));
+        assertTrue(groups.mayGrow("group", false, "alice", 1_000, 0));
+    }
+
+    /** Apache Kafka needs 264 bytes for a producer with one batch, and 424 with five. It has 313 or 774 MiB for them. */
+    @ParameterizedTest
+    @CsvSource({"512, 313", "1024, 774"})
+    void shouldAdmitAsManyProducersAsApacheCanHold(long heapMb, long apacheMb) {
+        long limitBytes = HeapBudget.STATE.of(HeapBudget.sharedBytes((heapMb << 20) / 30 * 29));
+        long oneBatch = (apacheMb << 20) / 264 * (ProducerStateEntry.EMPTY_BYTES + ProducerStateEntry.BATCH_BYTES);
+        long fiveBatches = (apacheMb << 20) / 424 * ProducerStateEntry.MAX_BYTES;
+        long quota = limitBytes / 64;
+        ProducerMemory memory =
+                new ProducerMemory(limitBytes, () -> Math.max(oneBatch, fiveBatches) - quota, () -> 0, new Metrics());
+
+        memory.onGrowth(1);
+
+        assertFalse(memory.isTight());
+    }
+
+    @Test
+    void shouldLimitTheGrowthOfKnownProducersButNeverStopOneWithFiveBatches() {
+        // Given
+        flood("mallory", 1);
+        IntStream.range(1, 5).forEach(sequence -> produce("mallory", 0, sequence));
+        flood("mallory", 3_000);
+
+        // When
+        long grown = IntStream.range(1, 1_000)
+                .filter(id -> produce("mallory", id, 1) == Errors.NONE)
+                .count();
+
+        // Then
+        assertEquals(20 * 206 / 24, grown);
+        assertEquals(Errors.NONE, produce("mallory", 0, 5));
+        assertEquals(Errors.NONE, produce("alice", 999, 1));
     }
 
     @Test
     void shouldKeepNothingOfRefusedRetries() {
-        int accepted = flood("mallory", 700);
+        int accepted = flood("mallory", 2_400);
 
         for (long id = accepted; id < nextId; id++) {
             assertEquals(Errors.NOT_ENOUGH_REPLICAS, produce("mallory", id, 0));
@@ -55,27 +95,35 @@ class ProducerMemoryTest {
     }
 
     @Test
-    void shouldBoundManyUsersAndCountThemAgainstGroups() {
-        for (int user = 0; user < 100; user++) {
-            flood("user-" + user, 20);
+    void shouldBoundManyUsersAndLeaveTheGroupsTheirPart() {
+        // When
+        for (int day = 0; day < 5; day++) {
+            for (int user = 0; user < 150; user++) {
+                flood("user-" + user, 20);
+            }
+            broker.nowMs += TimeUnit.DAYS.toMillis(1);
         }
 
-        assertTrue(entries() > 940 && entries() < 980, "entries: " + entries());
-        assertFalse(groups.mayGrow("group", false, 1_000, 0));
+        // Then
+        assertTrue(entries() > 2_390 && entries() < 2_410, "entries: " + entries());
+        long part = ReplicaFixture.STATE_BYTES / 16;
+        assertTrue(groups.mayGrow("group", false, "alice", part - 1, 0));
+        groups.add(part);
+        broker.nowMs += 10_000;
+        assertFalse(groups.mayGrow("group", false, "alice", 1, 0));
     }
 
     @Test
     void shouldLeaveProducersALittleWhenGroupsHaveTakenEverything() {
         groups.add(2 * ReplicaFixture.STATE_BYTES);
+        assertFalse(groups.hasRoom());
 
-        int accepted = flood("alice", 100);
-
-        assertTrue(accepted >= 40 && accepted < 60, "accepted: " + accepted);
+        assertEquals(20, flood("alice", 100));
     }
 
     @Test
     void shouldRenewTheQuotaAfterADay() {
-        flood("mallory", 700);
+        flood("mallory", 2_400);
 
         broker.nowMs += TimeUnit.DAYS.toMillis(1);
 
@@ -85,7 +133,7 @@ class ProducerMemoryTest {
     @Test
     void shouldAcceptTheRefusedProducerInOrderWhenOthersAreGone() {
         // Given
-        flood("mallory", 700);
+        flood("mallory", 2_400);
         long refused = nextId - 1;
 
         // When
@@ -101,22 +149,22 @@ class ProducerMemoryTest {
     @Test
     void shouldKeepTheOrderOfARefusedProducerThatContinuesAfterItsExpiration() {
         // Given
-        flood("mallory", 700);
-        assertEquals(Errors.NOT_ENOUGH_REPLICAS, produce("mallory", 1_000, 500));
-        assertEquals(Errors.NOT_ENOUGH_REPLICAS, produce("mallory", 1_000, 501));
+        flood("mallory", 2_400);
+        assertEquals(Errors.NOT_ENOUGH_REPLICAS, produce("mallory", 9_000, 500));
+        assertEquals(Errors.NOT_ENOUGH_REPLICAS, produce("mallory", 9_000, 501));
 
         // When
         broker.log(0).trackProducers();
         broker.nowMs += 10_000;
 
         // Then
-        assertEquals(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, produce("mallory", 1_000, 501));
-        assertEquals(Errors.NONE, produce("mallory", 1_000, 500));
-        assertEquals(Errors.NONE, produce("mallory", 1_000, 501));
+        assertEquals(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, produce("mallory", 9_000, 501));
+        assertEquals(Errors.NONE, produce("mallory", 9_000, 500));
+        assertEquals(Errors.NONE, produce("mallory", 9_000, 501));
     }
 
     private int entries() {
-        return broker.log(0).producerEntries() + broker.log(1).producerEntries();
+        return (int) (broker.log(0).producerBytes() + broker.log(1).producerBytes()) / 110;
     }
 
     /** Returns how many of the new ids were accepted. */

@@ -22,7 +22,7 @@ import java.util.concurrent.Executor;
 
 /** A replica manager of broker 0 over logs in memory, and the requests tests make of it. */
 final class ReplicaFixture {
-    static final long STATE_BYTES = 640L * ProducerMemory.ENTRY_BYTES;
+    static final long STATE_BYTES = 64 * 20 * 206;
     static final Uuid TOPIC_ID = new Uuid(3, 4);
 
     final FakeLogs logs = new FakeLogs();

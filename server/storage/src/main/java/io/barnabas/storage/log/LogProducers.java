@@ -23,10 +23,10 @@ final class LogProducers {
         }
     }
 
-    boolean contains(long producerId) {
+    int batchCount(long producerId) {
         log.lock.lock();
         try {
-            return log.producers.manager().lastEntry(producerId).isPresent();
+            return log.producers.manager().batchCount(producerId);
         } finally {
             log.lock.unlock();
         }

@@ -222,11 +222,11 @@ public interface PartitionLog {
     /** Number of known idempotent and transactional producers. Takes no lock. */
     int producerCount();
 
-    /** The number of producers, including those that are being verified or whose retry is awaited. */
-    int producerEntries();
+    /** The heap of the producers, including those that are being verified or whose retry is awaited. */
+    long producerBytes();
 
-    /** Whether the log has the state of this producer. */
-    boolean hasProducer(long producerId);
+    /** The number of this producer's batches that the log remembers; -1 if it does not know the producer. */
+    int producerBatches(long producerId);
 
     /** Whether one transaction has held back {@code read_committed} for longer than this time. Takes no lock. */
     boolean isUnstableFor(long ms);

@@ -449,13 +449,13 @@ public final class UnifiedLog implements PartitionLog {
     }
 
     @Override
-    public int producerEntries() {
-        return state.producers.manager().entryCount();
+    public long producerBytes() {
+        return state.producers.manager().heapBytes();
     }
 
     @Override
-    public boolean hasProducer(long producerId) {
-        return producers.contains(producerId);
+    public int producerBatches(long producerId) {
+        return producers.batchCount(producerId);
     }
 
     @Override

@@ -2,11 +2,14 @@ package io.barnabas.storage.producer;
 
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.Sequences;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.Arrays;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 
-/** The state of one producer in a partition: its epoch, its last five batches and its open transaction. */
+/**
+ * The state of one producer in a partition: its epoch, its last five batches and its open transaction. A broker can have millions, so
+ * the batches are packed into an array.
+ */
 public final class ProducerStateEntry {
     /** The number of batches that are kept: as many as a producer may have in flight on one connection. */
     public static final int NUM_BATCHES_TO_RETAIN = 5;
@@ -14,10 +17,24 @@ public final class ProducerStateEntry {
     /** The coordinator epoch of a producer for which no marker was written. */
     public static final int NO_COORDINATOR_EPOCH = -1;
 
+    /** The heap of an entry without batches, with its place in the partition's list. */
+    public static final int EMPTY_BYTES = 86;
+
+    /** The heap of one retained batch. */
+    public static final int BATCH_BYTES = 24;
+
+    /** The heap of an entry with all batches. */
+    public static final int MAX_BYTES = EMPTY_BYTES + NUM_BATCHES_TO_RETAIN * BATCH_BYTES;
+
     private static final long NO_OFFSET = -1L;
+    private static final int LONGS_PER_BATCH = BATCH_BYTES / Long.BYTES;
+    private static final long[] NO_BATCHES = {};
 
     private final long producerId;
-    private final Deque<BatchMetadata> batches = new ArrayDeque<>(NUM_BATCHES_TO_RETAIN + 1);
+
+    /** For each batch, the oldest first: its last sequence number with its offset delta, its last offset, and its timestamp. */
+    private long[] batches = NO_BATCHES;
+
     private short producerEpoch;
     private int coordinatorEpoch;
     private long lastTimestamp;
@@ -26,8 +43,11 @@ public final class ProducerStateEntry {
     /** The leader epoch of the last batch, or -1. A snapshot does not have it. */
     private int leaderEpoch = RecordBatch.NO_PARTITION_LEADER_EPOCH;
 
-    /** The batch from a snapshot, or the first one after the latest change of the leader epoch. Null if there was neither. */
-    private BatchMetadata firstAfterChange;
+    /** The first offset of the batch from a snapshot, or of the first one after the latest change of the leader epoch; or -1. */
+    private long offsetAfterChange = NO_OFFSET;
+
+    /** The first sequence number of that batch. */
+    private int sequenceAfterChange;
 
     ProducerStateEntry(long producerId) {
         this(producerId, RecordBatch.NO_PRODUCER_EPOCH, NO_COORDINATOR_EPOCH, RecordBatch.NO_TIMESTAMP, NO_OFFSET);
@@ -56,7 +76,7 @@ public final class ProducerStateEntry {
     ProducerStateEntry copy() {
         ProducerStateEntry copy = new ProducerStateEntry(
                 producerId, producerEpoch, coordinatorEpoch, lastTimestamp, currentTxnFirstOffset);
-        copy.batches.addAll(batches);
+        copy.batches = batches.clone();
         return copy;
     }
 
@@ -92,19 +112,34 @@ public final class ProducerStateEntry {
         return currentTxnFirstOffset >= 0;
     }
 
+    /** The number of retained batches, from 0 to 5. */
+    int batchCount() {
+        return batches.length / LONGS_PER_BATCH;
+    }
+
+    private BatchMetadata batch(int index) {
+        int at = index * LONGS_PER_BATCH;
+        return new BatchMetadata(
+                (int) (batches[at] >> Integer.SIZE), batches[at + 1], (int) batches[at], batches[at + 2]);
+    }
+
+    private BatchMetadata lastBatch() {
+        return batch(batchCount() - 1);
+    }
+
     /** Sequence of the last record, or -1. */
     public int lastSeq() {
-        return batches.isEmpty() ? RecordBatch.NO_SEQUENCE : batches.getLast().lastSeq();
+        return batchCount() == 0 ? RecordBatch.NO_SEQUENCE : lastBatch().lastSeq();
     }
 
     /** Offset of the last record, or -1. */
     public long lastDataOffset() {
-        return batches.isEmpty() ? NO_OFFSET : batches.getLast().lastOffset();
+        return batchCount() == 0 ? NO_OFFSET : lastBatch().lastOffset();
     }
 
     /** Last minus first offset of the last batch, or 0. */
     public int lastOffsetDelta() {
-        return batches.isEmpty() ? 0 : batches.getLast().offsetDelta();
+        return batchCount() == 0 ? 0 : lastBatch().offsetDelta();
     }
 
     /** The batch that was appended with exactly these sequence numbers, or null. */
@@ -114,7 +149,8 @@ public final class ProducerStateEntry {
         }
         int firstSeq = batch.baseSequence();
         int lastSeq = batch.lastSequence();
-        for (BatchMetadata known : batches) {
+        for (int i = 0; i < batchCount(); i++) {
+            BatchMetadata known = batch(i);
             if (known.lastSeq() == lastSeq && known.firstSeq() == firstSeq) {
                 return known;
             }
@@ -125,28 +161,41 @@ public final class ProducerStateEntry {
     /** Returns the highest offset at which the batch can end if an earlier leader has written it, or a negative number. */
     long maxOffsetIfForgotten(RecordBatch batch) {
         int sequence = batch.lastSequence();
-        // Both must be later. When the numbers have wrapped around, a new batch can seem to precede firstAfterChange.
-        return firstAfterChange != null
-                        && Verifications.isAfter(firstAfterChange.firstSeq(), sequence)
-                        && Verifications.isAfter(batches.getFirst().firstSeq(), sequence)
-                ? firstAfterChange.firstOffset() - Sequences.decrement(firstAfterChange.firstSeq(), sequence)
+        // Both must be later. When the numbers have wrapped around, a new batch can seem to precede
+        // sequenceAfterChange.
+        return offsetAfterChange != NO_OFFSET
+                        && Verifications.isAfter(sequenceAfterChange, sequence)
+                        && Verifications.isAfter(batch(0).firstSeq(), sequence)
+                ? offsetAfterChange - Sequences.decrement(sequenceAfterChange, sequence)
                 : NO_OFFSET;
     }
 
     void onLoadedFromSnapshot() {
-        firstAfterChange = batches.peekFirst();
+        if (batchCount() > 0) {
+            setFirstAfterChange(batch(0));
+        }
+    }
+
+    private void setFirstAfterChange(BatchMetadata batch) {
+        offsetAfterChange = batch.firstOffset();
+        sequenceAfterChange = batch.firstSeq();
     }
 
     void addBatch(short epoch, int batchLeaderEpoch, BatchMetadata batch) {
         adoptEpoch(epoch);
-        if (batchLeaderEpoch != leaderEpoch && !batches.isEmpty()) {
-            firstAfterChange = batch;
+        if (batchLeaderEpoch != leaderEpoch && batchCount() > 0) {
+            setFirstAfterChange(batch);
         }
         leaderEpoch = batchLeaderEpoch;
-        if (batches.size() == NUM_BATCHES_TO_RETAIN) {
-            batches.removeFirst();
+        if (batchCount() == NUM_BATCHES_TO_RETAIN) {
+            System.arraycopy(batches, LONGS_PER_BATCH, batches, 0, batches.length - LONGS_PER_BATCH);
+        } else {
+            batches = Arrays.copyOf(batches, batches.length + LONGS_PER_BATCH);
         }
-        batches.addLast(batch);
+        int at = batches.length - LONGS_PER_BATCH;
+        batches[at] = ((long) batch.lastSeq() << Integer.SIZE) | Integer.toUnsignedLong(batch.offsetDelta());
+        batches[at + 1] = batch.lastOffset();
+        batches[at + 2] = batch.timestamp();
         lastTimestamp = batch.timestamp();
     }
 
@@ -163,8 +212,8 @@ public final class ProducerStateEntry {
 
     private void adoptEpoch(short epoch) {
         if (epoch != producerEpoch) {
-            batches.clear();
-            firstAfterChange = null;
+            batches = NO_BATCHES;
+            offsetAfterChange = NO_OFFSET;
             producerEpoch = epoch;
         }
     }
@@ -173,6 +222,7 @@ public final class ProducerStateEntry {
     public String toString() {
         return "ProducerStateEntry(producerId=" + producerId + ", producerEpoch=" + producerEpoch
                 + ", currentTxnFirstOffset=" + currentTxnFirstOffset() + ", coordinatorEpoch=" + coordinatorEpoch
-                + ", lastTimestamp=" + lastTimestamp + ", batchMetadata=" + batches + ")";
+                + ", lastTimestamp=" + lastTimestamp + ", batchMetadata="
+                + IntStream.range(0, batchCount()).mapToObj(this::batch).toList() + ")";
     }
 }

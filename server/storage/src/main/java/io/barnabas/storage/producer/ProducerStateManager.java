@@ -8,9 +8,7 @@ import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.validation.AppendOrigin;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,9 +23,12 @@ import java.util.function.IntSupplier;
  * <p>Not thread-safe: the log's owner guards it.
  */
 public final class ProducerStateManager {
+    /** The heap of a verification or an awaited retry. */
+    private static final long VERIFICATION_BYTES = 120;
+
     private final TopicPartition topicPartition;
     private final IntSupplier producerIdExpirationMs;
-    private final Map<Long, ProducerStateEntry> producers = new HashMap<>();
+    private final KnownProducers producers = new KnownProducers();
     private final OngoingTransactions transactions = new OngoingTransactions();
     private final Verifications verifications = new Verifications();
     /** The producers whose first batch was refused for the moment. */
@@ -79,7 +80,7 @@ public final class ProducerStateManager {
      * are refused until the retry arrives. For a known producer, the sequence numbers ensure that.
      */
     public void awaitRetry(long producerId, short producerEpoch, int sequence, long nowMs) {
-        if (!producers.containsKey(producerId)) {
+        if (producers.get(producerId) == null) {
             retries.start(producerId, producerEpoch, sequence, nowMs);
         }
     }
@@ -123,7 +124,7 @@ public final class ProducerStateManager {
         if (batch.hasProducerId()
                 && !batch.isTransactional()
                 && batch.baseSequence() > 0
-                && !producers.containsKey(batch.producerId())
+                && producers.get(batch.producerId()) == null
                 && !expired.isContinuedBy(batch)) {
             throw new ApiException(
                     Errors.NOT_ENOUGH_REPLICAS,
@@ -174,12 +175,10 @@ public final class ProducerStateManager {
     }
 
     private void replayData(RecordBatch batch) {
-        ProducerStateEntry entry = producers.computeIfAbsent(batch.producerId(), ProducerStateEntry::new);
-        entry.addBatch(
-                batch.producerEpoch(),
-                batch.partitionLeaderEpoch(),
-                new BatchMetadata(
-                        batch.lastSequence(), batch.lastOffset(), batch.lastOffsetDelta(), batch.maxTimestamp()));
+        BatchMetadata added = new BatchMetadata(
+                batch.lastSequence(), batch.lastOffset(), batch.lastOffsetDelta(), batch.maxTimestamp());
+        ProducerStateEntry entry = producers.update(
+                batch.producerId(), each -> each.addBatch(batch.producerEpoch(), batch.partitionLeaderEpoch(), added));
         if (batch.isTransactional() && !entry.hasOngoingTransaction()) {
             entry.beginTransaction(batch.baseOffset());
             transactions.begin(entry.producerId(), batch.baseOffset());
@@ -192,9 +191,11 @@ public final class ProducerStateManager {
             // Compaction emptied the batch, or it is another kind of control record. It does not affect the producer.
             return Optional.empty();
         }
-        ProducerStateEntry entry = producers.computeIfAbsent(batch.producerId(), ProducerStateEntry::new);
-        OptionalLong firstOffset = entry.currentTxnFirstOffset();
-        entry.endTransaction(batch.producerEpoch(), marker.coordinatorEpoch(), batch.maxTimestamp());
+        ProducerStateEntry before = producers.get(batch.producerId());
+        OptionalLong firstOffset = before == null ? OptionalLong.empty() : before.currentTxnFirstOffset();
+        producers.update(
+                batch.producerId(),
+                entry -> entry.endTransaction(batch.producerEpoch(), marker.coordinatorEpoch(), batch.maxTimestamp()));
         // A marker without data before it changes neither the last stable offset nor the transaction index.
         return firstOffset.isPresent()
                 ? Optional.of(new CompletedTxn(
@@ -232,16 +233,15 @@ public final class ProducerStateManager {
 
     /** Forgets producers that have been silent too long and have no open transaction. */
     public void removeExpiredProducers(long nowMs) {
-        for (Iterator<ProducerStateEntry> entries = producers.values().iterator(); entries.hasNext(); ) {
-            ProducerStateEntry entry = entries.next();
+        for (ProducerStateEntry entry : producers.all()) {
             if (isExpired(entry, nowMs)) {
                 expired.add(entry);
-                entries.remove();
             } else if (entry.lastTimestamp() > nowMs + producerIdExpirationMs.getAsInt()) {
                 // Clients choose the timestamps. With Apache, such a producer takes heap for ever.
                 entry.setLastTimestamp(nowMs);
             }
         }
+        producers.removeIf(entry -> isExpired(entry, nowMs));
         verifications.removeOlderThan(producerIdExpirationMs.getAsInt(), nowMs);
         retries.removeOlderThan(producerIdExpirationMs.getAsInt(), nowMs);
     }
@@ -265,42 +265,45 @@ public final class ProducerStateManager {
         return Optional.ofNullable(producers.get(producerId));
     }
 
+    /** The number of a producer's retained batches; -1 if the producer is unknown. */
+    public int batchCount(long producerId) {
+        ProducerStateEntry entry = producers.get(producerId);
+        return entry == null ? -1 : entry.batchCount();
+    }
+
     /** Returns a new list of all known producers. The entries themselves may still change. */
     public List<ProducerStateEntry> activeProducers() {
-        return List.copyOf(producers.values());
+        return List.copyOf(producers.all());
     }
 
     /** The producers that a snapshot contains: the known ones, and those that have expired last. */
     public List<ProducerStateEntry> snapshotEntries() {
         List<ProducerStateEntry> entries = expired.entries();
-        entries.addAll(producers.values());
+        entries.addAll(producers.all());
         return entries;
     }
 
     /** Returns the current state of all known producers by id. Later appends do not change it. */
     public List<ProducerStateEntry> describeProducers() {
-        return producers.values().stream()
-                .map(ProducerStateEntry::copy)
-                .sorted(Comparator.comparingLong(ProducerStateEntry::producerId))
-                .toList();
+        return producers.all().stream().map(ProducerStateEntry::copy).toList();
     }
 
     public int producerIdCount() {
         return producers.size();
     }
 
-    /** The number of known producers, plus those that are being verified or whose retry is awaited. */
-    public int entryCount() {
-        return producers.size() + verifications.size() + retries.size();
+    /** The heap of the known producers, and of those that are being verified or whose retry is awaited. */
+    public long heapBytes() {
+        return producers.bytes() + VERIFICATION_BYTES * (verifications.size() + retries.size());
     }
 
     public boolean isEmpty() {
-        return producers.isEmpty() && transactions.isEmpty();
+        return producers.size() == 0 && transactions.isEmpty();
     }
 
     /** Deletes the whole state and continues at this offset. */
     public void truncateFullyAndStartAt(long offset) {
-        producers.clear();
+        producers.reset(List.of());
         transactions.clear();
         verifications.clear();
         retries.clear();
@@ -317,14 +320,16 @@ public final class ProducerStateManager {
     /** Replaces the state with a snapshot of this offset, without producers that have expired. */
     public void load(Collection<ProducerStateEntry> entries, long snapshotOffset, long nowMs) {
         truncateFullyAndStartAt(snapshotOffset);
+        Map<Long, ProducerStateEntry> live = new HashMap<>();
         for (ProducerStateEntry entry : entries) {
             if (isExpired(entry, nowMs)) {
                 expired.add(entry);
             } else {
                 entry.onLoadedFromSnapshot();
-                producers.put(entry.producerId(), entry);
+                live.put(entry.producerId(), entry);
                 entry.currentTxnFirstOffset().ifPresent(offset -> transactions.begin(entry.producerId(), offset));
             }
         }
+        producers.reset(live.values());
     }
 }

@@ -141,13 +141,13 @@ public abstract class FakePartitionLog implements PartitionLog {
     }
 
     @Override
-    public int producerEntries() {
+    public long producerBytes() {
         return 0;
     }
 
     @Override
-    public boolean hasProducer(long producerId) {
-        return false;
+    public int producerBatches(long producerId) {
+        return -1;
     }
 
     @Override

@@ -15,6 +15,8 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.storage.validation.AppendOrigin;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -194,6 +196,35 @@ class ProducerStateManagerTest {
                 () -> producers.throwIfNotAppendable(
                         marker(PRODUCER, ControlRecordType.COMMIT, 4), nextOffset, AppendOrigin.COORDINATOR, null));
         assertEquals(Errors.TRANSACTION_COORDINATOR_FENCED, e.error());
+    }
+
+    @Test
+    void shouldCountTheHeapOfTheRetainedBatchesOnly() {
+        List<Long> bytes = new ArrayList<>();
+        for (int i = 0; i < 6; i++) {
+            append(data(1, i, 1));
+            bytes.add(producers.heapBytes());
+        }
+        assertEquals(List.of(110L, 134L, 158L, 182L, 206L, 206L), bytes);
+
+        append(data(2, 0, 1));
+        assertEquals(110, producers.heapBytes());
+
+        producers.removeExpiredProducers(5 + EXPIRATION_MS);
+        assertEquals(0, producers.heapBytes());
+    }
+
+    @Test
+    void shouldFindProducersWhoseIdsCameInAnyOrder() {
+        for (int id : new int[] {5, 9, 1, 7, 3}) {
+            append(builder(id, 1, 100 + id, 1).build().firstBatch());
+        }
+
+        for (int id = 0; id <= 10; id++) {
+            assertEquals(
+                    id % 2 == 1 ? Optional.of(100 + id) : Optional.empty(),
+                    producers.lastEntry(id).map(ProducerStateEntry::lastSeq));
+        }
     }
 
     private Optional<CompletedTxn> append(RecordBatch batch) {

@@ -224,13 +224,13 @@ public class ForwardingLog implements PartitionLog {
     }
 
     @Override
-    public int producerEntries() {
-        return log.producerEntries();
+    public long producerBytes() {
+        return log.producerBytes();
     }
 
     @Override
-    public boolean hasProducer(long producerId) {
-        return log.hasProducer(producerId);
+    public int producerBatches(long producerId) {
+        return log.producerBatches(producerId);
     }
 
     @Override

@@ -124,6 +124,6 @@ public final class GroupHandler<Q extends ApiMessage, R extends ApiMessage> impl
         String host = JOINING.contains(context.apiKey())
                 ? "/" + context.clientAddress().getHostAddress()
                 : "";
-        return new GroupRequest(coordinator.nowMs(), context.apiVersion(), context.clientId(), host);
+        return new GroupRequest(coordinator.nowMs(), context.apiVersion(), context.clientId(), host, context.user());
     }
 }

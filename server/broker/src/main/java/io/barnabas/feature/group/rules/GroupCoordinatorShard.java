@@ -280,7 +280,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     public CoordinatorResult commitOffsets(
             GroupRequest from, OffsetCommitRequestData request, Consumer<OffsetCommitResponseData> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
-        offsetCommits.commit(decision, from.apiVersion(), request, reply);
+        offsetCommits.commit(decision, from, request, reply);
         return decision.result();
     }
 
@@ -295,7 +295,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
             TransactionalProducer producer,
             TxnOffsetCommitRequestData request,
             Consumer<TxnOffsetCommitResponseData> reply) {
-        return transactionalCommits.commit(from.nowMs(), producer, request, reply);
+        return transactionalCommits.commit(from, producer, request, reply);
     }
 
     /**
@@ -399,6 +399,8 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
      */
     public CoordinatorResult expireOffsets(long nowMs) {
         GroupDecision decision = new GroupDecision(nowMs);
+        classicGroups.releaseUnusedHeap(nowMs);
+        modern.groups().releaseUnusedHeap(nowMs);
         cleanup.expire(decision);
         return decision.result();
     }

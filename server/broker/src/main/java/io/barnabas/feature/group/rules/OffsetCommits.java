@@ -14,6 +14,7 @@ import io.barnabas.feature.group.rules.common.AppendErrors;
 import io.barnabas.feature.group.rules.common.GroupConfig;
 import io.barnabas.feature.group.rules.common.GroupDecision;
 import io.barnabas.feature.group.rules.common.GroupRecords;
+import io.barnabas.feature.group.rules.common.GroupRequest;
 import io.barnabas.feature.group.rules.common.StoredGroups;
 import io.barnabas.feature.group.rules.offsets.OffsetAndMetadata;
 import java.util.ArrayList;
@@ -41,15 +42,14 @@ final class OffsetCommits {
 
     void commit(
             GroupDecision decision,
-            short version,
+            GroupRequest from,
             OffsetCommitRequestData request,
             Consumer<OffsetCommitResponseData> reply) {
         boolean anyTopic = request.topics().stream().anyMatch(topic -> topicExists.test(topic.name()));
-        Errors groupError = anyTopic ? groups.checkCommit(request, version) : Errors.NONE;
+        Errors groupError = anyTopic ? groups.checkCommit(request, from.apiVersion()) : Errors.NONE;
         OffsetCommitResponseData response = new OffsetCommitResponseData();
         // The size of a batch limits how far one request can exceed the memory.
-        boolean mayGrow =
-                stored.memory().mayGrow(request.groupId(), groups.find(request.groupId()) != null, 0, decision.nowMs());
+        boolean hasRoom = stored.memory().hasRoom();
         List<CoordinatorRecord> records = new ArrayList<>();
         List<OffsetCommitResponsePartition> written = new ArrayList<>();
         for (OffsetCommitRequestTopic topic : request.topics()) {
@@ -58,7 +58,7 @@ final class OffsetCommits {
                     new ArrayList<>(topic.partitions().size());
             for (OffsetCommitRequestPartition partition : topic.partitions()) {
                 Errors error = topicError == Errors.NONE ? checkMetadata(partition) : topicError;
-                if (error == Errors.NONE && !mayGrow && needsRoom(request.groupId(), topic.name(), partition)) {
+                if (error == Errors.NONE && !hasRoom && !mayGrow(from, request.groupId(), topic.name(), partition)) {
                     error = Errors.INVALID_COMMIT_OFFSET_SIZE;
                 }
                 OffsetCommitResponsePartition answer = new OffsetCommitResponsePartition()
@@ -97,9 +97,10 @@ final class OffsetCommits {
         return false;
     }
 
-    private boolean needsRoom(String groupId, String topic, OffsetCommitRequestPartition partition) {
+    private boolean mayGrow(GroupRequest from, String groupId, String topic, OffsetCommitRequestPartition partition) {
         TopicPartition key = new TopicPartition(topic, partition.partitionIndex());
-        return stored.offsets().needsRoom(groupId, key, partition.committedMetadata());
+        long more = stored.offsets().growthOf(groupId, key, partition.committedMetadata());
+        return stored.memory().mayGrow(groupId, groups.find(groupId) != null, from.user(), more, from.nowMs());
     }
 
     private Errors checkMetadata(OffsetCommitRequestPartition partition) {

@@ -15,6 +15,7 @@ import io.barnabas.coordinator.common.TransactionalProducer;
 import io.barnabas.feature.group.rules.common.AppendErrors;
 import io.barnabas.feature.group.rules.common.GroupConfig;
 import io.barnabas.feature.group.rules.common.GroupRecords;
+import io.barnabas.feature.group.rules.common.GroupRequest;
 import io.barnabas.feature.group.rules.common.StoredGroups;
 import io.barnabas.feature.group.rules.offsets.OffsetAndMetadata;
 import java.util.ArrayList;
@@ -40,14 +41,14 @@ final class TransactionalOffsetCommits {
     }
 
     CoordinatorResult commit(
-            long nowMs,
+            GroupRequest from,
             TransactionalProducer producer,
             TxnOffsetCommitRequestData request,
             Consumer<TxnOffsetCommitResponseData> reply) {
         Errors groupError = groups.checkCommit(request);
         TxnOffsetCommitResponseData response = new TxnOffsetCommitResponseData();
         // The size of a batch limits how far one request can exceed the memory.
-        boolean mayGrow = stored.memory().mayGrow(request.groupId(), groups.find(request.groupId()) != null, 0, nowMs);
+        boolean hasRoom = stored.memory().hasRoom();
         List<CoordinatorRecord> records = new ArrayList<>();
         List<TxnOffsetCommitResponsePartition> written = new ArrayList<>();
         for (TxnOffsetCommitRequestTopic topic : request.topics()) {
@@ -56,8 +57,8 @@ final class TransactionalOffsetCommits {
             for (TxnOffsetCommitRequestPartition partition : topic.partitions()) {
                 Errors error = topicError == Errors.NONE ? checkMetadata(partition) : topicError;
                 if (error == Errors.NONE
-                        && !mayGrow
-                        && needsRoom(request.groupId(), topic.name(), partition, records.size())) {
+                        && !hasRoom
+                        && !mayGrow(from, request.groupId(), topic.name(), partition, records.size())) {
                     error = Errors.INVALID_COMMIT_OFFSET_SIZE;
                 }
                 TxnOffsetCommitResponsePartition answer = new TxnOffsetCommitResponsePartition()
@@ -65,7 +66,7 @@ final class TransactionalOffsetCommits {
                         .setErrorCode(error.code());
                 responses.partitions().add(answer);
                 if (error == Errors.NONE) {
-                    records.add(record(nowMs, request.groupId(), topic.name(), partition));
+                    records.add(record(from.nowMs(), request.groupId(), topic.name(), partition));
                     written.add(answer);
                 }
             }
@@ -82,10 +83,15 @@ final class TransactionalOffsetCommits {
         });
     }
 
-    private boolean needsRoom(String groupId, String topic, TxnOffsetCommitRequestPartition partition, int accepted) {
+    private boolean mayGrow(
+            GroupRequest from, String groupId, String topic, TxnOffsetCommitRequestPartition partition, int accepted) {
+        if (!stored.offsets().fitPendingReserve(groupId, accepted + 1)) {
+            stored.memory().onRefusal(groupId, from.nowMs());
+            return false;
+        }
         TopicPartition key = new TopicPartition(topic, partition.partitionIndex());
-        return stored.offsets().needsRoom(groupId, key, partition.committedMetadata())
-                || !stored.offsets().fitPendingReserve(groupId, accepted + 1);
+        long more = stored.offsets().growthOf(groupId, key, partition.committedMetadata());
+        return stored.memory().mayGrow(groupId, groups.find(groupId) != null, from.user(), more, from.nowMs());
     }
 
     private Errors checkMetadata(TxnOffsetCommitRequestPartition partition) {

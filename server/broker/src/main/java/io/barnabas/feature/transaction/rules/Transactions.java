@@ -19,10 +19,16 @@ final class Transactions {
 
     private static final long PARTITION_BYTES = 120;
 
+    /** The heap that the open transactions of a shard may hold while the broker's is full, which is about 2,000 partitions. */
+    private static final long RESERVED_OPEN_BYTES = 256 << 10;
+
     /** The entries in the order in which they came, so that the same log has the same consequences. */
     private final Map<String, TransactionEntry> byId = new LinkedHashMap<>();
 
     private final ShardMemory memory;
+
+    /** The heap of the partitions of all transactions. */
+    private long openBytes;
 
     Transactions(ShardMemory memory) {
         this.memory = memory;
@@ -30,37 +36,44 @@ final class Transactions {
 
     /** Whether a request may add this id, or partitions to it. */
     boolean mayGrow(String transactionalId, long nowMs) {
-        return memory.mayGrow(transactionalId, byId.containsKey(transactionalId), 0, nowMs);
+        if (memory.hasRoom() || (byId.containsKey(transactionalId) && openBytes < RESERVED_OPEN_BYTES)) {
+            return true;
+        }
+        memory.onRefusal(transactionalId, nowMs);
+        return false;
     }
 
     void replay(CoordinatorRecord record) {
         String transactionalId = ((TransactionLogKey) record.key()).transactionalId();
         if (record.isTombstone()) {
-            memory.add(-bytesOf(byId.remove(transactionalId)));
+            count(-1, byId.remove(transactionalId));
             return;
         }
         TransactionMetadata metadata =
                 TransactionRecords.read(transactionalId, (TransactionLogValue) requireNonNull(record.value()));
         TransactionEntry entry = byId.get(transactionalId);
-        long before = bytesOf(entry);
+        count(-1, entry);
         if (entry == null) {
             entry = new TransactionEntry(metadata);
             byId.put(transactionalId, entry);
         } else {
             entry.onRecord(metadata);
         }
-        memory.add(bytesOf(entry) - before);
+        count(1, entry);
     }
 
-    private static long bytesOf(@Nullable TransactionEntry entry) {
+    /** Adds (1) or removes (-1) the heap of an entry. */
+    private void count(int sign, @Nullable TransactionEntry entry) {
         if (entry == null) {
-            return 0;
+            return;
         }
-        long total = ID_BYTES + 2L * entry.metadata().transactionalId().length();
+        long ofPartitions = 0;
         for (TopicPartition partition : entry.metadata().partitions()) {
-            total += PARTITION_BYTES + partition.topic().length();
+            ofPartitions += PARTITION_BYTES + partition.topic().length();
         }
-        return total;
+        long ofId = ID_BYTES + 2L * entry.metadata().transactionalId().length();
+        openBytes += sign * ofPartitions;
+        memory.add(sign * (ofId + ofPartitions));
     }
 
     @Nullable

@@ -109,7 +109,7 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
                 }
             }
         }
-        return search -> unpackingQueue.execute(ProduceHandler.userOf(context), search);
+        return search -> unpackingQueue.execute(context.user(), search);
     }
 
     private static boolean hasSearch(ListOffsetsTopic topic) {

@@ -28,7 +28,6 @@ import io.barnabas.server.replica.RequestUnpacking;
 import io.barnabas.server.replica.TransactionCheck;
 import io.barnabas.server.replica.TransactionVerifier;
 import io.barnabas.server.replica.UnpackingQueue;
-import io.barnabas.server.security.KafkaPrincipal;
 import io.barnabas.storage.tier.MetadataRecords;
 import io.barnabas.storage.validation.ProduceRequestRecords;
 import io.barnabas.storage.validation.RecordError;
@@ -174,11 +173,6 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
                 && request.topicData().stream().allMatch(topic -> isOpen.test(topic.name()));
     }
 
-    /** The user whose limits apply. Anonymous ones are told apart by their address. */
-    static Object userOf(RequestContext context) {
-        return context.principal().equals(KafkaPrincipal.ANONYMOUS) ? context.clientAddress() : context.principal();
-    }
-
     /** Returns the error of the request as a whole, or NONE. */
     private static Errors whyRefused(ProduceRequestData request) {
         return request.acks() < -1 || request.acks() > 1 ? Errors.INVALID_REQUIRED_ACKS : Errors.NONE;
@@ -266,7 +260,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         @Override
         protected synchronized RequestUnpacking unpacking() {
             if (unpacking == null) {
-                unpacking = new RequestUnpacking(unpackingQueue, userOf(context), context.requestBytes());
+                unpacking = new RequestUnpacking(unpackingQueue, context.user(), context.requestBytes());
             }
             return unpacking;
         }
@@ -278,7 +272,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
 
         @Override
         protected Object user() {
-            return userOf(context);
+            return context.user();
         }
 
         @Override

@@ -23,17 +23,22 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Classic groups and committed offsets in a coordinator with little heap. */
 class GroupMemoryTest {
-    private static final int LIMIT_BYTES = 100_000;
+    private static final int LIMIT_BYTES = 1_000_000;
     private static final int SESSION_MS = 10_000;
     private static final long RETENTION_MS = 60_000;
 
     private final ShardRunner runner =
             new ShardRunner(new GroupConfig(0, 1, SESSION_MS, 0, Integer.MAX_VALUE, RETENTION_MS, 4096));
+
+    private String user = "mallory";
 
     @BeforeEach
     void limitMemory() {
@@ -42,7 +47,7 @@ class GroupMemoryTest {
     }
 
     private GroupRequest from(int version) {
-        return new GroupRequest(runner.nowMs(), (short) version, "client", "/host");
+        return new GroupRequest(runner.nowMs(), (short) version, "client", "/host", user);
     }
 
     private Errors commit(String group, int partition, String metadata) {
@@ -140,6 +145,69 @@ class GroupMemoryTest {
         assertEquals(Errors.INVALID_COMMIT_OFFSET_SIZE, commit("group1", 0, "x".repeat(4_000)));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldLetAKnownGroupJoinAndCommitWhateverAnotherUserHasTaken(boolean restarts) {
+        // Given
+        commit("alice", 0, "");
+        IntStream.range(0, 500).forEach(i -> commit("mallory" + i, 0, ""));
+        countUntil(Errors.INVALID_COMMIT_OFFSET_SIZE, i -> commit("mallory" + i, 0, "x".repeat(4_096)));
+        if (restarts) {
+            runner.unload(Errors.NOT_COORDINATOR);
+            runner.memory = new CoordinatorMemory(LIMIT_BYTES);
+            runner.crash();
+        }
+        countUntil(Errors.COORDINATOR_NOT_AVAILABLE, i -> join("mallory" + i, new byte[1]));
+        countUntil(Errors.INVALID_COMMIT_OFFSET_SIZE, i -> commit("mallory499", i + 1, ""));
+
+        // When
+        user = "alice";
+
+        // Then
+        assertEquals(Errors.NONE, commit("alice", 1, "text"));
+        assertEquals(Errors.NONE, sync("alice", join(3, "alice", "", new byte[10]), 100));
+        assertEquals(Errors.COORDINATOR_NOT_AVAILABLE, join("new", new byte[1]));
+    }
+
+    @Test
+    void shouldLetAKnownGroupJoinHoweverFarTheLoadedStateExceedsTheLimit() {
+        fillWithOffsets();
+
+        runner.memory = new CoordinatorMemory(LIMIT_BYTES / 3);
+        runner.crash();
+
+        assertEquals(Errors.NONE, join("g", new byte[1]));
+    }
+
+    @Test
+    void shouldKeepTheFormerSizeOfAGroupWhoseMembersHaveLeft() {
+        // Given: the only member has left
+        commit("large", 0, "");
+        join("large", new byte[50_000]);
+        runner.waitMs(2 * SESSION_MS);
+        int partitions = fillWithOffsets();
+
+        // Then
+        assertEquals(Errors.COORDINATOR_NOT_AVAILABLE, join("large", new byte[51_000]));
+        assertEquals(Errors.NONE, join("large", new byte[50_000]));
+        assertEquals(Errors.INVALID_COMMIT_OFFSET_SIZE, commit("g", partitions, ""));
+    }
+
+    @Test
+    void shouldCountTheRealSizeOfOffsets() {
+        commit("g", 0, "");
+        long before = runner.memory.bytes();
+
+        commit("g", 1, "");
+        assertEquals(before + 120, runner.memory.bytes());
+
+        commit("g", 1, "\u00ff".repeat(1_000));
+        assertEquals(before + 1_160, runner.memory.bytes());
+
+        commit("g", 1, "\u0100".repeat(1_000));
+        assertEquals(before + 2_160, runner.memory.bytes());
+    }
+
     @Test
     void shouldLoadMoreThanFitsAndLetItsGroupsGoOn() {
         JoinGroupResponseData member = join(3, "live", "", new byte[10]);
@@ -171,18 +239,18 @@ class GroupMemoryTest {
 
     @Test
     void shouldCountMetadataSubscribedTopicsAssignmentsAndPendingMembers() {
-        byte[] manyTopics = ByteBuffer.allocate(20_000).putInt(2, 9_000).array();
+        byte[] manyTopics = ByteBuffer.allocate(200_000).putInt(2, 90_000).array();
         assertEquals(Errors.COORDINATOR_NOT_AVAILABLE, join("a", new byte[LIMIT_BYTES]));
         assertEquals(Errors.COORDINATOR_NOT_AVAILABLE, join("a", manyTopics));
 
         assertEquals(Errors.COORDINATOR_NOT_AVAILABLE, sync("b", join(3, "b", "", new byte[1]), 2 * LIMIT_BYTES));
-        assertEquals(Errors.NONE, sync("c", join(3, "c", "", new byte[1]), LIMIT_BYTES));
+        assertEquals(Errors.NONE, sync("c", join(3, "c", "", new byte[1]), LIMIT_BYTES - 10_000));
         assertEquals(Errors.COORDINATOR_NOT_AVAILABLE, join("a", new byte[1]));
 
         int pending = countUntil(
                 Errors.COORDINATOR_NOT_AVAILABLE,
                 i -> Errors.forCode(join(4, "c", "", new byte[1]).errorCode()));
-        assertTrue(pending > 10 && pending < 200, pending + " pending members");
+        assertTrue(pending > 0 && pending < 6, pending + " pending members");
     }
 
     @Test

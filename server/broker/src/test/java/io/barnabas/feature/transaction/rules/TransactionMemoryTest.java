@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class TransactionMemoryTest {
     private static final String REFUSED = "COORDINATOR_NOT_AVAILABLE";
 
-    /** It alone exceeds the limit, but not the reserve. */
+    /** It alone exceeds the limit. */
     private static final String LONG_ID = "x".repeat(5_000);
 
     private final CoordinatorMemory memory = new CoordinatorMemory(10_000);
@@ -49,7 +49,7 @@ class TransactionMemoryTest {
         // Given
         shard.init("large");
         shard.init("small");
-        String[] many = IntStream.range(0, 200).mapToObj(i -> "t-" + i).toArray(String[]::new);
+        String[] many = IntStream.range(0, 2_200).mapToObj(i -> "t-" + i).toArray(String[]::new);
         assertEquals("NONE", shard.add("large", producer(100, 0), many));
 
         // When, then

@@ -114,6 +114,7 @@ class MBeansIT {
             new Omission("Apache keeps no reserve of file descriptors.", "type=FileDescriptors,name=RefusalsPerSec"),
             new Omission("Apache does not measure the age of its ACLs and settings.", "type=StoredState,name=AgeMs"),
             new Omission("Apache has no budget for producer ids.", "name=RefusedProducerIdsPerSec"),
+            new Omission("Apache has no budget for its coordinators.", "name=RefusedCoordinatorStatePerSec"),
             new Omission("Apache does not detect disks that hang.", "name=HangingLogDirectoryCount"),
             new Omission("Apache does not count stray logs.", "name=StrayLogCount"),
             new Omission("Apache has no restore whose settings need a confirmation.", "name=UnconfirmedLogCount"),

@@ -1,12 +1,14 @@
 package io.barnabas.feature.group.rules.classic;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.barnabas.common.message.GroupMetadataValue;
 import io.barnabas.common.message.SyncGroupResponseData;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.ShardMemory;
 import io.barnabas.feature.group.rules.common.Group;
+import io.barnabas.feature.group.rules.common.GroupHeap;
 import io.barnabas.feature.group.rules.offsets.OffsetRetention.Basis;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,6 +31,9 @@ public final class ClassicGroup implements Group {
 
     /** The heap of an empty group, or of a member's id, with their timers and without texts. */
     private static final long PART_BYTES = 600;
+
+    /** The length of the dash and the UUID with which a member id ends. */
+    private static final int ID_SUFFIX_LENGTH = 37;
 
     private final String id;
     private final Map<String, ClassicGroupMember> members = new LinkedHashMap<>();
@@ -54,30 +59,50 @@ public final class ClassicGroup implements Group {
     private boolean assignmentInFlight;
     private boolean downgraded;
 
-    /** The estimated heap. The assignments are counted with the group's record. */
-    private long bytes;
+    /** The estimated heap without the subscribed topics. The assignments are counted with the group's record. */
+    private final GroupHeap heap = new GroupHeap();
 
     private @Nullable ShardMemory memory;
 
     /** A new group without members. */
     public ClassicGroup(String id) {
         this.id = id;
-        this.bytes = bytesOf("");
+        heap.add(bytesOf(""));
     }
 
     /** Counts the group's heap from now on in this account, or in none. */
     void countIn(@Nullable ShardMemory account) {
-        long all = bytes;
-        grow(-all);
+        long all = heap.countedBytes() + subscribedTopics.bytes();
+        count(-all);
         memory = account;
-        grow(all);
+        count(all);
     }
 
     private void grow(long change) {
-        bytes += change;
+        count(heap.add(change));
+    }
+
+    private void count(long change) {
         if (memory != null) {
             memory.add(change);
         }
+    }
+
+    void releaseUnusedHeap(long nowMs) {
+        count(heap.releaseUnused(nowMs));
+    }
+
+    /** The heap that a JoinGroup adds to the account. It is zero or negative if the group stays within its former size. */
+    long growthOf(JoinRequest join) {
+        String memberId = join.instanceId() == null ? join.memberId() : staticMemberId(join.instanceId());
+        long more = Math.max(ClassicGroupMember.MIN_BYTES, join.bytes());
+        if (memberId != null && has(memberId)) {
+            more -= member(memberId).joinBytes();
+        } else if (!pendingMembers.contains(memberId)) {
+            String prefix = requireNonNullElse(join.instanceId(), join.from().clientId());
+            more += bytesOf(prefix) + 4L * ID_SUFFIX_LENGTH;
+        }
+        return memory == null ? heap.countedBytes() + more : heap.uncounted(more);
     }
 
     /** The estimated heap of a member's id. Both ids are also in the names of timers. */
@@ -88,7 +113,7 @@ public final class ClassicGroup implements Group {
     private void readSubscriptions() {
         long before = subscribedTopics.bytes();
         subscribedTopics = SubscribedTopics.of(protocolType, protocolName, members.values());
-        grow(subscribedTopics.bytes() - before);
+        count(subscribedTopics.bytes() - before);
     }
 
     /** Restores a group from its record. It is stable if it has members. */

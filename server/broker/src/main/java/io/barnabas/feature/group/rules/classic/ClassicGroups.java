@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.barnabas.common.message.GroupMetadataValue;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.feature.group.rules.common.Group;
+import io.barnabas.feature.group.rules.common.GroupRequest;
 import io.barnabas.feature.group.rules.common.StoredGroups;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -63,28 +64,26 @@ public final class ClassicGroups {
         return group == null ? add(new ClassicGroup(groupId)) : group;
     }
 
-    /** Whether the heap allows a JoinGroup. It always allows one of a member that does not grow. */
+    /** Whether the heap allows a JoinGroup. It always allows one with which the group stays within its former size. */
     boolean hasRoomFor(JoinRequest join) {
         String groupId = join.data().groupId();
-        ClassicGroup group = find(groupId);
-        String memberId =
-                group != null && join.instanceId() != null ? group.staticMemberId(join.instanceId()) : join.memberId();
-        long before = group != null && memberId != null && group.has(memberId)
-                ? group.member(memberId).joinBytes()
-                : 0;
-        long more = join.bytes() - before;
-        return more <= 0
-                || stored.memory()
-                        .mayGrow(groupId, group != null, more, join.from().nowMs());
+        ClassicGroup known = find(groupId);
+        long more = (known == null ? new ClassicGroup(groupId) : known).growthOf(join);
+        GroupRequest from = join.from();
+        return stored.memory().mayGrow(groupId, known != null, from.user(), more, from.nowMs());
     }
 
     /** Whether the heap allows an assignment. It always allows a small one, and one that is no larger than the last. */
-    boolean hasRoomFor(ClassicGroup group, Collection<byte[]> assignment, long nowMs) {
+    boolean hasRoomFor(ClassicGroup group, Collection<byte[]> assignment, GroupRequest from) {
         long bytes = assignment.stream().mapToLong(part -> part.length).sum();
         long more = bytes - stored.assignmentBytes(group.id());
-        return more <= 0
-                || bytes <= group.size() * ClassicGroupMember.MIN_BYTES
-                || stored.memory().mayGrow(group.id(), true, more, nowMs);
+        return bytes <= group.size() * ClassicGroupMember.MIN_BYTES
+                || stored.memory().mayGrow(group.id(), true, from.user(), more, from.nowMs());
+    }
+
+    /** Releases the heap of members that have left long ago. */
+    public void releaseUnusedHeap(long nowMs) {
+        groups.values().forEach(group -> group.releaseUnusedHeap(nowMs));
     }
 
     /**

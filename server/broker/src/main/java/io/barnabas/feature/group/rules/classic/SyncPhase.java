@@ -60,7 +60,7 @@ final class SyncPhase {
         }
         ClassicGroupMember member = group.member(request.memberId());
         switch (group.state()) {
-            case COMPLETING_REBALANCE -> await(decision, group, member, request, reply);
+            case COMPLETING_REBALANCE -> await(decision, from, group, member, request, reply);
             case STABLE -> {
                 group.removePendingSyncMember(member.id());
                 rebalance.onSync(group);
@@ -87,6 +87,7 @@ final class SyncPhase {
 
     private void await(
             GroupDecision decision,
+            GroupRequest from,
             ClassicGroup group,
             ClassicGroupMember member,
             SyncGroupRequestData request,
@@ -99,7 +100,7 @@ final class SyncPhase {
         group.removePendingSyncMember(member.id());
         rebalance.onSync(group);
         if (group.isLeader(member.id()) && !group.isAssignmentInFlight()) {
-            keep(decision, group, assignment(group, request));
+            keep(decision, from, group, assignment(group, request));
         }
     }
 
@@ -129,10 +130,10 @@ final class SyncPhase {
         return assignment;
     }
 
-    private void keep(GroupDecision decision, ClassicGroup group, Map<String, byte[]> assignment) {
+    private void keep(GroupDecision decision, GroupRequest from, ClassicGroup group, Map<String, byte[]> assignment) {
         int generation = group.generation();
         long nowMs = decision.nowMs();
-        if (!groups.hasRoomFor(group, assignment.values(), nowMs)) {
+        if (!groups.hasRoomFor(group, assignment.values(), from)) {
             assignments.fail(group, Errors.COORDINATOR_NOT_AVAILABLE);
             rebalance.prepare(nowMs, group, "The heap has no room for its assignment");
             return;

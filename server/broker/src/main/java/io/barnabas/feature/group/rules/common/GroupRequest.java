@@ -9,10 +9,16 @@ import java.util.Objects;
  * @param apiVersion the request's; the response is filled for the same version
  * @param clientId from the request's header, empty when it has none
  * @param clientHost the address it came from as Kafka shows it, {@code /127.0.0.1}
+ * @param user the user whose limits apply
  */
-public record GroupRequest(long nowMs, short apiVersion, String clientId, String clientHost) {
+public record GroupRequest(long nowMs, short apiVersion, String clientId, String clientHost, Object user) {
     public GroupRequest {
         Objects.requireNonNull(clientId);
         Objects.requireNonNull(clientHost);
+    }
+
+    /** A request without a user, such as one of the broker itself. */
+    public GroupRequest(long nowMs, short apiVersion, String clientId, String clientHost) {
+        this(nowMs, apiVersion, clientId, clientHost, "");
     }
 }

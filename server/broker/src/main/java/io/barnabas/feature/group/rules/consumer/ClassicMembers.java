@@ -93,7 +93,7 @@ public final class ClassicMembers {
                     ? group.member(memberId)
                     : isNew ? group.staticMember(instanceId) : Heartbeats.sender(group, memberId, instanceId);
             Set<PartitionId> owned = ClassicFormats.owned(requireNonNull(subscription.classic()), image());
-            update = updates.update(group, memberId, before, subscription, owned);
+            update = updates.update(group, from, memberId, before, subscription, owned);
             if (before != null) {
                 before.setRejoinRequested(false);
             }

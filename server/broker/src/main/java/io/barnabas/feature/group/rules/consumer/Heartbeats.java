@@ -158,7 +158,7 @@ final class Heartbeats {
             HeartbeatRules.throwIfFenced(before.progress(), request.memberEpoch(), owned);
         }
         Subscription subscription = HeartbeatRules.apply(inherited(before, request.memberEpoch()), from, request);
-        Update update = updates.update(group, memberId, before, subscription, owned);
+        Update update = updates.update(group, from, memberId, before, subscription, owned);
         records.addAll(update.records());
         Progress now = before == null ? Progress.NONE : before.progress();
         Progress next = update.progress();

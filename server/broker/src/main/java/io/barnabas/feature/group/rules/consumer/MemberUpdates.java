@@ -3,6 +3,7 @@ package io.barnabas.feature.group.rules.consumer;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.PartitionId;
+import io.barnabas.feature.group.rules.common.GroupRequest;
 import io.barnabas.feature.group.rules.modern.Member;
 import io.barnabas.feature.group.rules.modern.Members;
 import io.barnabas.feature.group.rules.modern.ModernGroup;
@@ -52,6 +53,7 @@ final class MemberUpdates {
      */
     Update update(
             ModernGroup group,
+            GroupRequest from,
             String memberId,
             @Nullable Member before,
             Subscription subscription,
@@ -68,9 +70,7 @@ final class MemberUpdates {
         if (!changed) {
             Members.throwIfTargetTooLarge(group, memberId);
         }
-        if (before == null || subscription.isLargerThan(old)) {
-            ports.memory().throwIfFull();
-        }
+        members.throwIfNoRoom(group, from, memberId, before, subscription);
         if (before == null || replaces) {
             members.logJoin(group, memberId, subscription);
         }

@@ -8,7 +8,9 @@ import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.feature.group.rules.common.AppendErrors;
 import io.barnabas.feature.group.rules.common.Group;
 import io.barnabas.feature.group.rules.common.GroupLogger;
+import io.barnabas.feature.group.rules.common.GroupRequest;
 import io.barnabas.feature.group.rules.common.GroupTimers;
+import io.barnabas.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -61,6 +63,20 @@ public final class Members {
                     Errors.GROUP_MAX_SIZE_REACHED,
                     "The group has " + maxSize + " members, which is the limit of group." + group.type()
                             + ".max.size.");
+        }
+    }
+
+    /**
+     * Checks that the heap allows a new member or a larger subscription.
+     *
+     * @param before the member so far; null for a new one
+     * @throws ApiException GROUP_MAX_SIZE_REACHED
+     */
+    public void throwIfNoRoom(
+            ModernGroup group, GroupRequest from, String memberId, @Nullable Member before, Subscription next) {
+        if (before == null || next.isLargerThan(before.subscription())) {
+            MetadataImage image = ports.metadata().get();
+            groups.throwIfNoRoom(group, from, () -> group.growthOf(memberId, before, next, image));
         }
     }
 

@@ -2,7 +2,10 @@ package io.barnabas.feature.group.rules.modern;
 
 import io.barnabas.coordinator.common.PartitionId;
 import io.barnabas.feature.group.rules.common.Group;
+import io.barnabas.feature.group.rules.common.GroupHeap;
 import io.barnabas.feature.group.rules.offsets.OffsetRetention.Basis;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.TopicImage;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -46,7 +49,7 @@ public final class ModernGroup implements Group {
     long targetTimestampMs;
 
     /** The estimated heap of the whole group. */
-    long bytes;
+    final GroupHeap heap = new GroupHeap();
 
     /** Not persisted: the {@code topicsVersion} of the image with which the hash was last compared. */
     long checkedTopicsVersion = -1;
@@ -158,6 +161,29 @@ public final class ModernGroup implements Group {
                             + progress.revoking().size());
         }
         return sum;
+    }
+
+    /**
+     * An upper bound of the heap that a subscription adds, with the partitions that the group gets through it.
+     *
+     * @param before the member so far; null for a new one
+     */
+    long growthOf(String memberId, @Nullable Member before, Subscription next, MetadataImage image) {
+        boolean mayMatchAny = !next.regex().isEmpty() && !hasSubscribers(next.regex());
+        Set<String> subscribed = subscribedTopics();
+        long partitionBytes = 0;
+        for (String name : mayMatchAny ? image.topicNames() : next.topics()) {
+            TopicImage topic = subscribed.contains(name) ? null : image.topic(name);
+            for (int index = 0; topic != null && index < topic.partitionCount(); index++) {
+                boolean needsState = !isConsumerGroup()
+                        && !stateTopics.initialized().contains(new PartitionId(topic.topicId(), index));
+                // A partition is in a member's target and in its assignment.
+                partitionBytes += 2 * PARTITION_BYTES + (needsState ? SHARE_PARTITION_BYTES : 0);
+            }
+        }
+        long memberBytes =
+                before == null ? MEMBER_BYTES + 3L * (id.length() + memberId.length()) : -before.subscriptionBytes;
+        return memberBytes + next.textBytes() + bytesOf(next.topics()) + partitionBytes;
     }
 
     private static long bytesOf(Collection<String> names) {

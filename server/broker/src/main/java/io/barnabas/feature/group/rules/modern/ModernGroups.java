@@ -2,8 +2,12 @@ package io.barnabas.feature.group.rules.modern;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorRecord;
+import io.barnabas.coordinator.common.ShardMemory;
 import io.barnabas.feature.group.rules.common.GroupRecords;
+import io.barnabas.feature.group.rules.common.GroupRequest;
 import io.barnabas.feature.group.rules.common.GroupTimers;
 import io.barnabas.feature.group.rules.common.StoredGroups;
 import java.util.ArrayList;
@@ -14,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +47,46 @@ public final class ModernGroups {
     }
 
     private void grow(ModernGroup group, long bytes) {
-        group.bytes += bytes;
-        stored.memory().add(bytes);
+        stored.memory().add(group.heap.add(bytes));
+    }
+
+    /** Releases the heap of members that have left long ago. */
+    public void releaseUnusedHeap(long nowMs) {
+        groups.values().forEach(group -> stored.memory().add(group.heap.releaseUnused(nowMs)));
+    }
+
+    /**
+     * Checks that the heap allows a group to grow. It always allows the group's former size.
+     *
+     * @param moreBytes is asked only if the heap is full
+     * @throws ApiException GROUP_MAX_SIZE_REACHED
+     */
+    void throwIfNoRoom(ModernGroup group, GroupRequest from, LongSupplier moreBytes) {
+        if (stored.memory().hasRoom()) {
+            return;
+        }
+        boolean isKnown = groups.containsKey(group.id()) || stored.offsets().has(group.id());
+        long more = group.heap.uncounted(moreBytes.getAsLong());
+        if (!stored.memory().mayGrow(group.id(), isKnown, from.user(), more, from.nowMs())) {
+            throw noRoom();
+        }
+    }
+
+    /**
+     * Checks that the heap is not full.
+     *
+     * @throws ApiException GROUP_MAX_SIZE_REACHED
+     */
+    public void throwIfFull(String groupId, long nowMs) {
+        if (!stored.memory().hasRoom()) {
+            stored.memory().onRefusal(groupId, nowMs);
+            throw noRoom();
+        }
+    }
+
+    private static ApiException noRoom() {
+        return new ApiException(
+                Errors.GROUP_MAX_SIZE_REACHED, "The coordinator's heap allows no more. " + ShardMemory.CURE + ".");
     }
 
     public @Nullable ModernGroup find(String groupId) {
@@ -71,7 +114,7 @@ public final class ModernGroups {
         }
         if (record.isTombstone() && key.part() == RecordKey.Part.GROUP) {
             groups.remove(key.groupId());
-            grow(group, -group.bytes);
+            stored.memory().add(-group.heap.countedBytes());
             return null;
         }
         long before = group.bytesOf(key.name());
@@ -84,7 +127,7 @@ public final class ModernGroups {
     public void end(String groupId) {
         ModernGroup ended = groups.remove(groupId);
         if (ended != null) {
-            grow(ended, -ended.bytes);
+            stored.memory().add(-ended.heap.countedBytes());
             leftovers.addAll(ModernRecords.keys(ended));
         }
     }

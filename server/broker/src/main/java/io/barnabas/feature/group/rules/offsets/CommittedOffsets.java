@@ -55,10 +55,10 @@ public final class CommittedOffsets {
         return GROUP_BYTES + 2L * groupId.length();
     }
 
-    /** Whether a commit with this metadata takes more heap than the offset that it replaces, if any. */
-    public boolean needsRoom(String groupId, TopicPartition partition, @Nullable String metadata) {
+    /** How much more heap a commit with this metadata takes than the offset that it replaces, if any. */
+    public long growthOf(String groupId, TopicPartition partition, @Nullable String metadata) {
         return OffsetAndMetadata.bytes(metadata)
-                > OffsetAndMetadata.bytesOf(of(groupId).get(partition));
+                - OffsetAndMetadata.bytesOf(of(groupId).get(partition));
     }
 
     /** Whether this many further offsets in transactions fit into their reserve. */

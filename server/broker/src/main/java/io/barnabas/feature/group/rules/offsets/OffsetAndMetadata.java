@@ -24,10 +24,10 @@ public record OffsetAndMetadata(
     public static final long NO_TIMESTAMP = -1L;
 
     /** The heap of an offset without metadata, with its entry in a map. */
-    private static final long BYTES = 140;
+    private static final long BYTES = 120;
 
-    /** The least length that non-empty metadata counts as, so that it may vary while the heap is full. */
-    private static final int MIN_METADATA_LENGTH = 32;
+    /** The least size that non-empty metadata counts as, so that it may vary while the heap is full. */
+    private static final int MIN_METADATA_BYTES = 32;
 
     /** Converts a record of any version. */
     public static OffsetAndMetadata of(long recordOffset, OffsetCommitValue value) {
@@ -42,10 +42,16 @@ public record OffsetAndMetadata(
     }
 
     /** The estimated heap of an offset with this metadata. */
-    static long bytes(@Nullable String metadata) {
-        return metadata == null || metadata.isEmpty()
-                ? BYTES
-                : BYTES + 40 + 2L * Math.max(MIN_METADATA_LENGTH, metadata.length());
+    public static long bytes(@Nullable String metadata) {
+        if (metadata == null || metadata.isEmpty()) {
+            return BYTES;
+        }
+        // Java keeps a text with one byte for each character if it can.
+        int width = 1;
+        for (int i = 0; i < metadata.length() && width == 1; i++) {
+            width = metadata.charAt(i) > 0xFF ? 2 : 1;
+        }
+        return BYTES + 40 + Math.max(MIN_METADATA_BYTES, (long) width * metadata.length());
     }
 
     /** The estimated heap; 0 for null. */

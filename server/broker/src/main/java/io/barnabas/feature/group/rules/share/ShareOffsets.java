@@ -117,7 +117,7 @@ public final class ShareOffsets {
         List<CoordinatorRecord> creation = new ArrayList<>();
         ifIdle(
                 () -> {
-                    parts.ports().memory().throwIfFull();
+                    parts.groups().throwIfFull(groupId, decision.nowMs());
                     return groups.findOrCreate(groupId, creation);
                 },
                 failed,

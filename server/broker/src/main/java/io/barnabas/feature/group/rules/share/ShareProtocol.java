@@ -145,9 +145,7 @@ public final class ShareProtocol {
         if (subscription.equals(old)) {
             Members.throwIfTargetTooLarge(group, memberId);
         }
-        if (before == null || subscription.isLargerThan(old)) {
-            parts.ports().memory().throwIfFull();
-        }
+        members.throwIfNoRoom(group, from, memberId, before, subscription);
         if (before == null) {
             members.logJoin(group, memberId, subscription);
         }

@@ -270,9 +270,13 @@ class ConsumerProtocolTest {
         assertEquals(Errors.NONE, errorOf(b.request().setSubscribedTopicNames(many)));
         Modern c = group.new Modern("c");
 
-        // Then the present members go on, also with the next coordinator
+        // Then each user adds a member out of the reserve
+        assertEquals(Errors.NONE, group.new Modern("d").step());
         assertEquals(Errors.GROUP_MAX_SIZE_REACHED, c.step());
-        runner.unload(Errors.NOT_COORDINATOR);
+        group.user = "other";
+        assertEquals(Errors.NONE, group.new Modern("e").step());
+
+        // And the present members go on, also with the next coordinator
         runner.crash();
         assertEquals(Errors.GROUP_MAX_SIZE_REACHED, c.step());
         assertEquals(Errors.GROUP_MAX_SIZE_REACHED, errorOf(a.request().setSubscribedTopicNames(many)));

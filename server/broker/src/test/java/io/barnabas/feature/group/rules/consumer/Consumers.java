@@ -39,6 +39,7 @@ import java.util.stream.Stream;
 final class Consumers {
     final ShardRunner runner = new ShardRunner(new GroupConfig(1, 6_000, 60_000, 0, 100, 86_400_000, 4_096));
     final Uuid topicId;
+    String user = "";
 
     Consumers(int partitions) {
         runner.setTopic(InternalTopics.GROUP_METADATA, 1);
@@ -46,7 +47,7 @@ final class Consumers {
     }
 
     GroupRequest from(int version) {
-        return new GroupRequest(runner.nowMs(), (short) version, "client", "/127.0.0.1");
+        return new GroupRequest(runner.nowMs(), (short) version, "client", "/127.0.0.1", user);
     }
 
     /** Returns null if the response has not come. */

@@ -220,6 +220,12 @@ class ShareProtocolTest {
         send("a", -1);
 
         // Then
+        assertEquals(Errors.NONE.code(), send("b", 0).errorCode(), "the group regains its former size");
+        send("b", -1);
+        runner.waitMs(3_600_000);
+        runner.run(shard -> shard.expireOffsets(runner.nowMs()));
+        runner.waitMs(3_600_000);
+        runner.run(shard -> shard.expireOffsets(runner.nowMs()));
         assertEquals(Errors.GROUP_MAX_SIZE_REACHED.code(), send("b", 0).errorCode());
         assertEquals(List.of(Errors.NONE), deleteGroup());
         assertEquals(Errors.NONE.code(), send("b", 0).errorCode());
