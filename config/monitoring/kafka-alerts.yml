@@ -272,6 +272,17 @@ groups:
             No record is lost, but the group stops in partition {{ $labels.partition }} when it reaches share.partition.max.record.locks.
             logs/server.log of {{ $labels.instance }} says why the dead-letter topic cannot be written.
 
+      - alert: KafkaRefusalsForLackOfHeap
+        expr: >-
+          increase(kafka_server_replicamanager_refusedproducerids_total[10m]) > 0
+          or increase(kafka_server_replicamanager_refusedcoordinatorstate_total[10m]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} refuses producers, group members, offsets or transactions for lack of heap"
+          description: >-
+            logs/server.log names them. Give the brokers more heap, delete unused groups, or lower producer.id.expiration.ms
+            (docs/sizing.md). To see what takes the heap: bin/kafka-doctor.sh --bootstrap-server HOST:9092
+
       - alert: KafkaRequestThreadsBusy
         expr: kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent < 0.2
         for: 10m

@@ -22,6 +22,8 @@ tests:
       - {series: 'kafka_server_encryption_exposedreplicas{job="kafka",instance="b3"}', values: 3+0x60}
       - {series: 'kafka_server_erasure_oldestopenerasurems{job="kafka",instance="b2"}', values: 84000000+60000x60}
       - {series: 'kafka_server_erasure_oldestopenerasurems{job="kafka",instance="b3"}', values: 84000000+60000x60}
+      - {series: 'kafka_server_replicamanager_refusedproducerids_total{job="kafka",instance="b2"}', values: 0+1x60}
+      - {series: 'kafka_server_replicamanager_refusedcoordinatorstate_total{job="kafka",instance="b3"}', values: 0+1x60}
       - {series: 'kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent{job="kafka",instance="b2"}', values: 0.1+0x60}
       - {series: 'kafka_log_logmanager_offlinelogdirectorycount{job="kafka",instance="b2"}', values: 1+0x60}
       - {series: 'kafka_log_logmanager_hanginglogdirectorycount{job="kafka",instance="b2"}', values: 1+0x60}
@@ -74,6 +76,7 @@ tests:
           - {labels: '{alertname="KafkaConsumerLagGrows"}', value: 1}
           - {labels: '{alertname="KafkaConsumersMissing"}', value: 1}
           - {labels: '{alertname="KafkaDeadLettersNotWritten"}', value: 1}
+          - {labels: '{alertname="KafkaRefusalsForLackOfHeap"}', value: 2}
           - {labels: '{alertname="KafkaRequestThreadsBusy"}', value: 1}
           - {labels: '{alertname="KafkaCertificateExpires"}', value: 1}
           - {labels: '{alertname="ZooKeeperServerDown"}', value: 1}
@@ -99,6 +102,8 @@ tests:
       - {series: 'kafka_server_encryption_exposedreplicas{job="kafka",instance="b3"}', values: 0+0x60}
       - {series: 'kafka_server_erasure_oldestopenerasurems{job="kafka",instance="b2"}', values: 80000000+60000x60}
       - {series: 'kafka_server_erasure_oldestopenerasurems{job="kafka",instance="b3"}', values: 80000000+60000x60}
+      - {series: 'kafka_server_replicamanager_refusedproducerids_total{job="kafka",instance="b2"}', values: 3+0x60}
+      - {series: 'kafka_server_replicamanager_refusedcoordinatorstate_total{job="kafka",instance="b2"}', values: 3+0x60}
       - {series: 'kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent{job="kafka",instance="b2"}', values: 0.9+0x60}
       - {series: 'kafka_log_logmanager_offlinelogdirectorycount{job="kafka",instance="b2"}', values: 0+0x60}
       - {series: 'kafka_log_logmanager_hanginglogdirectorycount{job="kafka",instance="b2"}', values: 0+0x60}

@@ -85,7 +85,7 @@ public final class BrokerProblems {
                                 List.of(remainingLogs(), gaps(), withheldLogs(), failedKeyCheck()),
                                 offlineReplicas(),
                                 List.of(blockedDeletions(), lateTransactions(), unknownTopics(), strayLogs()),
-                                List.of(unconfirmedSettings()))
+                                List.of(unconfirmedSettings(), fullHeap()))
                         .flatMap(List::stream)
                         .filter(problem -> problem.count() > 0)
                         .toList());
@@ -331,6 +331,16 @@ public final class BrokerProblems {
                 .sorted(Comparator.comparing(InternalTopics::contains).thenComparing(Comparator.naturalOrder()))
                 .forEach(topic -> add(problem, topic, topic + " waits."));
         return problem.setCount(partitions.size());
+    }
+
+    private DescribedProblem fullHeap() {
+        DescribedProblem problem = problem(
+                "Refusals for lack of heap",
+                "In the last ten minutes, the broker has refused producers, group members, offsets or transactions."
+                        + " Its logs/server.log names them. Give the brokers more heap with KAFKA_HEAP_OPTS, delete"
+                        + " unused groups, or lower producer.id.expiration.ms. See docs/sizing.md.");
+        replicas.producerMemory().shortage().ifPresent(use -> add(problem.setOutage(true), "", use));
+        return problem;
     }
 
     /** The partitions whose logs have the {@link TopicHold}. */

@@ -12,6 +12,7 @@ import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartit
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicState;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
+import io.barnabas.coordinator.common.ShardMemory;
 import io.barnabas.metadata.TopicHold;
 import io.barnabas.partition.Batches;
 import io.barnabas.storage.log.LogConfig;
@@ -121,6 +122,21 @@ class BrokerProblemsTest {
         logs.updateTopicConfig("orders", Map.of("retention.ms", "-1"));
         assertEquals(List.of(), titles());
         assertEquals(0, gauge.value());
+    }
+
+    @Test
+    void shouldReportARefusalForLackOfHeapForTenMinutes() {
+        ShardMemory groups = new ShardMemory(broker.manager.coordinatorMemory(), warning -> {});
+
+        groups.mayGrow("small", false, "alice", 1, 0);
+        assertEquals(List.of(), titles());
+
+        groups.mayGrow("large", false, "alice", ReplicaFixture.STATE_BYTES, 0);
+        broker.nowMs += 599_999;
+        assertEquals(List.of("Refusals for lack of heap"), titles());
+
+        broker.nowMs++;
+        assertEquals(List.of(), titles());
     }
 
     private List<String> titles() {
