@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,9 +35,23 @@ record JvmCheck(List<String> command) {
             + "|-Djava\\.security\\.(?:auth\\.login\\.config|krb5\\.conf)==?(?:file:)?"
             + "|-Dcom\\.sun\\.management\\.[\\w.]+\\.file=)([^=]+).*");
     private static final Pattern WRITES = Pattern.compile("-Xlog(?:gc:|:[^:]*:(?:file=)?)(?!std(?:out|err))([^:]+).*");
+    private static final Pattern MAX_HEAP = Pattern.compile("(?:-Xmx|-XX:MaxHeapSize=)(\\d{1,18})([kKmMgGtT]?)");
 
     private List<String> options() {
         return command.subList(1, command.size() - 2);
+    }
+
+    /** The maximum of the heap, if an option sets it. The last one counts. */
+    OptionalLong heapBytes() {
+        OptionalLong bytes = OptionalLong.empty();
+        for (String option : options()) {
+            Matcher heap = MAX_HEAP.matcher(option);
+            if (heap.matches()) {
+                int power = " kmgt".indexOf(heap.group(2).toLowerCase(Locale.ROOT));
+                bytes = OptionalLong.of(Long.parseLong(heap.group(1)) << (10 * power));
+            }
+        }
+        return bytes;
     }
 
     /** The system properties that another process can have while the broker runs. */

@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -57,21 +58,16 @@ final class Preflight {
     private ClusterSnapshot cluster;
     private Integer brokerId;
     private BrokerSecurity security;
+    private HeapCheck heap;
+
+    private OptionalLong heapBytes = OptionalLong.empty();
 
     Preflight(int timeoutMs) {
         this.timeoutMs = timeoutMs;
     }
 
     List<Result> run(Path file, List<String> overrides, Map<String, String> environment) {
-        String command = environment.get(BROKER_COMMAND);
-        if (command == null) {
-            add("java", Finding.warn("The JVM options were not checked: only kafka-doctor.sh can do that"));
-        } else {
-            JvmCheck jvm = new JvmCheck(command.lines().toList());
-            // The later checks need the broker's JAAS file, its Kerberos settings and those of ZooKeeper's client.
-            jvm.harmlessProperties().forEach(System::setProperty);
-            check("java", true, "starts with the broker's options", jvm::run);
-        }
+        java(environment.get(BROKER_COMMAND));
         check(
                 "settings",
                 true,
@@ -105,15 +101,29 @@ final class Preflight {
                 "can be read and written, and have free space",
                 found -> dirs.directories(found));
         check("limits", dirs != null, "allow enough open files. Logs need no memory maps", found -> dirs.limits(found));
+        heap = known ? new HeapCheck(brokerId, config.logDirs(), cluster.partitions()) : null;
         check(
                 "protocol",
                 cluster != null && security != null,
                 "all brokers accept this one's requests",
                 found -> cluster.brokers().forEach(broker -> protocol(broker, found)));
+        check("heap", known, "is enough", found -> heap.run(heapBytes, cluster.isLive(brokerId), found));
         check("cluster", known, "is healthy, and stays available without broker " + brokerId, found -> new ClusterCheck(
                         cluster, brokerId, config.minInsyncReplicas())
                 .run(found));
         return results;
+    }
+
+    private void java(String command) {
+        if (command == null) {
+            add("java", Finding.warn("The JVM options were not checked: only kafka-doctor.sh can do that"));
+        } else {
+            JvmCheck jvm = new JvmCheck(command.lines().toList());
+            // The later checks need the broker's JAAS file, its Kerberos settings and those of ZooKeeper's client.
+            jvm.harmlessProperties().forEach(System::setProperty);
+            heapBytes = jvm.heapBytes();
+            check("java", true, "starts with the broker's options", jvm::run);
+        }
     }
 
     private void check(String area, boolean possible, String success, Check check) {
@@ -207,6 +217,9 @@ final class Preflight {
                 connection.logIn(link.login(), address.host());
             }
             versions(name, newestFetch, config.interBrokerProtocolVersion(), findings);
+            if (heap != null && broker.id() == brokerId && link.login() != LoginAdapter.NOT_LOADED) {
+                heap.askForProducers(connection);
+            }
         } catch (IOException | ApiException | SchemaException e) {
             findings.add(
                     Finding.fail(

@@ -24,7 +24,10 @@ public final class ProducerSnapshotFile {
     static final int CRC_OFFSET = 2;
     static final int ENTRIES_OFFSET = 6;
     static final int HEADER_SIZE = 10;
-    static final int ENTRY_SIZE = 46;
+
+    /** The bytes of one producer in the file. */
+    public static final int ENTRY_SIZE = 46;
+
     private static final int ENTRIES_PER_READ = 1024;
 
     private ProducerSnapshotFile() {}
