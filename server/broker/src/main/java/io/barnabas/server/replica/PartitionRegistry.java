@@ -103,7 +103,7 @@ final class PartitionRegistry {
                 (index, hosted) -> action.accept(hosted.partition().topicPartition(), hosted)));
     }
 
-    /** The entries of the producer state of all logs. */
+    /** The heap of the producer state of all logs. */
     long producerBytes() {
         long[] sum = {0};
         forEach((tp, hosted) -> {

@@ -7,10 +7,9 @@ import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.validation.AppendOrigin;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntSupplier;
@@ -233,7 +232,8 @@ public final class ProducerStateManager {
 
     /** Forgets producers that have been silent too long and have no open transaction. */
     public void removeExpiredProducers(long nowMs) {
-        for (ProducerStateEntry entry : producers.all()) {
+        List<ProducerStateEntry> entries = producers.all();
+        for (ProducerStateEntry entry : entries) {
             if (isExpired(entry, nowMs)) {
                 expired.add(entry);
             } else if (entry.lastTimestamp() > nowMs + producerIdExpirationMs.getAsInt()) {
@@ -241,7 +241,9 @@ public final class ProducerStateManager {
                 entry.setLastTimestamp(nowMs);
             }
         }
-        producers.removeIf(entry -> isExpired(entry, nowMs));
+        if (entries.removeIf(entry -> isExpired(entry, nowMs))) {
+            producers.reset(entries);
+        }
         verifications.removeOlderThan(producerIdExpirationMs.getAsInt(), nowMs);
         retries.removeOlderThan(producerIdExpirationMs.getAsInt(), nowMs);
     }
@@ -273,7 +275,7 @@ public final class ProducerStateManager {
 
     /** Returns a new list of all known producers. The entries themselves may still change. */
     public List<ProducerStateEntry> activeProducers() {
-        return List.copyOf(producers.all());
+        return producers.all();
     }
 
     /** The producers that a snapshot contains: the known ones, and those that have expired last. */
@@ -320,16 +322,16 @@ public final class ProducerStateManager {
     /** Replaces the state with a snapshot of this offset, without producers that have expired. */
     public void load(Collection<ProducerStateEntry> entries, long snapshotOffset, long nowMs) {
         truncateFullyAndStartAt(snapshotOffset);
-        Map<Long, ProducerStateEntry> live = new HashMap<>();
+        List<ProducerStateEntry> live = new ArrayList<>();
         for (ProducerStateEntry entry : entries) {
             if (isExpired(entry, nowMs)) {
                 expired.add(entry);
             } else {
                 entry.onLoadedFromSnapshot();
-                live.put(entry.producerId(), entry);
+                live.add(entry);
                 entry.currentTxnFirstOffset().ifPresent(offset -> transactions.begin(entry.producerId(), offset));
             }
         }
-        producers.reset(live.values());
+        producers.reset(live);
     }
 }
