@@ -30,11 +30,17 @@ abstract class EligibleReplicasFixture {
         begin(6, List.of());
     }
 
-    /** The state was written by controller 6. */
     void begin(int lastOwnEpoch, List<UncleanStart> marks) {
+        begin(ALL, lastOwnEpoch, marks);
+    }
+
+    /** The state was written by controller 6. */
+    void begin(List<Integer> replicas, int lastOwnEpoch, List<UncleanStart> marks) {
         Transcript.brokers(1, 2, 3, 4).forEach(broker -> live.putIfAbsent(broker.id(), broker));
         var image = Transcript.image(
-                List.copyOf(live.values()), List.of(Transcript.topic("t", ALL)), Map.of(T0, new LeaderAndIsr(1, ALL)));
+                List.copyOf(live.values()),
+                List.of(Transcript.topic("t", replicas)),
+                Map.of(T0, new LeaderAndIsr(1, replicas)));
         BrokerStarts starts = new BrokerStarts(defaults, Set.of(), marks);
         transcript.on(new ControllerEvent.Startup(
                 new ClusterState(7, image, Set.of(), Set.of(), starts, Map.of(), lastOwnEpoch, true, Set.of())));
