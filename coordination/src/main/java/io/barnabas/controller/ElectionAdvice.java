@@ -88,6 +88,15 @@ public record ElectionAdvice(String title, List<String> lines, boolean offersUnc
                     partition.replicas(),
                     id -> eligible.contains(id)
                             || (partition.isr().contains(id) && !(comparesLogs && unverified.contains(id))));
+            List<Integer> awaited = only(partition.isr(), id -> !unverified.contains(id));
+            if (eligible.stream().anyMatch(online::contains)
+                    && !awaited.isEmpty()
+                    && awaited.stream().noneMatch(online::contains)) {
+                return advice(
+                        "waits a short time for " + anyOf(awaited),
+                        "It may have messages that were written with acks=1 and that the others lack. After"
+                                + " barnabas.election.candidate.wait.ms (30 s by default), another replica leads.");
+            }
             if (electable.stream().anyMatch(online::contains) || (comparesLogs && online.containsAll(candidates))) {
                 return advice(
                         "waits for the controller",

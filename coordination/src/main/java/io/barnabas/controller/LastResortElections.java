@@ -13,7 +13,7 @@ import java.util.Optional;
  * Elects a leader for a partition that has none, and no complete in-sync replica online (KIP-966). In this order:
  *
  * <ol>
- *   <li>an eligible replica
+ *   <li>an eligible replica. While an ISR member may return, the election waits and compares as in the third step
  *   <li>an in-sync replica that may have lost records, as Apache does. Only if the minimum is 1, if there is no other
  *       candidate, or if a candidate is one of Apache's brokers
  *   <li>the candidate with the most complete log, when all candidates have reported theirs. As many as the minimum
@@ -36,8 +36,8 @@ final class LastResortElections {
     /** Elects a leader by the first two steps, which need no log ends. */
     Optional<LeaderAndIsr> atOnce(TopicPartition partition, LeaderAndIsr now) {
         Optional<LeaderAndIsr> eligible = eligible(partition, now);
-        if (eligible.isPresent() && !awaitsLeader(partition, now)) {
-            return eligible;
+        if (eligible.isPresent()) {
+            return awaitsLeader(partition, now) || awaitsIsr(partition, now) ? Optional.empty() : eligible;
         }
         return comparable(partition, now).isEmpty()
                 ? Election.offline(context.replicas(partition), now.isr(), r -> context.isReplicaOnline(r, partition))
@@ -45,14 +45,24 @@ final class LastResortElections {
                 : Optional.empty();
     }
 
-    /** Elects an eligible replica (the first step), even if the last leader is awaited. */
+    /** Elects an eligible replica (the first step) without any wait. It may lack records that the ISR has acknowledged with acks=1. */
     Optional<LeaderAndIsr> eligible(TopicPartition partition, LeaderAndIsr now) {
-        EligibleReplicas known = trust.eligible(partition);
-        return Election.offline(
-                        context.replicas(partition),
-                        known == null || now.hasLeader() ? List.of() : known.eligible(),
-                        r -> context.canLead(r, partition) && trust.isOurs(r))
-                .map(leader -> now.newLeaderAndIsr(leader, List.of(leader)));
+        return onlineEligible(partition, now).stream().findFirst().map(now::newDoubtfulLeader);
+    }
+
+    private List<Integer> onlineEligible(TopicPartition partition, LeaderAndIsr now) {
+        return context.online(context.replicas(partition), partition).stream()
+                .filter(r -> !now.hasLeader() && trust.isEligible(r, partition))
+                .toList();
+    }
+
+    /** Whether an ISR member may still lead with its acks=1 records. It may only be paused or cut off. */
+    private boolean awaitsIsr(TopicPartition partition, LeaderAndIsr now) {
+        return now.isr().stream().anyMatch(r -> !hasFailedDir(r, partition) && !trust.isUnverified(r, partition));
+    }
+
+    private boolean hasFailedDir(int replica, TopicPartition partition) {
+        return context.replicasOnOfflineDirs(replica).contains(partition);
     }
 
     /** Whether the election waits for the last leader. It does so only while Apache would wait too: no replica of the ISR is online. */
@@ -64,10 +74,14 @@ final class LastResortElections {
                 && context.online(now.isr(), partition).isEmpty();
     }
 
+    private List<Integer> candidates(TopicPartition partition, LeaderAndIsr now) {
+        EligibleReplicas known = trust.eligible(partition);
+        return known == null ? List.of() : known.candidates(context.replicas(partition), now.isr());
+    }
+
     /** The candidates, or none if their logs are not compared. */
     private List<Integer> comparable(TopicPartition partition, LeaderAndIsr now) {
-        EligibleReplicas known = trust.eligible(partition);
-        List<Integer> candidates = known == null ? List.of() : known.candidates(context.replicas(partition), now.isr());
+        List<Integer> candidates = candidates(partition, now);
         return areWorthQuerying(partition, candidates) ? candidates : List.of();
     }
 
@@ -91,16 +105,10 @@ final class LastResortElections {
         }
         LeaderAndIsr now = context.registration(partition).orElseThrow().leaderAndIsr();
         List<Integer> candidates = comparable(partition, now);
-        List<Integer> asked = context.online(candidates, partition);
-        return (asked.equals(candidates) || areEnough(partition, asked)) && !awaitsLeader(partition, now)
-                ? asked
-                : List.of();
-    }
-
-    /** Whether one of these candidates is complete, unless as many replicas as the minimum have lost data. */
-    private boolean areEnough(TopicPartition partition, List<Integer> candidates) {
-        EligibleReplicas known = trust.eligible(partition);
-        return known != null && known.counted(candidates).size() >= known.minIsr();
+        List<Integer> asked =
+                candidates.isEmpty() ? onlineEligible(partition, now) : context.online(candidates, partition);
+        boolean mayDecide = asked.equals(candidates) || trust.areEnough(partition, asked);
+        return mayDecide && !awaitsLeader(partition, now) ? asked : List.of();
     }
 
     /**
@@ -115,12 +123,11 @@ final class LastResortElections {
                 .toList();
         Optional<Integer> best = LogEnd.mostComplete(ends).map(LogEnd::brokerId);
         List<Integer> answered = ends.stream().map(LogEnd::brokerId).toList();
-        List<Integer> missing = comparable(partition, now).stream()
+        List<Integer> missing = candidates(partition, now).stream()
                 .filter(r -> !answered.contains(r))
                 .toList();
-        boolean onlyFailedDirs =
-                missing.stream().allMatch(r -> context.replicasOnOfflineDirs(r).contains(partition));
-        boolean decided = missing.isEmpty() || ((overdue || onlyFailedDirs) && areEnough(partition, answered));
+        boolean waited = overdue || missing.stream().allMatch(r -> hasFailedDir(r, partition));
+        boolean decided = missing.isEmpty() || (waited && trust.areEnough(partition, answered));
         return best.filter(leader -> decided)
                 .map(leader -> missing.isEmpty()
                         ? now.newLeaderAndIsr(leader, List.of(leader))

@@ -131,9 +131,9 @@ final class PartitionStateMachine {
         List<ControllerRecord> records =
                 new ArrayList<>(changes(partitions, (partition, now) -> reassessed(partition, now)
                         .filter(LeaderAndIsr::hasLeader)
-                        .or(() -> lastResort.eligible(partition, now))
                         .or(() -> lastResort.amongCandidates(
-                                partition, now, reports.getOrDefault(partition, List.of()), false))));
+                                partition, now, reports.getOrDefault(partition, List.of()), false))
+                        .or(() -> lastResort.eligible(partition, now))));
         Set<TopicPartition> rest = new TreeSet<>(partitions);
         rest.removeAll(Decision.partitions(records));
         Rule unclean = (partition, now) -> lastResort

@@ -135,4 +135,21 @@ public final class ReplicaTrust {
                 || isRestored(partition)
                 || (known != null && known.unverified().contains(replica));
     }
+
+    /** Whether the replica is outside the ISR, and known to have all committed records. */
+    boolean isEligible(int replica, TopicPartition partition) {
+        EligibleReplicas known = eligible.get(partition);
+        return known != null
+                && known.eligible().contains(replica)
+                && isOurs(replica)
+                && !isUnverified(replica, partition);
+    }
+
+    /** Whether one of these candidates has all committed records, unless as many replicas as the minimum have lost data. */
+    public boolean areEnough(TopicPartition partition, List<Integer> candidates) {
+        EligibleReplicas known = eligible.get(partition);
+        return known != null
+                && (known.counted(candidates).size() >= known.minIsr()
+                        || candidates.stream().anyMatch(replica -> isEligible(replica, partition)));
+    }
 }

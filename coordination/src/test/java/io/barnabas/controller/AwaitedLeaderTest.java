@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.metadata.CleanStop;
+import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.LogEnd;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Tests the wait for a leader that has stopped cleanly with records above its high watermark. */
+/** Tests the wait for a last leader that may have records above its high watermark. After a clean stop it has no limit. */
 class AwaitedLeaderTest extends EligibleReplicasFixture {
     /** Broker 2 is eligible and online when the leader stops with records above its high watermark. */
     private void beginStopOfLeaderThatIsAhead(boolean isLatest) {
@@ -25,6 +28,7 @@ class AwaitedLeaderTest extends EligibleReplicasFixture {
 
         stop(1);
         startUnclean(3);
+        reportOverdue(new LogEnd(2, 0, 100));
 
         assertEquals("leader=-1 isr=[1] eligible=[2] unverified=[]", state());
         startClean(1);
@@ -41,11 +45,12 @@ class AwaitedLeaderTest extends EligibleReplicasFixture {
     }
 
     @Test
-    void shouldNotWaitForALeaderThatHasCrashedSinceItsRecordedStop() {
+    void shouldLimitTheWaitForALeaderThatHasCrashedSinceItsRecordedStop() {
         beginStopOfLeaderThatIsAhead(false);
         startClean(1);
 
         stop(1);
+        reportOverdue(new LogEnd(2, 0, 100));
 
         assertEquals(2, now().leader());
     }
@@ -95,7 +100,7 @@ class AwaitedLeaderTest extends EligibleReplicasFixture {
     }
 
     @Test
-    void shouldNotBeginToWaitForACrashedLeaderWhenTheStateIsRewritten() {
+    void shouldStillLimitTheWaitForACrashedLeaderWhenTheStateIsRewritten() {
         // Given
         setOnTopic(3, 0);
         begin();
@@ -104,6 +109,7 @@ class AwaitedLeaderTest extends EligibleReplicasFixture {
         // When
         startUnclean(3);
         startClean(2);
+        reportOverdue(new LogEnd(2, 0, 100), new LogEnd(3, 0, 100));
 
         // Then
         assertEquals(2, now().leader());
@@ -118,5 +124,65 @@ class AwaitedLeaderTest extends EligibleReplicasFixture {
         startEmpty(1);
 
         assertFalse(known().awaitsLeader());
+    }
+
+    /** Broker 2 is eligible and online, and the leader is alone in the ISR. */
+    private void beginWithLeaderAlone() {
+        begin();
+        stop(3, 2);
+        startClean(2);
+    }
+
+    @Test
+    void shouldKeepALeaderThatReturnsFromAPauseInTime() {
+        beginWithLeaderAlone();
+        stop(1);
+        report(new LogEnd(2, 0, 100));
+        assertFalse(now().hasLeader());
+
+        startClean(1);
+
+        assertEquals("leader=1 isr=[1] eligible=[2] unverified=[]", state());
+    }
+
+    @Test
+    void shouldTellALeaderThatReturnsTooLateToSetItsRecordsAside() {
+        beginWithLeaderAlone();
+        stop(1);
+        int epoch = now().leaderEpoch();
+
+        reportOverdue(new LogEnd(2, 0, 100));
+
+        assertEquals("leader=2 isr=[2] eligible=[1] unverified=[]", state());
+        assertEquals(epoch + LeaderAndIsr.DOUBTFUL_EPOCH_GAP, now().leaderEpoch());
+    }
+
+    @Test
+    void shouldNotWaitForALeaderWhoseDirectoryHasFailedButTellItToSetItsRecordsAside() {
+        beginWithLeaderAlone();
+        int epoch = now().leaderEpoch();
+
+        transcript.on(new ControllerEvent.LeaderAndIsrResponseReceived(1, Set.of(), Set.of(T0)));
+
+        assertEquals(2, now().leader());
+        assertEquals(epoch + 1 + LeaderAndIsr.DOUBTFUL_EPOCH_GAP, now().leaderEpoch());
+    }
+
+    @Test
+    void shouldWaitForAPausedLeaderAlsoIfACandidateIsOneOfApachesBrokers() {
+        // Given
+        defaults.remove(3);
+        begin();
+        transcript.alter(T0, 1, 0, 0, List.of(1));
+
+        // When
+        stop(1);
+        report(new LogEnd(2, 0, 100));
+
+        // Then
+        assertEquals("leader=-1 isr=[1] eligible=[2] unverified=[3]", state());
+        assertEquals(List.of(2), requested());
+        reportOverdue(new LogEnd(2, 0, 100));
+        assertEquals(2, now().leader());
     }
 }

@@ -111,12 +111,20 @@ class ElectionAdviceTest {
     @Test
     void shouldOfferNoUncleanElectionIfTheNeededBrokersRunOrNoneDoes() {
         var comparing = advise(List.of(1), List.of(1, 2), stored(List.of(), List.of(1, 2), ALL));
-        var eligible = advise(List.of(1), List.of(2), stored(List.of(2), List.of(), ALL));
+        var eligible = advise(List.of(1), List.of(2), stored(List.of(2), List.of(1), ALL));
 
         assertEquals("t-0 waits for the controller", comparing.title());
         assertEquals(comparing, eligible);
         assertFalse(comparing.offersUncleanElection());
         assertFalse(advise(List.of(1), List.of(), new Stored(null, ALL)).offersUncleanElection());
+    }
+
+    @Test
+    void shouldSayThatTheLastInSyncReplicaIsAwaitedForAShortTime() {
+        var advice = advise(List.of(1), List.of(2), stored(List.of(2), List.of(), ALL));
+
+        assertEquals("t-0 waits a short time for broker 1", advice.title());
+        assertFalse(advice.offersUncleanElection());
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.LogEnd;
 import io.barnabas.metadata.PartitionRegistration;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +36,7 @@ class EligibleReplicasTest extends EligibleReplicasFixture {
         assertEquals("leader=-1 isr=[1] eligible=[2] unverified=[]", state());
 
         startClean(2);
+        reportOverdue(new LogEnd(2, 0, 100), new LogEnd(3, 0, 100));
 
         assertEquals("leader=2 isr=[2] eligible=[1] unverified=[]", state());
         assertEquals(LeaderAndIsr.RECOVERED, now().leaderRecoveryState());
@@ -47,6 +49,7 @@ class EligibleReplicasTest extends EligibleReplicasFixture {
         startClean(2);
 
         stop(1);
+        reportOverdue(new LogEnd(2, 0, 100));
 
         assertEquals("leader=2 isr=[2] eligible=[1] unverified=[]", state());
     }

@@ -127,7 +127,11 @@ final class ControllerLogger {
                             partition,
                             event instanceof ControllerEvent.LogsReported logs ? describe(logs, partition) : "");
                 } else if (before != null && before.eligible().contains(leader)) {
-                    LOG.info(elected + " from its eligible leader replicas", brokerId, leader, partition);
+                    LOG.warn(
+                            elected + " from its eligible leader replicas. It may lack acks=1 records",
+                            brokerId,
+                            leader,
+                            partition);
                 }
             }
         }

@@ -8,7 +8,6 @@ import io.barnabas.controller.ControllerEvent;
 import io.barnabas.controller.ReportedLog;
 import io.barnabas.coordination.BrokerChannel;
 import io.barnabas.coordination.CoordinationException;
-import io.barnabas.metadata.EligibleReplicas;
 import io.barnabas.metadata.LogEnd;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -79,11 +78,9 @@ final class LogEndQueries {
         CompletableFuture<Void> deadline = new CompletableFuture<>();
         Set<TopicPartition> overdue = new HashSet<>();
         reports.forEach((partition, logs) -> {
-            EligibleReplicas known = term.kafka().context().trust().eligible(partition);
             List<Integer> answered =
                     logs.stream().map(log -> log.end().brokerId()).toList();
-            if (known != null
-                    && known.counted(answered).size() >= known.minIsr()
+            if (term.kafka().context().trust().areEnough(partition, answered)
                     && deadlines.computeIfAbsent(partition, key -> deadline).isDone()) {
                 overdue.add(partition);
             }

@@ -52,8 +52,18 @@ abstract class UncleanStartsContract extends ControllerFixture {
         brokers.logEnds.putAll(Map.of(0, new LogEnd(0, 0, 400), 1, new LogEnd(1, 0, 1_000)));
 
         // When
-        var config = new ControllerConfig(
-                0,
+        joinUnclean(0).startController(withShortWait(0), brokers);
+        awaitState(store, -1, "[0,1,2]");
+        clusters.get(1).close();
+        joinUnclean(1);
+
+        // Then
+        awaitState(store, 1, "[1]");
+    }
+
+    private static ControllerConfig withShortWait(int brokerId) {
+        return new ControllerConfig(
+                brokerId,
                 "PLAINTEXT",
                 "3.9-IV0",
                 true,
@@ -61,13 +71,6 @@ abstract class UncleanStartsContract extends ControllerFixture {
                 new ControllerConfig.LeaderRebalance(true, 300, 10),
                 100,
                 30_000);
-        joinUnclean(0).startController(config, brokers);
-        awaitState(store, -1, "[0,1,2]");
-        clusters.get(1).close();
-        joinUnclean(1);
-
-        // Then
-        awaitState(store, 1, "[1]");
     }
 
     @Test
@@ -79,9 +82,10 @@ abstract class UncleanStartsContract extends ControllerFixture {
         Await.value(join(0).recordStop(0, Set.of(), Set.of()));
         clusters.get(0).close();
         join(1);
+        brokers.logEnds.put(1, new LogEnd(1, 0, 1_000));
 
         // When
-        startController(2);
+        clusters.get(2).startController(withShortWait(2), brokers);
 
         // Then
         awaitState(store, -1, "[0]");

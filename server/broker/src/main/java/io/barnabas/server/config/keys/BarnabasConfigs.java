@@ -45,8 +45,8 @@ public final class BarnabasConfigs {
                     "barnabas.election.candidate.wait.ms",
                     ControllerConfig.DEFAULT_CANDIDATE_WAIT_MS,
                     LOW,
-                    "Milliseconds for which a partition without a complete replica waits for its other candidates, once"
-                            + " min.insync.replicas of them have reported their logs.")
+                    "Milliseconds for which a partition without a leader waits for its last in-sync replica and its other"
+                            + " candidates, once enough of them have reported their logs.")
             .between(0, 604_800_000);
     public static final ConfigKey<Long> LOG_DIR_RESERVED_BYTES = int64(
                     "barnabas.log.dir.reserved.bytes",
