@@ -14,6 +14,7 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -39,6 +40,11 @@ public final class LogDir implements AutoCloseable {
     public static final String LOCK_FILE = ".lock";
 
     private static final int MAX_GAP_BACKOFF_TICKS = 256;
+
+    /** The place of the {@link #stamp} in the lock file. The first byte belongs to the {@link #probe}. */
+    private static final int STAMP_POSITION = 1;
+
+    private static final int MAX_STAMP_BYTES = 512;
 
     /** Thrown when another broker uses the directory. */
     public static final class InUseException extends IOException {
@@ -69,6 +75,7 @@ public final class LogDir implements AutoCloseable {
     private volatile KeyFiles keys;
     private volatile RemoteTier tier;
     private volatile FileChannel lockChannel;
+    private volatile boolean stamped;
 
     /**
      * Creates the object without accessing the disk.
@@ -203,7 +210,8 @@ public final class LogDir implements AutoCloseable {
      * @throws IOException if the disk fails
      */
     public synchronized void lock() throws IOException {
-        lockChannel = FileChannel.open(path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        lockChannel = FileChannel.open(
+                path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         FileLock lock;
         try {
             lock = lockChannel.tryLock();
@@ -216,6 +224,45 @@ public final class LogDir implements AutoCloseable {
                     + ". Another broker has this directory open. "
                     + "Stop that broker first, or set log.dirs to another directory. "
                     + "A stopped broker keeps the lock while this disk hangs.");
+        }
+    }
+
+    /**
+     * Leaves a line in {@code .lock} that the next process finds only if this one is killed: a stop or a disk failure erases it. It is not
+     * flushed, because it means nothing after a power cut.
+     */
+    public void stamp(String line) {
+        stamped = true;
+        tryWriteStamp(line);
+        if (isOffline()) {
+            eraseStamp();
+        }
+    }
+
+    /** Reads and erases the {@link #stamp} of the last process. It is empty if there is none. */
+    public String takeStamp() throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(MAX_STAMP_BYTES);
+        if (lockChannel.size() > STAMP_POSITION) {
+            // Closing another channel of the file would release the lock.
+            lockChannel.read(bytes, STAMP_POSITION);
+            lockChannel.truncate(STAMP_POSITION);
+        }
+        String text = StandardCharsets.US_ASCII.decode(bytes.flip()).toString();
+        return text.lines().findFirst().orElse("");
+    }
+
+    private void eraseStamp() {
+        if (stamped) {
+            // Unlike a truncation, this changes only the page cache of a failing disk.
+            tryWriteStamp("");
+        }
+    }
+
+    private void tryWriteStamp(String line) {
+        try {
+            lockChannel.write(StandardCharsets.US_ASCII.encode(line + "\n"), STAMP_POSITION);
+        } catch (IOException e) {
+            LOG.debug("Could not write to the lock file of log directory {}", path, e);
         }
     }
 
@@ -296,6 +343,8 @@ public final class LogDir implements AutoCloseable {
         if (offline.compareAndSet(false, true)) {
             LOG.error("{}; log directory {} is taken offline: {}", what, path, cause.toString());
             LOG.debug("Stack trace of the failure in log directory {}", path, cause);
+            // After a failed fsync, the page cache may have records that the device never gets.
+            eraseStamp();
             onFailure.accept(this);
         }
     }
@@ -304,6 +353,7 @@ public final class LogDir implements AutoCloseable {
     @Override
     public synchronized void close() throws IOException {
         if (lockChannel != null) {
+            eraseStamp();
             lockChannel.close();
         }
     }

@@ -169,6 +169,11 @@ public final class LogLoader {
         return recovery.unflushedBytes();
     }
 
+    /** Whether {@link #finish} has found a loss that a kill of the process does not explain. */
+    public boolean hasLostRecords() {
+        return recovery.hasLostRecords();
+    }
+
     public long sizeInBytes() {
         return segments.sizeInBytes();
     }

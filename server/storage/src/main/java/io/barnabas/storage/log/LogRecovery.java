@@ -42,6 +42,7 @@ final class LogRecovery {
 
     private long unflushedBytes;
     private boolean hasErasedBatches;
+    private boolean hasLostRecords;
 
     LogRecovery(
             LogContext context,
@@ -83,13 +84,21 @@ final class LogRecovery {
         return hasErasedBatches;
     }
 
+    /** Whether a whole batch was cut off, or the log ends below a checkpoint. A kill leaves at most the beginning of one batch. */
+    boolean hasLostRecords() {
+        return hasLostRecords;
+    }
+
     /**
      * Recovers the log as far as necessary, and returns its end offset.
      *
      * @param progress receives the number of remaining segments before each of them
      */
     long recover(IntConsumer progress) throws IOException {
-        return checkpoint.hadCleanShutdown() ? endOfCleanLog(progress) : recover(checkpoint.recoveryPoint(), progress);
+        long end =
+                checkpoint.hadCleanShutdown() ? endOfCleanLog(progress) : recover(checkpoint.recoveryPoint(), progress);
+        hasLostRecords |= end < Math.max(checkpoint.recoveryPoint(), checkpoint.highWatermark());
+        return end;
     }
 
     /**
@@ -120,7 +129,7 @@ final class LogRecovery {
             if (next != null && producers.snapshots().file(next.baseOffset()).isPresent()) {
                 // The snapshot knows more. Compaction may have removed the end of a transaction from the segment.
                 ProducerState.before(segment, segments, context)
-                        .recover(segment, null, checkpoint.recoveryPoint(), this::onBatch);
+                        .recover(segment, null, checkpoint.recoveryPoint(), this::onBatch, this::onLoss);
             } else {
                 recoverSegment(segment, null);
             }
@@ -198,12 +207,16 @@ final class LogRecovery {
                     e.getMessage());
             return recoverSegment(segment, null);
         }
-        int truncated = producers.recover(segment, from, checkpoint.recoveryPoint(), this::onBatch);
+        int truncated = producers.recover(segment, from, checkpoint.recoveryPoint(), this::onBatch, this::onLoss);
         if (segment != segments.last()) {
             // The recovery of the next segment, or the next start, begins with this producer state.
             producers.snapshots().take(producers.manager(), false);
         }
         return truncated;
+    }
+
+    private void onLoss() {
+        hasLostRecords = true;
     }
 
     private void onBatch(RecordBatch batch) {
@@ -236,6 +249,7 @@ final class LogRecovery {
                 .filter(segment -> segment.baseOffset() > last.baseOffset())
                 .toList();
         for (LogSegment segment : gone) {
+            onLoss();
             LOG.warn("{} Deleting segment {} because it follows the corruption", ident, segment);
             segment.deleteIfExists();
         }

@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.RecordBatch;
@@ -47,6 +48,10 @@ public final class LogRepair {
     /** The offset of the mark {@link LogFileNames#INCOMPLETE}; -1 without one. */
     private volatile long incompleteBelow = -1;
 
+    /** The end of the log at the broker's start; -1 if it has lost records then, or was created later. */
+    private volatile long intactEnd = -1;
+
+    private final AtomicBoolean flushing = new AtomicBoolean();
     private volatile ErasureMark erasureMark = ErasureMark.NONE;
     private volatile boolean withheld;
     private volatile boolean markFailed;
@@ -163,6 +168,32 @@ public final class LogRepair {
     /** Whether this log replaces a damaged one, and has not reached its end yet. */
     public boolean isIncomplete() {
         return log.logEndOffset() < incompleteBelow;
+    }
+
+    /** Records that the broker's start has found no records missing or damaged. */
+    public void onLoadedWithoutLoss() {
+        intactEnd = log.logEndOffset();
+    }
+
+    /**
+     * Whether the broker's start has found no records missing or damaged, and they are on the device. If only the flush is lacking, it
+     * starts in the background, so ask again. Flushing all logs during the recovery would delay the many that no election needs.
+     */
+    public boolean confirmIntact() {
+        if (intactEnd < 0 || hasGaps() || isIncomplete()) {
+            return false;
+        }
+        boolean flushed = local.recoveryPoint() >= Math.min(intactEnd, log.logEndOffset());
+        if (!flushed && flushing.compareAndSet(false, true)) {
+            Loop.tryExecute(local.context().scheduler(), () -> {
+                try {
+                    flush.flushWithProducers();
+                } finally {
+                    flushing.set(false);
+                }
+            });
+        }
+        return flushed;
     }
 
     public long incompleteBelow() {
@@ -391,7 +422,9 @@ public final class LogRepair {
     private void repairSegments(Set<String> names) throws IOException {
         for (LogSegment segment : local.segments().all()) {
             boolean isEmptied = local.gaps().isEmptied(segment);
-            if (isEmptied || (lacks(names, segment.logFile()) && segment != local.segments().last())) {
+            if (isEmptied
+                    || (lacks(names, segment.logFile())
+                            && segment != local.segments().last())) {
                 drop(segment, isEmptied || segment.size() > 0);
                 continue;
             }
@@ -438,7 +471,7 @@ public final class LogRepair {
         if (withTransactions) {
             ProducerState producers = ProducerState.before(segment, local.segments(), local.context());
             segment.txnIndex().clear();
-            producers.recover(segment, null, 0, batch -> {});
+            producers.recover(segment, null, 0, batch -> {}, () -> {});
         } else {
             new SegmentScan(segment).recover(null, batch -> {});
         }

@@ -118,12 +118,18 @@ final class ProducerState {
      *
      * @param flushedEnd the aborted transactions below this offset stay in their file. If they were written again, they
      *     would be unflushed, and the next recovery would trust them all the same
+     * @param onLoss runs before a whole batch is cut off
      */
-    int recover(LogSegment segment, TrustedPart.End trusted, long flushedEnd, Consumer<RecordBatch> onBatch)
+    int recover(
+            LogSegment segment,
+            TrustedPart.End trusted,
+            long flushedEnd,
+            Consumer<RecordBatch> onBatch,
+            Runnable onLoss)
             throws IOException {
         long lastIndexed = segment.txnIndex().keepAscending(segment.baseOffset(), flushedEnd);
         try {
-            int truncated = new SegmentScan(segment).recover(trusted, batch -> {
+            int truncated = new SegmentScan(segment, onLoss).recover(trusted, batch -> {
                 onBatch.accept(batch);
                 try {
                     if (batch.lastOffset() <= lastIndexed) {

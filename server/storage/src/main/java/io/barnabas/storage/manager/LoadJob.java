@@ -50,6 +50,10 @@ final class LoadJob {
     private long unflushedBytes;
     private LogLoader loader;
     private boolean loaded;
+
+    /** Whether any attempt has found records missing or damaged. The next one would not see that. */
+    private boolean hasLostRecords;
+
     private volatile boolean cancelled;
 
     LoadJob(TopicPartition topicPartition, LogDirLoader directory, LoaderFactory loaders, LoadHook hook) {
@@ -103,6 +107,9 @@ final class LoadJob {
                 }
             }
             UnifiedLog log = recover(progress);
+            if (!hasLostRecords) {
+                log.repair().onLoadedWithoutLoss();
+            }
             prepare(log);
             throwIfCancelled();
             loaded = true;
@@ -123,6 +130,10 @@ final class LoadJob {
             return loader.finish();
         } finally {
             progress.accept(0);
+            if (loader.hasLostRecords()) {
+                hasLostRecords = true;
+                directory.onLostRecords();
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.LogLoader;
+import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
 import io.barnabas.storage.log.checkpoint.CleanShutdownFile;
 import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
 import io.barnabas.storage.log.segment.LogFileNames;
@@ -14,11 +15,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the logs of one log directory, and their checkpointed offsets. */
+/**
+ * Finds the logs of one log directory, and their checkpointed offsets.
+ *
+ * <p>It also tells a kill from a power cut, by a {@link LogDir#stamp stamp} with the id of the run and the identity of the mount. The
+ * stamp is written only when all logs are loaded: after an interrupted recovery, the next one would not see what has been cut off.
+ */
 final class LogDirLoader {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
@@ -29,6 +36,12 @@ final class LogDirLoader {
     private final List<Path> deleted = new ArrayList<>();
     private long brokerEpoch = -1;
     private boolean lacksLogs;
+
+    private final Set<TopicPartition> unsettled = ConcurrentHashMap.newKeySet();
+    private String mount;
+    private String run;
+    private String killedRun;
+    private volatile boolean hasLostRecords;
 
     LogDirLoader(LogDir dir, LogCheckpoints checkpoints) {
         this.dir = dir;
@@ -52,7 +65,21 @@ final class LogDirLoader {
 
     LogDirAtStart atStart() {
         Set<TopicPartition> logs = Set.copyOf(found);
-        return new LogDirAtStart(dir.toString(), mayHaveLost(), brokerEpoch, clean ? logs : Set.of(), logs);
+        return new LogDirAtStart(
+                dir.toString(), mayHaveLost(), brokerEpoch, clean ? logs : Set.of(), logs, run, killedRun);
+    }
+
+    /** Records that the recovery of a log has found records missing or damaged. */
+    void onLostRecords() {
+        hasLostRecords = true;
+    }
+
+    /**
+     * Whether the start was reported as one after a kill, and records have turned out to be lost. The controller stores no correction, so
+     * the next start must report a possible loss, however this run ends.
+     */
+    boolean hasUnreportedLoss() {
+        return killedRun != null && hasLostRecords;
     }
 
     /** The epoch in the marker of the last clean shutdown; -1 if there is none. */
@@ -77,6 +104,15 @@ final class LogDirLoader {
     /** Drops the checkpointed values from the broker's start, because the partition's log is loaded or deleted. */
     void onSettled(TopicPartition tp) {
         checkpoints.settle(tp);
+        if (unsettled.remove(tp)) {
+            maybeStamp();
+        }
+    }
+
+    private void maybeStamp() {
+        if (unsettled.isEmpty() && !hasUnreportedLoss()) {
+            dir.stamp(run + " " + mount);
+        }
     }
 
     /** Gives a log that was found the name of a stray one, so that it is not loaded. */
@@ -91,7 +127,7 @@ final class LogDirLoader {
     }
 
     /** Reads the checkpoints and lists the directory. From here on a crash leads to a recovery. */
-    void find() throws IOException {
+    void find(LogEnvironment environment) throws IOException {
         brokerEpoch = new CleanShutdownFile(dir.path()).brokerEpoch();
         // "rm -rf DIR/*" leaves the marker, because its name begins with a dot.
         boolean emptied = !Files.exists(dir.path().resolve(OffsetCheckpointFile.RECOVERY_POINT));
@@ -107,6 +143,29 @@ final class LogDirLoader {
         }
         checkpoints.await(found);
         new CleanShutdownFile(dir.path()).delete();
+        beginRun(environment);
+    }
+
+    private void beginRun(LogEnvironment environment) throws IOException {
+        String stamp = dir.takeStamp();
+        // The broker hardly ever writes this file, but a copy of the directory that is put back replaces it.
+        Path anchor = dir.path().resolve(BrokerMetadataCheckpoint.NAME);
+        mount = environment.mounts().apply(anchor).orElse(null);
+        if (mount == null) {
+            return;
+        }
+        if (!clean && !lacksLogs && stamp.endsWith(" " + mount) && !hasLinkedLogs()) {
+            killedRun = stamp.substring(0, stamp.indexOf(' '));
+            LOG.info("The last broker in {} was killed, and the file system has stayed mounted since", dir);
+        }
+        run = environment.ids().get().toString();
+        unsettled.addAll(found);
+        maybeStamp();
+    }
+
+    /** Whether a log may be on another file system. */
+    private boolean hasLinkedLogs() {
+        return found.stream().anyMatch(tp -> Files.isSymbolicLink(dir.path().resolve(LogFileNames.directoryName(tp))));
     }
 
     private void list() throws IOException {

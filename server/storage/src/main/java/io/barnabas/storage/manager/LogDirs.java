@@ -156,13 +156,13 @@ final class LogDirs {
      *
      * @throws IOException no directory is left to serve from
      */
-    List<LogDirLoader> findLogs(Supplier<String> uniqueIds) throws IOException {
+    List<LogDirLoader> findLogs(LogEnvironment environment, Supplier<String> uniqueIds) throws IOException {
         List<LogDirLoader> found = new ArrayList<>();
         for (LogDir dir : online()) {
             LogDirLoader loader = new LogDirLoader(dir, checkpoints(dir));
             try {
                 keys.readMark(dir);
-                loader.find();
+                loader.find(environment);
                 found.add(loader);
             } catch (IOException e) {
                 failAtStart(dir, new IOException("Error while loading the logs of " + dir + ": " + e.getMessage(), e));

@@ -2,9 +2,13 @@ package io.barnabas.storage.manager;
 
 import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.Uuid;
+import io.barnabas.storage.file.MountIdentity;
 import io.barnabas.storage.space.FileDescriptors;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -14,13 +18,21 @@ import java.util.function.Supplier;
  * @param pools threads that load, flush and close logs
  * @param descriptors decides whether a log may be created
  * @param ids make the names of deleted directories unique
+ * @param mounts gives the {@link MountIdentity} of a file
  */
-public record LogEnvironment(Pools pools, FileDescriptors descriptors, Supplier<Uuid> ids) {
+public record LogEnvironment(
+        Pools pools, FileDescriptors descriptors, Supplier<Uuid> ids, Function<Path, Optional<String>> mounts) {
     /** The environment of a real broker. */
     public static final LogEnvironment SYSTEM = new LogEnvironment(
             (name, threads) -> DaemonThreads.pool(name, threads, Integer.MAX_VALUE, 1),
             FileDescriptors.PROCESS,
-            Uuid::randomUuid);
+            Uuid::randomUuid,
+            MountIdentity::of);
+
+    /** Creates an environment that cannot tell a kill from a power cut. */
+    public LogEnvironment(Pools pools, FileDescriptors descriptors, Supplier<Uuid> ids) {
+        this(pools, descriptors, ids, file -> Optional.empty());
+    }
 
     /** Creates thread pools. */
     @FunctionalInterface

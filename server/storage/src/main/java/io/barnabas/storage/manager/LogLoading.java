@@ -248,7 +248,7 @@ public final class LogLoading {
 
     /** Whether the directory needs no recovery any more, so that a flush is enough for a clean shutdown. */
     boolean isSettled(LogDirLoader directory) {
-        if (!cleanShutdownAllowed || incomplete.contains(directory.dir())) {
+        if (!cleanShutdownAllowed || incomplete.contains(directory.dir()) || directory.hasUnreportedLoss()) {
             return false;
         }
         boolean complete = unloaded(directory.dir()).isEmpty()

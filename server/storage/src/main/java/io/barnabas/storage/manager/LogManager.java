@@ -194,7 +194,7 @@ public final class LogManager implements AutoCloseable {
         LOG.info(
                 "Loading logs from log dirs ArraySeq({})",
                 dirs.all().stream().map(LogDir::toString).collect(Collectors.joining(", ")));
-        List<LogDirLoader> found = dirs.findLogs(deleter::unique);
+        List<LogDirLoader> found = dirs.findLogs(environment, deleter::unique);
         loading.queue(found, this::loader);
         for (LogDirLoader each : found) {
             each.deletedDirectories().forEach(path -> deleter.scheduleDirectory(each.dir(), path, configs.of(path)));

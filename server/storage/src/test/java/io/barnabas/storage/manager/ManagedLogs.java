@@ -37,6 +37,9 @@ final class ManagedLogs implements AutoCloseable {
     LoadHook hook = LoadHook.NONE;
     LogManager manager;
 
+    /** The identity of the mount at the next start; null if it is unknown. */
+    String mount;
+
     private final FakeMasterKey master = new FakeMasterKey();
     private long lastId;
 
@@ -55,7 +58,10 @@ final class ManagedLogs implements AutoCloseable {
                 fixture.scheduler,
                 fixture.time,
                 new LogEnvironment(
-                        LogEnvironment.SYSTEM.pools(), FileDescriptors.PROCESS, () -> new Uuid(0, ++lastId)));
+                        LogEnvironment.SYSTEM.pools(),
+                        FileDescriptors.PROCESS,
+                        () -> new Uuid(0, ++lastId),
+                        file -> Optional.ofNullable(mount)));
         manager.keys().use(new Keyring(master, new Random(1), fixture.time));
         manager.loading().setHook(hook);
         LogManagers.start(manager, topic -> settings);

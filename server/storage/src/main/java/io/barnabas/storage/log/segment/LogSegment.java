@@ -558,6 +558,10 @@ public final class LogSegment {
         return config.indexIntervalBytes();
     }
 
+    int preallocateBytes() {
+        return config.preallocateBytes();
+    }
+
     /** Sets the largest time stamp to that of the part which recovery does not read again. */
     void resumeMaxTimestamp(TimeIndexEntry max) {
         maxTimestampSoFar = max;

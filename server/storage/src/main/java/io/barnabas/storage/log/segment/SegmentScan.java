@@ -20,9 +20,20 @@ public final class SegmentScan {
     private static final int LARGE_BATCH = 16 << 20;
 
     private final LogSegment segment;
+    private final Runnable onLoss;
 
     public SegmentScan(LogSegment segment) {
+        this(segment, () -> {});
+    }
+
+    /**
+     * Creates a scan that reports lost records.
+     *
+     * @param onLoss runs before {@link #recover} cuts off more than an interrupted append leaves
+     */
+    public SegmentScan(LogSegment segment, Runnable onLoss) {
         this.segment = segment;
+        this.onLoss = onLoss;
     }
 
     /**
@@ -65,6 +76,9 @@ public final class SegmentScan {
         int truncated = log.size() - validBytes;
         if (truncated > 0) {
             log.throwIfEncryptedWithoutKey();
+            if (!isUnfinished(validBytes, nextOffset)) {
+                onLoss.run();
+            }
             log.truncate(validBytes);
         }
         segment.recovered(validBytes - lastEntryAt);
@@ -74,6 +88,22 @@ public final class SegmentScan {
         segment.offsetIndex().maybeTrimToValidSize();
         segment.timeIndex().maybeTrimToValidSize();
         return truncated;
+    }
+
+    /** Whether the rest of the file is the beginning of the next batch, or preallocated space. */
+    private boolean isUnfinished(int position, long nextOffset) throws IOException {
+        LogFile log = segment.log();
+        ByteBuffer start = ByteBuffer.allocate(Long.BYTES + Integer.BYTES);
+        int left = log.size() - position - start.capacity();
+        if (left < 0) {
+            return true;
+        }
+        log.read(start, position);
+        long offset = start.getLong(0);
+        int length = start.getInt(Long.BYTES);
+        return length == 0
+                ? offset == 0 && log.size() == segment.preallocateBytes()
+                : offset >= nextOffset && length > left;
     }
 
     /** Whether the batch after it shows that a gap before it is damage of its offset. The log must not end at such an offset. */
