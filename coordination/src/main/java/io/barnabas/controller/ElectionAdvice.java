@@ -48,6 +48,7 @@ public record ElectionAdvice(String title, List<String> lines, boolean offersUnc
         private final @Nullable EligibleReplicas known;
         private final List<Integer> eligible;
         private final List<Integer> unverified;
+        private final List<Integer> killed;
         private final List<Integer> candidates;
         private final List<String> lines = new ArrayList<>();
 
@@ -64,6 +65,7 @@ public record ElectionAdvice(String title, List<String> lines, boolean offersUnc
             this.known = stored == null || ours.isEmpty() ? null : stored.eligible();
             this.eligible = known == null ? List.of() : only(known.eligible(), ours::contains);
             this.unverified = known == null ? List.of() : known.unverified();
+            this.killed = known == null ? List.of() : known.killed();
             this.candidates = known == null ? List.of() : known.candidates(partition.replicas(), partition.isr());
         }
 
@@ -88,7 +90,7 @@ public record ElectionAdvice(String title, List<String> lines, boolean offersUnc
                     partition.replicas(),
                     id -> eligible.contains(id)
                             || (partition.isr().contains(id) && !(comparesLogs && unverified.contains(id))));
-            List<Integer> awaited = only(partition.isr(), id -> !unverified.contains(id));
+            List<Integer> awaited = only(partition.isr(), id -> !unverified.contains(id) || killed.contains(id));
             if (eligible.stream().anyMatch(online::contains)
                     && !awaited.isEmpty()
                     && awaited.stream().noneMatch(online::contains)) {
@@ -135,6 +137,9 @@ public record ElectionAdvice(String title, List<String> lines, boolean offersUnc
 
         /** How many more candidates must run for an election without the rest. */
         private int lacking() {
+            if (ends.stream().anyMatch(end -> end.intact() && killed.contains(end.brokerId()))) {
+                return 0;
+            }
             return known == null
                     ? candidates.size()
                     : Math.max(

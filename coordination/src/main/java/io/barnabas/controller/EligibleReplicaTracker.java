@@ -162,16 +162,16 @@ public final class EligibleReplicaTracker {
             }
         }
         List<Integer> uncounted = unverified.stream()
-                .filter(replica -> trust.lacksLog(replica, partition)
-                        || (doubtful && !now.isr().contains(replica))
-                        || (known != null && known.uncounted().contains(replica)))
+                .filter(r -> trust.isUncounted(r, partition)
+                        || (doubtful && !now.isr().contains(r)))
+                .toList();
+        List<Integer> killed = unverified.stream()
+                .filter(r -> trust.wasOnlyKilled(r, partition) && !uncounted.contains(r))
                 .toList();
         boolean awaits = !next.hasLeader() && next.isr().contains(leader) && hasStoppedAhead(partition, stops);
         int version = settings.version(partition.topic(), leader);
-        return next.hasLeader() && eligible.isEmpty() && unverified.isEmpty()
-                ? changed
-                : changed.with(
-                        next, new EligibleReplicas(leader, minIsr, version, eligible, unverified, uncounted, awaits));
+        var tracked = new EligibleReplicas(leader, minIsr, version, eligible, unverified, uncounted, killed, awaits);
+        return next.hasLeader() && eligible.isEmpty() && unverified.isEmpty() ? changed : changed.with(next, tracked);
     }
 
     /** Whether the last leader has stopped cleanly with records above its high watermark, and still has them. */

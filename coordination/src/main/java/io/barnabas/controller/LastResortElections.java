@@ -17,7 +17,7 @@ import java.util.Optional;
  *   <li>an in-sync replica that may have lost records, as Apache does. Only if the minimum is 1, if there is no other
  *       candidate, or if a candidate is one of Apache's brokers
  *   <li>the candidate with the most complete log, when all candidates have reported theirs. As many as the minimum
- *       are enough if the others are late, or on failed log directories
+ *       are enough if the others are late, or on failed log directories. So is one whose process was only killed
  *   <li>the online replica with the most complete log, if an unclean election is allowed
  * </ol>
  *
@@ -56,9 +56,12 @@ final class LastResortElections {
                 .toList();
     }
 
-    /** Whether an ISR member may still lead with its acks=1 records. It may only be paused or cut off. */
+    /** Whether an ISR member may still lead with its acks=1 records. It may be paused, cut off, or back from a kill. */
     private boolean awaitsIsr(TopicPartition partition, LeaderAndIsr now) {
-        return now.isr().stream().anyMatch(r -> !hasFailedDir(r, partition) && !trust.isUnverified(r, partition));
+        boolean compares = !comparable(partition, now).isEmpty();
+        return now.isr().stream()
+                .filter(r -> !hasFailedDir(r, partition))
+                .anyMatch(r -> !trust.isUnverified(r, partition) || (compares && trust.wasOnlyKilled(r, partition)));
     }
 
     private boolean hasFailedDir(int replica, TopicPartition partition) {
@@ -107,7 +110,9 @@ final class LastResortElections {
         List<Integer> candidates = comparable(partition, now);
         List<Integer> asked =
                 candidates.isEmpty() ? onlineEligible(partition, now) : context.online(candidates, partition);
-        boolean mayDecide = asked.equals(candidates) || trust.areEnough(partition, asked);
+        boolean mayDecide = asked.equals(candidates)
+                || trust.areEnough(partition, asked)
+                || asked.stream().anyMatch(r -> trust.wasOnlyKilled(r, partition));
         return mayDecide && !awaitsLeader(partition, now) ? asked : List.of();
     }
 
@@ -127,7 +132,12 @@ final class LastResortElections {
                 .filter(r -> !answered.contains(r))
                 .toList();
         boolean waited = overdue || missing.stream().allMatch(r -> hasFailedDir(r, partition));
-        boolean decided = missing.isEmpty() || (waited && trust.areEnough(partition, answered));
+        // Files that were cut after a kill can look intact. So such a log is enough only if all running candidates have
+        // answered.
+        boolean enough = trust.areEnough(partition, answered)
+                || (ends.stream().anyMatch(end -> trust.isComplete(end, partition))
+                        && missing.stream().noneMatch(r -> context.isReplicaPresent(r, partition)));
+        boolean decided = missing.isEmpty() || (waited && enough);
         return best.filter(leader -> decided)
                 .map(leader -> missing.isEmpty()
                         ? now.newLeaderAndIsr(leader, List.of(leader))

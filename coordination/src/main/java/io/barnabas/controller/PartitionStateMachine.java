@@ -111,9 +111,13 @@ final class PartitionStateMachine {
         EligibleReplicas known = trust.eligible(partition);
         return known != null
                 && known.candidates(context.replicas(partition), now.isr()).stream()
-                        .anyMatch(r -> trust.hasJustStarted(r, partition)
-                                && !(trust.lacksLog(r, partition) ? known.uncounted() : known.unverified())
-                                        .contains(r));
+                        .anyMatch(r -> trust.hasJustStarted(r, partition) && isOverrated(r, partition, known));
+    }
+
+    /** Whether the stored standing of a replica is better than its unclean start allows. */
+    private boolean isOverrated(int replica, TopicPartition partition, EligibleReplicas known) {
+        return !(trust.lacksLog(replica, partition) ? known.uncounted() : known.unverified()).contains(replica)
+                || (known.killed().contains(replica) && !trust.wasOnlyKilled(replica, partition));
     }
 
     /** Elects the most complete log of each partition of which enough candidates have reported theirs. */
@@ -128,12 +132,11 @@ final class PartitionStateMachine {
     /** Gives leaderless partitions a leader if any replica is online. Records may be lost. */
     List<ControllerRecord> electUnclean(
             Collection<TopicPartition> partitions, Map<TopicPartition, List<ReportedLog>> reports) {
-        List<ControllerRecord> records =
-                new ArrayList<>(changes(partitions, (partition, now) -> reassessed(partition, now)
-                        .filter(LeaderAndIsr::hasLeader)
-                        .or(() -> lastResort.amongCandidates(
-                                partition, now, reports.getOrDefault(partition, List.of()), false))
-                        .or(() -> lastResort.eligible(partition, now))));
+        List<ControllerRecord> records = new ArrayList<>(changes(partitions, (partition, now) -> reassessed(
+                        partition, now)
+                .filter(LeaderAndIsr::hasLeader)
+                .or(() -> lastResort.amongCandidates(partition, now, reports.getOrDefault(partition, List.of()), false))
+                .or(() -> lastResort.eligible(partition, now))));
         Set<TopicPartition> rest = new TreeSet<>(partitions);
         rest.removeAll(Decision.partitions(records));
         Rule unclean = (partition, now) -> lastResort

@@ -4,6 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.CleanStop;
 import io.barnabas.metadata.EligibleReplicas;
+import io.barnabas.metadata.LogEnd;
 import io.barnabas.metadata.UncleanStart;
 import java.util.Collection;
 import java.util.Collections;
@@ -25,6 +26,9 @@ public final class ReplicaTrust {
 
     /** The replicas of brokers that have just started uncleanly, until the states of their partitions show it. */
     private final Map<Integer, Set<TopicPartition>> justStarted = new HashMap<>();
+
+    /** The brokers that have just started uncleanly, and cannot prove that their last process was only killed. */
+    private final Set<Integer> withoutProof = new HashSet<>();
 
     /** The replicas that have just started uncleanly and whose logs were gone. */
     private final Set<PartitionAndReplica> withoutLog = new HashSet<>();
@@ -60,6 +64,9 @@ public final class ReplicaTrust {
         partitions.stream()
                 .filter(start::lacksLog)
                 .forEach(partition -> withoutLog.add(new PartitionAndReplica(partition, start.brokerId())));
+        if (!start.killed()) {
+            withoutProof.add(start.brokerId());
+        }
         lastMinIsrDefaults.merge(start.brokerId(), start.lastMinIsr(), Math::max);
     }
 
@@ -67,6 +74,7 @@ public final class ReplicaTrust {
         justStarted.clear();
         justRestored.clear();
         withoutLog.clear();
+        withoutProof.clear();
         lastMinIsrDefaults.clear();
     }
 
@@ -108,6 +116,33 @@ public final class ReplicaTrust {
         return withoutLog.contains(new PartitionAndReplica(partition, replica));
     }
 
+    /** Whether the replica does not count towards the minimum. See {@link EligibleReplicas#uncounted}. */
+    boolean isUncounted(int replica, TopicPartition partition) {
+        EligibleReplicas known = eligible.get(partition);
+        return lacksLog(replica, partition)
+                || (known != null && known.uncounted().contains(replica));
+    }
+
+    /** Whether kills of its process are the only reason why the replica is unverified. */
+    boolean wasOnlyKilled(int replica, TopicPartition partition) {
+        EligibleReplicas known = eligible.get(partition);
+        boolean started = hasJustStarted(replica, partition);
+        if (!isOurs(replica)
+                || isRestored(partition)
+                || lacksLog(replica, partition)
+                || (started && withoutProof.contains(replica))) {
+            return false;
+        }
+        return known != null && known.unverified().contains(replica)
+                ? known.killed().contains(replica)
+                : started;
+    }
+
+    /** Whether the log of a candidate is known to have all committed records. */
+    public boolean isComplete(LogEnd log, TopicPartition partition) {
+        return isEligible(log.brokerId(), partition) || (log.intact() && wasOnlyKilled(log.brokerId(), partition));
+    }
+
     Set<TopicPartition> justRestored() {
         return Collections.unmodifiableSet(justRestored);
     }
@@ -120,11 +155,8 @@ public final class ReplicaTrust {
 
     /** The candidates of a partition that {@link #isRestored is restored}. */
     EligibleReplicas afterRestore(TopicPartition partition, List<Integer> replicas) {
-        EligibleReplicas known = eligible.get(partition);
-        List<Integer> uncounted = replicas.stream()
-                .filter(r -> lacksLog(r, partition)
-                        || (known != null && known.uncounted().contains(r)))
-                .toList();
+        List<Integer> uncounted =
+                replicas.stream().filter(r -> isUncounted(r, partition)).toList();
         return EligibleReplicas.afterRestore(replicas, uncounted);
     }
 

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
  *     only if there is no leader
  * @param uncounted the unverified replicas that do not count towards {@link #minIsr} in an election: their log was gone at a start, or
  *     records may have been committed without them after a change of the setting or the assignment
+ * @param killed the replicas that are unverified only because their process was killed. One that reports an {@link LogEnd#intact
+ *     intact} log is complete
  * @param awaitsLeader whether the last leader has stopped cleanly with records above its high watermark. See {@link CleanStop}
  */
 public record EligibleReplicas(
@@ -25,17 +27,19 @@ public record EligibleReplicas(
         List<Integer> eligible,
         List<Integer> unverified,
         List<Integer> uncounted,
+        List<Integer> killed,
         boolean awaitsLeader) {
     public EligibleReplicas {
         eligible = BrokerIds.copyOf(eligible);
         unverified = BrokerIds.copyOf(unverified);
         uncounted = BrokerIds.copyOf(uncounted);
+        killed = BrokerIds.copyOf(killed);
     }
 
     /** Creates an instance in which all candidates count, and the last leader is not awaited. */
     public EligibleReplicas(
             int leader, int minIsr, int configVersion, List<Integer> eligible, List<Integer> unverified) {
-        this(leader, minIsr, configVersion, eligible, unverified, List.of(), false);
+        this(leader, minIsr, configVersion, eligible, unverified, List.of(), List.of(), false);
     }
 
     /** Those of these candidates that count. Any {@link #minIsr} of them include a complete one, or too many have lost data. */
@@ -49,7 +53,7 @@ public record EligibleReplicas(
      */
     public static EligibleReplicas afterRestore(List<Integer> replicas, List<Integer> uncounted) {
         return new EligibleReplicas(
-                LeaderAndIsr.NO_LEADER, replicas.size() / 2 + 1, 0, List.of(), replicas, uncounted, false);
+                LeaderAndIsr.NO_LEADER, replicas.size() / 2 + 1, 0, List.of(), replicas, uncounted, List.of(), false);
     }
 
     /** Whether the partition's state is from a backup of ZooKeeper. See {@link #afterRestore}. */

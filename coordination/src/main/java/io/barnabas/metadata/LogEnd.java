@@ -18,13 +18,23 @@ import java.util.TreeMap;
  * @param brokerId the replica
  * @param lastEpoch the leader epoch of its last batch; -1 if the log is empty, or has an old message format
  * @param endOffset its log end offset
+ * @param intact whether the broker's start has found no records missing or damaged, and they are flushed. A power cut can lose records
+ *     without a trace, so this proves something only after a kill
  */
-public record LogEnd(int brokerId, int lastEpoch, long endOffset) {
+public record LogEnd(int brokerId, int lastEpoch, long endOffset, boolean intact) {
     /**
      * The replica id with which OffsetForLeaderEpoch requests the last epoch and the end offset from any replica. Apache's brokers do not
      * know it.
      */
     public static final int QUERY_REPLICA_ID = -100;
+
+    /** The tagged field without data by which a partition in the response is {@link #intact}. Apache Kafka counts its tags from 0. */
+    public static final int INTACT_TAG = 10_000;
+
+    /** Creates the end of a log that is not known to be intact. */
+    public LogEnd(int brokerId, int lastEpoch, long endOffset) {
+        this(brokerId, lastEpoch, endOffset, false);
+    }
 
     /** Stands for a replica that has not answered. It is less complete than any log. */
     public static LogEnd unknown(int brokerId) {
@@ -50,9 +60,10 @@ public record LogEnd(int brokerId, int lastEpoch, long endOffset) {
         Map<TopicPartition, LogEnd> ends = new TreeMap<>();
         response.topics().forEach(topic -> topic.partitions().forEach(answer -> {
             if (answer.errorCode() == Errors.NONE.code()) {
+                boolean intact = answer.unknownTaggedFields().stream().anyMatch(field -> field.tag() == INTACT_TAG);
                 ends.put(
                         new TopicPartition(topic.topic(), answer.partition()),
-                        new LogEnd(brokerId, answer.leaderEpoch(), answer.endOffset()));
+                        new LogEnd(brokerId, answer.leaderEpoch(), answer.endOffset(), intact));
             }
         }));
         return ends;

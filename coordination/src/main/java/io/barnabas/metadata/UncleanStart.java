@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param intact the replicas that it does not concern. The broker cannot list the others, because their disk may be gone
  * @param found the other replicas whose logs it has found; null stands for all: a log directory is offline and may have any, or they are
  *     too many to list
+ * @param killed whether the last process was only killed, so that the logs that were found are expected to have all their records
  */
 public record UncleanStart(
         String name,
@@ -20,9 +21,21 @@ public record UncleanStart(
         long brokerEpoch,
         int lastMinIsr,
         Set<TopicPartition> intact,
-        @Nullable Set<TopicPartition> found) {
+        @Nullable Set<TopicPartition> found,
+        boolean killed) {
     /** The name of the mark that ZooKeeper was restored from a backup. It concerns the replicas of all brokers. */
     public static final String RESTORE = "restore";
+
+    /** Creates the mark of a start that may follow a power cut. */
+    public UncleanStart(
+            String name,
+            int brokerId,
+            long brokerEpoch,
+            int lastMinIsr,
+            Set<TopicPartition> intact,
+            @Nullable Set<TopicPartition> found) {
+        this(name, brokerId, brokerEpoch, lastMinIsr, intact, found, false);
+    }
 
     public boolean isRestore() {
         return name.equals(RESTORE);

@@ -84,7 +84,8 @@ class ElectionAdviceTest {
     void shouldWaitOnlyForEnoughCandidatesThatCount() {
         List<Integer> all = List.of(1, 2, 3);
         Stored stored = stored(List.of(), all, ALL);
-        Stored oneIsEmpty = new Stored(new EligibleReplicas(1, 2, 0, List.of(), all, List.of(2), false), ALL);
+        Stored oneIsEmpty =
+                new Stored(new EligibleReplicas(1, 2, 0, List.of(), all, List.of(2), List.of(), false), ALL);
 
         var enough = advise(all, List.of(1, 2), stored);
 
@@ -99,7 +100,8 @@ class ElectionAdviceTest {
 
     @Test
     void shouldNameTheCostOfNotWaitingForALeaderThatStoppedCleanly() {
-        Stored stored = new Stored(new EligibleReplicas(1, 2, 0, List.of(3), List.of(), List.of(), true), ALL);
+        Stored stored =
+                new Stored(new EligibleReplicas(1, 2, 0, List.of(3), List.of(), List.of(), List.of(), true), ALL);
 
         var advice = advise(List.of(1), List.of(2, 3), stored, new LogEnd(2, 0, 50), new LogEnd(3, 0, 100));
 
@@ -125,6 +127,17 @@ class ElectionAdviceTest {
 
         assertEquals("t-0 waits a short time for broker 1", advice.title());
         assertFalse(advice.offersUncleanElection());
+    }
+
+    @Test
+    void shouldSayThatAKilledReplicaIsEnoughOnlyIfItsLogIsIntact() {
+        var known = new EligibleReplicas(1, 2, 0, List.of(2), List.of(1), List.of(), List.of(1), false);
+
+        var intact = advise(List.of(1), List.of(1), new Stored(known, ALL), new LogEnd(1, 0, 100, true));
+        var damaged = advise(List.of(1), List.of(1), new Stored(known, ALL), new LogEnd(1, 0, 100));
+
+        assertEquals("t-0 waits a short time for broker 2", intact.title());
+        assertEquals("t-0 waits for broker 2", damaged.title());
     }
 
     @Test

@@ -99,10 +99,28 @@ public final class StartZNodes {
                 intact.clear();
             }
             found.removeAll(intact);
+            boolean killed = marks.isEmpty()
+                    && !anyOffline
+                    && killedDirs(brokerId, start, lastProfile).containsAll(suspect);
             writes.add(Write.createSequential(
                     UncleanStartZNode.createPath(brokerId),
-                    UncleanStartZNode.encode(suspect, lastMinIsr, intact, anyOffline ? null : found, lacksDisk)));
+                    UncleanStartZNode.encode(
+                            suspect, lastMinIsr, intact, anyOffline ? null : found, lacksDisk, killed)));
         }
         return writes;
+    }
+
+    /**
+     * The directories in which the last registered process was killed. Any other run proves nothing: the directory is an old copy, or
+     * the loss that its process had found was never reported.
+     */
+    private static List<String> killedDirs(int brokerId, BrokerStart start, Optional<Node> lastProfile) {
+        List<String> lastRuns = lastProfile
+                .flatMap(node -> Unreadable.skip(() -> BrokerProfileZNode.runs(brokerId, node.data())))
+                .orElse(List.of());
+        return start.logDirs().stream()
+                .filter(dir -> dir.killedRun() != null && lastRuns.contains(dir.killedRun()))
+                .map(BrokerStart.LogDir::path)
+                .toList();
     }
 }

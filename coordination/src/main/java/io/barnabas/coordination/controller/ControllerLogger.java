@@ -121,7 +121,10 @@ final class ControllerLogger {
                     LOG.warn(elected + " in an unclean election. Records may be lost", brokerId, leader, partition);
                 } else if (before != null && before.unverified().contains(leader)) {
                     LOG.warn(
-                            elected + ", although no replica is known to be complete. Possible data loss{}",
+                            elected
+                                    + (hasCompleteLog(event, partition, known)
+                                            ? " after an unclean shutdown. It has all committed records{}"
+                                            : ", although no replica is known to be complete. Possible data loss{}"),
                             brokerId,
                             leader,
                             partition,
@@ -151,6 +154,12 @@ final class ControllerLogger {
                     waiting.size(),
                     waiting.get(0));
         }
+    }
+
+    private static boolean hasCompleteLog(ControllerEvent event, TopicPartition partition, ControllerContext known) {
+        return event instanceof ControllerEvent.LogsReported logs
+                && logs.reports().getOrDefault(partition, List.of()).stream()
+                        .anyMatch(log -> known.trust().isComplete(log.end(), partition));
     }
 
     private static String describe(ControllerEvent.LogsReported logs, TopicPartition partition) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.OffsetForLeaderEpochResponseData;
 import io.barnabas.controller.ControllerEvent;
+import io.barnabas.controller.ReplicaTrust;
 import io.barnabas.controller.ReportedLog;
 import io.barnabas.coordination.BrokerChannel;
 import io.barnabas.coordination.CoordinationException;
@@ -77,11 +78,13 @@ final class LogEndQueries {
     private Set<TopicPartition> overdue(Map<TopicPartition, List<ReportedLog>> reports) {
         CompletableFuture<Void> deadline = new CompletableFuture<>();
         Set<TopicPartition> overdue = new HashSet<>();
+        ReplicaTrust trust = term.kafka().context().trust();
         reports.forEach((partition, logs) -> {
             List<Integer> answered =
                     logs.stream().map(log -> log.end().brokerId()).toList();
-            if (term.kafka().context().trust().areEnough(partition, answered)
-                    && deadlines.computeIfAbsent(partition, key -> deadline).isDone()) {
+            boolean enough = trust.areEnough(partition, answered)
+                    || logs.stream().anyMatch(log -> trust.isComplete(log.end(), partition));
+            if (enough && deadlines.computeIfAbsent(partition, key -> deadline).isDone()) {
                 overdue.add(partition);
             }
         });

@@ -5,6 +5,7 @@ import io.barnabas.metadata.BrokerStart;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,11 @@ public final class BrokerProfileZNode {
         json.put("min_insync_replicas", start.minIsr());
         json.put("log_dirs", start.paths());
         json.put("features", start.features());
+        json.put(
+                "runs",
+                start.logDirs().stream()
+                        .flatMap(dir -> Stream.ofNullable(dir.run()))
+                        .toList());
         return Json.bytes(json);
     }
 
@@ -50,5 +56,15 @@ public final class BrokerProfileZNode {
 
     public static List<String> logDirs(int brokerId, byte @Nullable [] data) {
         return Fields.of(path(brokerId), data).texts("log_dirs");
+    }
+
+    /**
+     * Decodes the {@link BrokerStart.LogDir#run runs} of the log directories.
+     *
+     * @throws IllegalArgumentException if the data is invalid
+     */
+    public static List<String> runs(int brokerId, byte @Nullable [] data) {
+        Fields fields = Fields.of(path(brokerId), data);
+        return fields.has("runs") ? fields.texts("runs") : List.of();
     }
 }

@@ -47,13 +47,15 @@ public final class UncleanStartZNode {
      * @param logDirs the directories that may have lost records, for operators
      * @param lacksDisk whether a directory is empty, outdated or removed. If the logs are too many to list, this decides whether none of
      *     them counts as found, or all
+     * @param killed see {@link UncleanStart#killed}. It is left out together with the list of the logs
      */
     public static byte[] encode(
             List<String> logDirs,
             int lastMinIsr,
             Set<TopicPartition> intact,
             @Nullable Set<TopicPartition> found,
-            boolean lacksDisk) {
+            boolean lacksDisk,
+            boolean killed) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("version", 1);
         json.put("log_dirs", logDirs);
@@ -65,6 +67,8 @@ public final class UncleanStartZNode {
             json.put("intact", Map.of());
             json.put("found", Map.of());
             json.put("all_found", found == null || !lacksDisk);
+        } else if (killed) {
+            json.put("killed", true);
         }
         return Json.bytes(json);
     }
@@ -82,6 +86,7 @@ public final class UncleanStartZNode {
                 czxid,
                 fields.integer("last_min_insync_replicas"),
                 fields.partitions("intact"),
-                fields.has("all_found") && fields.flag("all_found") ? null : fields.partitions("found"));
+                fields.has("all_found") && fields.flag("all_found") ? null : fields.partitions("found"),
+                fields.has("killed") && fields.flag("killed"));
     }
 }

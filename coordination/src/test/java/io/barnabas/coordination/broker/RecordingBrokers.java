@@ -13,6 +13,7 @@ import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.message.UpdateMetadataResponseData;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.protocol.RawTaggedField;
 import io.barnabas.controller.PartitionAndReplica;
 import io.barnabas.coordination.BrokerChannel;
 import io.barnabas.metadata.BrokerRegistration;
@@ -124,6 +125,11 @@ final class RecordingBrokers implements BrokerChannel {
                                         .setLeaderEpoch(end.lastEpoch())
                                         .setEndOffset(end.endOffset()))
                                 .toList())));
+        if (end.intact()) {
+            var tag = new RawTaggedField(LogEnd.INTACT_TAG, new byte[0]);
+            response.topics().forEach(topic -> topic.partitions()
+                    .forEach(answer -> answer.unknownTaggedFields().add(tag)));
+        }
         return response;
     }
 

@@ -1,6 +1,7 @@
 package io.barnabas.coordination.broker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Await;
@@ -192,5 +193,60 @@ abstract class UncleanStartsContract extends ControllerFixture {
         // Then
         String name = Await.value(store.children(UncleanStartZNode.PARENT)).get(0);
         assertEquals(mark("/a", 1, "", ""), text(store, UncleanStartZNode.path(name)));
+    }
+
+    @Test
+    void shouldElectAKilledReplicaAloneAlsoUnderTheNextController() {
+        // Given
+        MetadataStore store = withEligibleReplica();
+        join(1, new BrokerStart(2, List.of(running("/a", "first"), running("/b", "other")), List.of()))
+                .close();
+        join(1, new BrokerStart(2, List.of(killed("/a", "first"), killed("/b", "other")), List.of()));
+        startController(2);
+        Await.until("the mark is deleted", () -> Await.value(store.children(UncleanStartZNode.PARENT))
+                .isEmpty());
+        clusters.get(2).close();
+        brokers.logEnds.put(1, new LogEnd(1, 0, 1_000, true));
+
+        // When
+        clusters.get(1).startController(withShortWait(1), brokers);
+
+        // Then
+        awaitState(store, 1, "[1]");
+    }
+
+    @Test
+    void shouldReportAKillOnlyIfItHasEndedTheLastRegisteredRunInAllDirectories() {
+        assertTrue(reportsKill(0, running("/a", "last"), killed("/a", "last"), clean("/b", -1)));
+        assertFalse(reportsKill(1, running("/a", "last"), killed("/a", "older"), clean("/b", -1)));
+        assertFalse(reportsKill(2, running("/a", "last"), killed("/a", "last"), unclean("/b")));
+        var offline = new BrokerStart.LogDir("/b", false, -1, Set.of(), null);
+        assertFalse(reportsKill(3, running("/a", "last"), killed("/a", "last"), offline));
+    }
+
+    @Test
+    void shouldNotLetAKillReplaceTheMarkOfAPowerCut() {
+        var afterPowerCut = new BrokerStart.LogDir("/a", true, -1, Set.of(), Set.of(T0), "last", null);
+
+        assertFalse(reportsKill(0, afterPowerCut, killed("/a", "last")));
+    }
+
+    private boolean reportsKill(int id, BrokerStart.LogDir before, BrokerStart.LogDir... now) {
+        MetadataStore store = connect();
+        join(id, new BrokerStart(2, List.of(before), List.of())).close();
+        join(id, new BrokerStart(2, List.of(now), List.of()));
+        return Await.value(store.children(UncleanStartZNode.PARENT)).stream()
+                .filter(name -> name.startsWith(id + "-"))
+                .map(name -> Await.value(store.get(UncleanStartZNode.path(name))))
+                .anyMatch(
+                        node -> UncleanStartZNode.decode("", id, 0, node.data()).killed());
+    }
+
+    private static BrokerStart.LogDir running(String path, String run) {
+        return new BrokerStart.LogDir(path, false, -1, Set.of(), Set.of(), run, null);
+    }
+
+    private static BrokerStart.LogDir killed(String path, String killedRun) {
+        return new BrokerStart.LogDir(path, true, -1, Set.of(), Set.of(T0), "next", killedRun);
     }
 }

@@ -335,7 +335,13 @@ public final class Broker {
     public CompletableFuture<Long> register(BrokerRegistration registration) {
         List<BrokerStart.LogDir> dirs = ports.logs().atStart().stream()
                 .map(dir -> new BrokerStart.LogDir(
-                        dir.path(), dir.mayHaveLost(), dir.brokerEpoch(), dir.intact(), dir.found()))
+                        dir.path(),
+                        dir.mayHaveLost(),
+                        dir.brokerEpoch(),
+                        dir.intact(),
+                        dir.found(),
+                        dir.run(),
+                        dir.killedRun()))
                 .toList();
         List<String> offered = features.collect(feature -> feature.offered(config));
         metadataCache.addListener((image, delta) -> ports.coordination().recordProgress());

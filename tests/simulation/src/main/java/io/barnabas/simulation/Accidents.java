@@ -159,9 +159,12 @@ final class Accidents {
         queue.note("the power is cut");
         brokers.forEach(this::crash);
         SimBroker unlucky = brokers.get(random.nextInt(brokers.size()));
+        boolean othersAreOnlyKilled = random.nextBoolean();
         for (SimBroker broker : brokers) {
             if (broker == unlucky || random.nextInt(6) == 0) {
                 loseData(broker, broker::losePower);
+            } else if (!othersAreOnlyKilled) {
+                broker.disk().reboot();
             }
             queue.afterMs(random.nextInt(8_000), "start", broker::start);
         }

@@ -92,7 +92,7 @@ public final class LocalBroker {
             return replicaManager.stopReplica(stopReplica);
         }
         if (request instanceof OffsetForLeaderEpochRequestData logEnds) {
-            return EpochEndOffsets.response(replicaManager, logEnds, topic -> true);
+            return EpochEndOffsets.response(replicaManager, logEnds, version, topic -> true);
         }
         throw new IllegalArgumentException("not an order of the controller: " + request.getClass());
     }

@@ -1,7 +1,9 @@
 package io.barnabas.server.replica;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import java.util.List;
@@ -11,9 +13,16 @@ import java.util.concurrent.Executor;
 /** Lets queries wait for a partition's disk without blocking a thread that other disks need. Thread-safe. */
 public final class DiskQueries {
     private final PartitionRegistry partitions;
+    private final PartitionLogs logs;
 
-    DiskQueries(PartitionRegistry partitions) {
+    DiskQueries(PartitionRegistry partitions, PartitionLogs logs) {
         this.partitions = partitions;
+        this.logs = logs;
+    }
+
+    /** See {@link LogRepair#confirmIntact}. */
+    boolean confirmIntact(TopicPartition tp) {
+        return logs.repair(tp).filter(LogRepair::confirmIntact).isPresent();
     }
 
     /** The threads of the partition's log directory while that is stalled but does not hang, or else null. */

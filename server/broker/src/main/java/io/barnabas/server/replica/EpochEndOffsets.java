@@ -1,5 +1,6 @@
 package io.barnabas.server.replica;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.OffsetForLeaderEpochRequestData;
 import io.barnabas.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
 import io.barnabas.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
@@ -8,12 +9,15 @@ import io.barnabas.common.message.OffsetForLeaderEpochResponseData.EpochEndOffse
 import io.barnabas.common.message.OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.protocol.RawTaggedField;
 import io.barnabas.metadata.LogEnd;
 import io.barnabas.partition.Partition;
 import java.util.function.Predicate;
 
 /** Serves OffsetForLeaderEpoch, also as the controller's query for {@link LogEnd}s. It does not use the disk. */
 public final class EpochEndOffsets {
+    private static final int FIRST_TAGGED_VERSION = 4;
+
     private EpochEndOffsets() {}
 
     /**
@@ -22,7 +26,7 @@ public final class EpochEndOffsets {
      * @param allowed whether the sender may ask about a topic
      */
     public static OffsetForLeaderEpochResponseData response(
-            ReplicaManager replicas, OffsetForLeaderEpochRequestData request, Predicate<String> allowed) {
+            ReplicaManager replicas, OffsetForLeaderEpochRequestData request, int version, Predicate<String> allowed) {
         OffsetForLeaderEpochResponseData response = new OffsetForLeaderEpochResponseData();
         for (OffsetForLeaderTopic topic : request.topics()) {
             OffsetForLeaderTopicResult result = new OffsetForLeaderTopicResult().setTopic(topic.topic());
@@ -34,8 +38,18 @@ public final class EpochEndOffsets {
                                         ? response(replicas, request.replicaId(), topic.topic(), asked)
                                         : failed(asked, Errors.TOPIC_AUTHORIZATION_FAILED));
             }
+            if (request.replicaId() == LogEnd.QUERY_REPLICA_ID && version >= FIRST_TAGGED_VERSION) {
+                result.partitions().forEach(end -> tagIfIntact(replicas, topic.topic(), end));
+            }
         }
         return response;
+    }
+
+    private static void tagIfIntact(ReplicaManager replicas, String topic, EpochEndOffset end) {
+        if (end.errorCode() == Errors.NONE.code()
+                && replicas.diskQueries().confirmIntact(new TopicPartition(topic, end.partition()))) {
+            end.unknownTaggedFields().add(new RawTaggedField(LogEnd.INTACT_TAG, new byte[0]));
+        }
     }
 
     private static EpochEndOffset response(

@@ -477,7 +477,7 @@ public final class ReplicaManager {
 
     /** Access to the partitions for requests that may have to wait for a disk. */
     public DiskQueries diskQueries() {
-        return new DiskQueries(partitions);
+        return new DiskQueries(partitions, logs);
     }
 
     /** The name of a topic by its id; null when this broker does not know it. */

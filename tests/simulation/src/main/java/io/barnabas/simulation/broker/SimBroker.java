@@ -276,6 +276,7 @@ public final class SimBroker {
         serving = false;
         disk.beforeStart();
         storage = new SimStorage(queue, process, config, disk.paths(), time, this::uuid);
+        storage.setMount(disk.mount());
         storage.manager().limitRetentionTo(this::isInMetadata);
         try {
             storage.manager().lockLogDirs();

@@ -28,6 +28,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ExecutorService;
@@ -47,6 +48,7 @@ final class SimStorage {
     private final TopicOverrides overrides = SimLogs.overrides();
     private final SimDiskThreads diskThreads;
     private LogCleaner cleaner;
+    private String mount;
 
     SimStorage(
             EventQueue queue, SimProcess process, KafkaConfig config, List<Path> paths, Time time, Supplier<Uuid> ids) {
@@ -63,10 +65,15 @@ final class SimStorage {
         // Rolled segments stay unflushed for a while.
         scheduler.beBusy(queue.random().nextInt(1_000));
         LogManagerSettings settings = LogSettings.of(config, paths);
-        LogEnvironment environment =
-                new LogEnvironment((name, threads) -> pool(name), FileDescriptors.unlimited(), ids);
+        LogEnvironment environment = new LogEnvironment(
+                (name, threads) -> pool(name), FileDescriptors.unlimited(), ids, file -> Optional.ofNullable(mount));
         this.manager =
                 new LogManager(settings, LogConfig.of(config.topicConfigDefaults()), scheduler, time, environment);
+    }
+
+    /** Lets the process tell a kill from a power cut. Call it before {@link #start}. */
+    void setMount(String identity) {
+        mount = identity;
     }
 
     LogManager manager() {

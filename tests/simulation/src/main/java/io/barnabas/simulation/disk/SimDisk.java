@@ -31,6 +31,7 @@ public final class SimDisk implements RegistrationMemory {
     private long rememberedEpoch = -1;
     private long progress;
     private int errorsToThrow;
+    private int boots;
 
     /** @param time gives files their modification times */
     public SimDisk(Time time) {
@@ -124,12 +125,23 @@ public final class SimDisk implements RegistrationMemory {
         volumes.values().forEach(volume -> volume.writeBack(random));
     }
 
+    /** The identity of the mounts. A kill does not change it. */
+    public String mount() {
+        return "boot " + boots;
+    }
+
+    /** The machine starts again, and happens to have lost nothing. */
+    public void reboot() {
+        boots++;
+    }
+
     /** Simulates a power loss. The files of each log then end before the first batch that is lost or damaged. */
     public void losePower(Random random) {
         Map<LogFiles, List<StoredBatch>> before = new LinkedHashMap<>();
         logs.values().forEach(log -> before.put(log, log.batches()));
         volumes.values().forEach(volume -> volume.losePower(random));
         before.forEach(LogFiles::onPowerLoss);
+        reboot();
     }
 
     /** Replaces all volumes with empty ones, while the broker is down. The files of each log then end at offset 0. */

@@ -130,6 +130,9 @@ public final class AccidentRules {
                     && online(history, histories.replicas(history)).size()
                             < histories.replicas(history).size()) {
                 count("leaders after a power cut with a replica missing");
+                if (!history.electedUncleanly && histories.minIsr() == 3) {
+                    count("leaders after a kill with fewer replicas than the minimum");
+                }
             }
         }
     }

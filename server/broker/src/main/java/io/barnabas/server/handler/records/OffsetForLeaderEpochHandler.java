@@ -42,7 +42,8 @@ public final class OffsetForLeaderEpochHandler implements RequestHandler<OffsetF
 
     @Override
     public void handle(RequestContext context, OffsetForLeaderEpochRequestData request) {
-        context.respond(EpochEndOffsets.response(replicaManager, request, allowed(context, request)));
+        context.respond(
+                EpochEndOffsets.response(replicaManager, request, context.apiVersion(), allowed(context, request)));
     }
 
     @Override

@@ -101,6 +101,8 @@ enum Accident {
         @Override
         void happen(Scene scene) throws IOException {
             scene.usual().kill(1, 2, 3);
+            // As after a restart of the machine, nothing shows that the page cache has survived.
+            Files.delete(scene.disk(1, "a").resolve(".lock"));
             try (FileChannel log = FileChannel.open(segments(scene, 1).get(0), StandardOpenOption.WRITE)) {
                 log.truncate(log.size() / 2);
             }
