@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Apache Kafka as published on Maven Central, run as processes: {@link #RELEASE} unless another release is named. */
@@ -35,8 +36,11 @@ public final class ApacheKafka {
             List<String> command = new ArrayList<>(prefix);
             command.addAll(Installation.QUICK_JAVA);
             command.addAll(options);
-            command.addAll(List.of("-Xmx256m", "-Dlog4j.configuration=file:" + log4j));
-            command.addAll(List.of("-cp", libs + "/*" + classPath(prefix), mainClass));
+            command.addAll(List.of(
+                    variable(prefix, "KAFKA_HEAP_OPTS").orElse("-Xmx256m").split(" ")));
+            command.add("-Dlog4j.configuration=file:" + log4j);
+            String further = variable(prefix, "CLASSPATH").map(":"::concat).orElse("");
+            command.addAll(List.of("-cp", libs + "/*" + further, mainClass));
             command.addAll(List.of(arguments));
             return RunningProcess.start("apache-" + name, work, Map.of(), command);
         };
@@ -46,13 +50,12 @@ public final class ApacheKafka {
                 : launcher.apply(List.of());
     }
 
-    /** Like Apache's scripts, this honours a CLASSPATH that the words before the command set. */
-    private static String classPath(List<String> prefix) {
+    /** Like Apache's scripts, this honours a variable that the words before the command set. */
+    private static Optional<String> variable(List<String> prefix, String name) {
         return prefix.stream()
-                .filter(word -> word.startsWith("CLASSPATH="))
-                .map(word -> word.replaceFirst("CLASSPATH=", ":"))
-                .findAny()
-                .orElse("");
+                .filter(word -> word.startsWith(name + "="))
+                .map(word -> word.substring(name.length() + 1))
+                .findAny();
     }
 
     /** A logging configuration that puts everything on the console. */

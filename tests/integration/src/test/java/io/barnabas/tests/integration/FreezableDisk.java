@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 
 /** An ext4 volume on a loop device of its own. While it is frozen, every write to it hangs in the kernel. Closing it unmounts it. */
-final class FreezableDisk implements AutoCloseable {
+public final class FreezableDisk implements AutoCloseable {
     private final Path mountPoint;
     private boolean frozen;
 
@@ -15,7 +15,7 @@ final class FreezableDisk implements AutoCloseable {
     }
 
     /** Mounts a volume, or skips the test if this machine cannot. */
-    static FreezableDisk mounted(Path mountPoint) throws IOException {
+    public static FreezableDisk mounted(Path mountPoint) throws IOException {
         String image = Files.createDirectories(mountPoint) + ".img";
         try {
             SmallDisk.run("mkfs.ext4", "-q", image, "256M");
@@ -26,16 +26,16 @@ final class FreezableDisk implements AutoCloseable {
         return new FreezableDisk(mountPoint);
     }
 
-    Path resolve(String name) {
+    public Path resolve(String name) {
         return mountPoint.resolve(name);
     }
 
-    void freeze() {
+    public void freeze() {
         frozen = true;
         SmallDisk.run("fsfreeze", "--freeze", mountPoint.toString());
     }
 
-    void thaw() {
+    public void thaw() {
         if (frozen) {
             frozen = false;
             SmallDisk.run("fsfreeze", "--unfreeze", mountPoint.toString());

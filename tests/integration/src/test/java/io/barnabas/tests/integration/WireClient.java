@@ -22,7 +22,7 @@ public final class WireClient implements AutoCloseable {
     private static final int LIMIT_MS = 30_000;
 
     private final String clientId;
-    private final Socket socket = new Socket();
+    private final Socket socket;
     private int correlationId;
 
     public WireClient(int port, String clientId) {
@@ -30,6 +30,12 @@ public final class WireClient implements AutoCloseable {
     }
 
     WireClient(String host, int port, String clientId) {
+        this(new Socket(), host, port, clientId);
+    }
+
+    /** @param socket not connected yet, for example one with TLS */
+    public WireClient(Socket socket, String host, int port, String clientId) {
+        this.socket = socket;
         this.clientId = clientId;
         try {
             socket.connect(new InetSocketAddress(host, port), LIMIT_MS);
