@@ -52,8 +52,14 @@ import org.slf4j.LoggerFactory;
  */
 final class ZooKeeperSession implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.zookeeper.ZooKeeperClient");
-    /** Requests that may wait for a connection; more fail at once. */
-    private static final int MAX_WAITING = 10_000;
+    /**
+     * The requests that may begin to wait during one outage; more fail at once. Older requests do not count: they have their heap already,
+     * and the start or the controller may read more znodes than this at once.
+     */
+    private static final int MAX_NEW_WAITING = 10_000;
+
+    /** Takes the place of a connection's number for a request that was neither sent nor queued. */
+    private static final int NEW = -1;
 
     private static final int CLOSE_WAIT_MS = 1_000;
     private static final int RETRY_MS = 1_000;
@@ -113,6 +119,9 @@ final class ZooKeeperSession implements AutoCloseable {
     private final List<Request<?>> waiting = new ArrayList<>();
     /** Watches of clients that gave up. They fire when the session is resumed, because changes were missed. */
     private final List<Runnable> orphanedWatches = new ArrayList<>();
+
+    /** The new requests that were queued since the last connection began. */
+    private int newWaiting;
 
     /** Whether operations are started. It ends before Curator learns of a lost connection. */
     private boolean sending;
@@ -229,14 +238,14 @@ final class ZooKeeperSession implements AutoCloseable {
     /** Sends a request whose response is no event of Curator, now or when there is a connection again. */
     <T> CompletableFuture<T> send(String path, Delivery delivery, Call<T> call) {
         Request<T> request = new Request<>(path, delivery, call, new CompletableFuture<>());
-        sendOrWait(request, -1);
+        sendOrWait(request, NEW);
         return request.response();
     }
 
     /**
      * Sends a request, queues it until there is a connection, or fails it.
      *
-     * @param lostConnection the connection on which the request has failed, or -1
+     * @param lostConnection the connection on which the request has failed, 0 if it has only waited, or {@link #NEW}
      */
     private void sendOrWait(Request<?> request, int lostConnection) {
         try {
@@ -265,8 +274,16 @@ final class ZooKeeperSession implements AutoCloseable {
             });
             return true;
         }
-        boolean mayWait = !closed && request.delivery() != Delivery.IN_THIS_SESSION && waiting.size() < MAX_WAITING;
-        return mayWait && waiting.add(request);
+        if (closed || request.delivery() == Delivery.IN_THIS_SESSION) {
+            return false;
+        }
+        if (lostConnection == NEW) {
+            if (newWaiting == MAX_NEW_WAITING) {
+                return false;
+            }
+            newWaiting++;
+        }
+        return waiting.add(request);
     }
 
     private synchronized void stopSending() {
@@ -466,6 +483,7 @@ final class ZooKeeperSession implements AutoCloseable {
             sending = connected;
             watches = take(orphanedWatches);
             requests = take(waiting);
+            newWaiting = 0;
         }
         long id = id();
         if (firstConnected.isDone()) {
@@ -475,7 +493,7 @@ final class ZooKeeperSession implements AutoCloseable {
         }
         firstConnected.complete(null);
         watches.forEach(Runnable::run);
-        requests.forEach(request -> sendOrWait(request, -1));
+        requests.forEach(request -> sendOrWait(request, 0));
     }
 
     private void onDisconnected() {

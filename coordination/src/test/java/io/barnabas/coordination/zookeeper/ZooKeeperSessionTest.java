@@ -5,18 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Await;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
+import io.barnabas.coordination.zookeeper.ZooKeeperSession.Delivery;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.curator.framework.imps.DefaultACLProvider;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Testable;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
@@ -26,7 +31,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The login's events, without a server. */
+/** The events of the login and the connection, without a server. */
 class ZooKeeperSessionTest {
     private static final int SHORT_TIMEOUT_MS = 50;
     private static final int LONG_TIMEOUT_MS = 60_000;
@@ -36,6 +41,7 @@ class ZooKeeperSessionTest {
     private final List<Long> resumed = Collections.synchronizedList(new ArrayList<>());
     private final AtomicInteger closedSockets = new AtomicInteger();
     private final Metrics metrics = new Metrics();
+    private final List<BiConsumer<Integer, Supplier<String>>> unanswered = new ArrayList<>();
     private ZooKeeperSession session;
     private int timeoutMs;
     private volatile ZooKeeper.States state = ZooKeeper.States.CONNECTED;
@@ -150,6 +156,44 @@ class ZooKeeperSessionTest {
                 Stream.of("SyncConnects", "SaslAuthentications", "Disconnects", "AuthFailures", "Expires")
                         .map(event -> count(event) + " " + event)
                         .collect(Collectors.joining(", ")));
+    }
+
+    @Test
+    void shouldLimitOnlyTheRequestsThatBeginWithoutAConnection() {
+        // Given
+        int limit = 10_000;
+        connectAndLogIn(LONG_TIMEOUT_MS);
+        List<CompletableFuture<String>> reads = new ArrayList<>(read(limit + 1));
+
+        // When
+        replyToAll(Code.CONNECTIONLOSS);
+        send(KeeperState.Disconnected);
+        reads.addAll(read(limit));
+        CompletableFuture<String> beyond = read(1).get(0);
+        send(KeeperState.SaslAuthenticated);
+        replyToAll(Code.OK);
+
+        // Then
+        assertEquals(
+                0,
+                reads.stream()
+                        .filter(CompletableFuture::isCompletedExceptionally)
+                        .count());
+        assertTrue(Futures.all(reads).isDone());
+        assertTrue(beyond.isCompletedExceptionally());
+    }
+
+    private List<CompletableFuture<String>> read(int count) {
+        ZooKeeperSession.Call<String> call = (curator, onReply) -> unanswered.add(onReply);
+        return Stream.generate(() -> session.send("/a", Delivery.REPEATED, call))
+                .limit(count)
+                .toList();
+    }
+
+    private void replyToAll(Code code) {
+        var replies = List.copyOf(unanswered);
+        unanswered.clear();
+        replies.forEach(onReply -> onReply.accept(code.intValue(), () -> "data"));
     }
 
     private long count(String event) {
