@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 final class BackgroundThreads {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundThreads.class);
     private static final long STOP_LIMIT_S = 10;
-    /** The queue capacity of each thread for slow work. One AlterConfigs request may queue a task for each of its topics. */
+    /** The queue capacity of each thread for slow work. */
     static final int MAX_SLOW_TASKS = 10_000;
 
     private static final long IDLE_S = 10;

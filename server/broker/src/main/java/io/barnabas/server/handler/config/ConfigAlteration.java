@@ -24,6 +24,8 @@ import org.slf4j.LoggerFactory;
 public final class ConfigAlteration {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigAlteration.class);
     private static final int MAX_ATTEMPTS = 10;
+    /** The resources of a request that are changed at a time, so that a large request does not overflow the queues of the checks. */
+    private static final int MAX_CONCURRENT_CHANGES = 100;
 
     private final int brokerId;
     private final ConfigStore configStore;
@@ -87,34 +89,30 @@ public final class ConfigAlteration {
                 .toList();
         List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
-            outcomes.add(
-                    refusals.get(i) == Errors.NONE
-                            ? alter(all.get(i), validateOnly)
-                            : CompletableFuture.completedFuture(new Outcome(refusals.get(i), null)));
+            Wanted wanted = all.get(i);
+            Errors refusal = refusals.get(i);
+            CompletableFuture<?> turn = i < MAX_CONCURRENT_CHANGES
+                    ? CompletableFuture.completedFuture(null)
+                    : outcomes.get(i - MAX_CONCURRENT_CHANGES);
+            outcomes.add(turn.thenCompose(previous -> refusal == Errors.NONE
+                            ? alter(wanted, validateOnly).thenApply(overrides -> Outcome.DONE)
+                            : CompletableFuture.completedFuture(new Outcome(refusal, null)))
+                    .exceptionally(failure -> outcome(wanted.name(), failure)));
         }
-        return Futures.allSettled(outcomes)
-                .thenApply(
-                        done -> outcomes.stream().map(CompletableFuture::join).toList());
+        return Futures.values(outcomes);
     }
 
-    private CompletableFuture<Outcome> alter(Wanted wanted, boolean validateOnly) {
-        try {
-            ConfigEntity entity = entity(wanted.resourceType(), wanted.name());
-            CompletableFuture<?> done;
-            if (entity == null) {
-                done = CompletableFuture.completedFuture(wanted.change().apply(Map.of()));
-            } else if (!isBroker(wanted)
-                    && checks.topicPolicy() == null
-                    && featureChecks(entity, wanted).isEmpty()) {
-                done = alterDirectly(entity, wanted.change(), validateOnly);
-            } else {
-                done = decideAndWrite(entity, wanted, validateOnly, MAX_ATTEMPTS);
-            }
-            return done.handle(
-                    (overrides, failure) -> failure == null ? Outcome.DONE : outcome(wanted.name(), failure));
-        } catch (ApiException e) {
-            return CompletableFuture.completedFuture(outcome(wanted.name(), e));
+    private CompletableFuture<?> alter(Wanted wanted, boolean validateOnly) {
+        ConfigEntity entity = entity(wanted.resourceType(), wanted.name());
+        if (entity == null) {
+            return CompletableFuture.completedFuture(wanted.change().apply(Map.of()));
         }
+        if (!isBroker(wanted)
+                && checks.topicPolicy() == null
+                && featureChecks(entity, wanted).isEmpty()) {
+            return alterDirectly(entity, wanted.change(), validateOnly);
+        }
+        return decideAndWrite(entity, wanted, validateOnly, MAX_ATTEMPTS);
     }
 
     /**

@@ -33,10 +33,16 @@ import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.handler.ConfigPolicy;
 import io.barnabas.server.handler.FakeCluster;
 import io.barnabas.server.handler.FakeContext;
+import io.barnabas.server.handler.config.ConfigAlteration.Outcome;
+import io.barnabas.server.handler.config.ConfigAlteration.Wanted;
 import io.barnabas.server.metadata.MetadataCache;
+import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -206,6 +212,33 @@ class GroupConfigHandlersTest {
         assertEquals("POLICY_VIOLATION 32 g", alter("g", Type.SET, SESSION, "50000"));
         assertEquals("NONE null", alter("g", Type.SET, HEARTBEAT, "6000"));
         assertEquals(Map.of(HEARTBEAT, "6000"), stored());
+    }
+
+    @Test
+    void shouldNotOverflowTheQueueOfThePolicyWithOneRequest() {
+        // Given
+        Queue<CompletableFuture<Void>> checks = new ArrayDeque<>();
+        policy = (type, name, requested, overrides) -> {
+            CompletableFuture<Void> check = new CompletableFuture<>();
+            checks.add(check);
+            return check;
+        };
+        List<Wanted> all = IntStream.range(0, 250)
+                .mapToObj(i -> new Wanted(GROUP, "g" + i, Map.of(), present -> Map.of(SESSION, "50000")))
+                .toList();
+
+        // When
+        CompletableFuture<List<Outcome>> outcomes = alteration().alter(altering, all, false);
+
+        // Then
+        assertEquals(100, checks.size());
+        checks.remove().completeExceptionally(new ApiException(Errors.POLICY_VIOLATION, "no"));
+        assertEquals(100, checks.size());
+        while (!checks.isEmpty()) {
+            checks.remove().complete(null);
+        }
+        assertEquals(new Outcome(Errors.POLICY_VIOLATION, "no"), outcomes.join().get(0));
+        assertEquals(Collections.nCopies(249, Outcome.DONE), outcomes.join().subList(1, 250));
     }
 
     @Test
