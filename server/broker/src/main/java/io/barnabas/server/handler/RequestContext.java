@@ -137,6 +137,11 @@ public interface RequestContext extends AuthorizableRequest {
         return true;
     }
 
+    /** Like {@link #tryWaitForDisk}, but refuses earlier, because a hostile client can cause this wait at will. */
+    default boolean tryWaitForUnpacking() {
+        return true;
+    }
+
     /** Stores the client's name and version (ApiVersions from version 3 on). */
     void onClientInformation(ClientInformation information);
 

@@ -64,8 +64,8 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     /** The heap granted to this request; null if the request is small, or its heap is not counted. */
     private FairMemory.Claim heap;
 
-    /** The room for the frame while it waits for a disk. It replaces the reserved bytes. */
-    private volatile FairMemory.Claim diskWait;
+    /** The room for the frame while it waits for a disk or to be unpacked. It replaces the reserved bytes. */
+    private volatile FairMemory.Claim longWait;
 
     private boolean isSmall;
 
@@ -251,12 +251,12 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     /** Counts the frame against the shared memory if it is still held after {@code handle} has returned. */
     void maybeReserve() {
         ByteBuf held = frame;
-        if (held != null && reservedBytes == 0 && diskWait == null) {
+        if (held != null && reservedBytes == 0 && longWait == null) {
             int bytes = held.capacity();
             MemoryLease usual = connection.memory().usual();
             usual.add(bytes);
             reserved(bytes, usual);
-            if (frame == null || diskWait != null) {
+            if (frame == null || longWait != null) {
                 // Another thread has released or moved the frame meanwhile, and may not have seen the reservation.
                 releaseReserved();
             }
@@ -301,17 +301,31 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     }
 
     @Override
-    public synchronized boolean tryWaitForDisk() {
+    public boolean tryWaitForDisk() {
+        // The pools hold back large requests. Only the small ones of ever more connections take them this far.
+        return tryMoveToLongWaits() || pools.usedBytes() <= 2 * pools.capacity();
+    }
+
+    @Override
+    public boolean tryWaitForUnpacking() {
+        // Most of the pool for usual requests stays free for other users. Larger requests have a pool of their own.
+        RequestMemory usual = pools.ofClient(principal()).usual();
+        return tryMoveToLongWaits()
+                || requestBytes > MemoryPools.MAX_USUAL_BYTES
+                || usual.usedBytes() <= usual.capacity() / 4;
+    }
+
+    /** Counts the frame among the long waits instead of its pool. Returns false if the user has no room there. */
+    private synchronized boolean tryMoveToLongWaits() {
         ByteBuf held = frame;
-        if (held == null || diskWait != null) {
+        if (held == null || longWait != null) {
             return true;
         }
-        FairMemory.Claim claim = pools.diskWaits().claim(principal(), held.capacity());
+        FairMemory.Claim claim = pools.longWaits().claim(principal(), held.capacity());
         if (!claim.tryTake()) {
-            // The pools hold back large requests. Only the small ones of ever more connections take them this far.
-            return pools.usedBytes() <= 2 * pools.capacity();
+            return false;
         }
-        diskWait = claim;
+        longWait = claim;
         releaseReserved();
         if (frame == null) {
             // Another thread has released the frame meanwhile, and may not have seen the claim.
@@ -471,8 +485,8 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
             held.release();
         }
         releaseReserved();
-        if (diskWait != null) {
-            diskWait.release();
+        if (longWait != null) {
+            longWait.release();
         }
         return held != null;
     }

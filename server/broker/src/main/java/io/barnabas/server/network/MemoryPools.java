@@ -17,7 +17,7 @@ import java.util.List;
  * @param smallRequestHeap for the same objects of small requests, as long as it has room
  * @param responseHeap for the same objects while the responses are being sent
  * @param responseBuffers for the bytes of responses that are being sent
- * @param diskWaits for the bytes of requests that wait for a stalled disk, so that they do not hold back other requests
+ * @param longWaits for the bytes of requests that wait for a stalled disk or to be unpacked, so that they do not hold back others
  */
 record MemoryPools(
         Halves users,
@@ -27,7 +27,7 @@ record MemoryPools(
         SmallRequestHeap smallRequestHeap,
         FairMemory responseHeap,
         FairMemory responseBuffers,
-        FairMemory diskWaits) {
+        FairMemory longWaits) {
     /** The largest usual request: 1 MiB of records, the default of max.request.size, and room for the fields around them. */
     static final int MAX_USUAL_BYTES = 1024 * 1024 + 64 * 1024;
 

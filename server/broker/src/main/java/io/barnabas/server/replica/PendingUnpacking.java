@@ -66,7 +66,6 @@ final class PendingUnpacking implements AppendCheck {
             append.unpacked(null);
         }
         hosted.executeAlways(() -> {
-            append.unpacking().onDone();
             waiting.computeIfPresent(append.connection(), (connection, count) -> count == 1 ? null : count - 1);
             append.resume(
                     mayContinue

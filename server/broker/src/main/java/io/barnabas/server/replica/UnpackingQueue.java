@@ -12,34 +12,13 @@ import java.util.concurrent.Executor;
  * turns. So one user never has all threads. Thread-safe.
  */
 public final class UnpackingQueue {
-    /**
-     * The most request memory that one user's waiting tasks may hold. It is a quarter of the default memory for usual requests, which the
-     * producers of all users need.
-     */
-    static final int MAX_HELD_BYTES = 8 * 1024 * 1024;
-
     private final Executor threads;
     /** The tasks by user. The first task of each user is running, or waits for a thread. */
     private final Map<Object, Queue<Runnable>> tasks = new HashMap<>();
 
-    private final Map<Object, Long> heldBytes = new HashMap<>();
-
     /** @param threads at least two */
     public UnpackingQueue(Executor threads) {
         this.threads = threads;
-    }
-
-    /** Counts request memory that stays in use while the user's tasks wait. Returns false if the user has too much. */
-    synchronized boolean hold(Object user, long bytes) {
-        if (heldBytes.getOrDefault(user, 0L) + bytes > MAX_HELD_BYTES) {
-            return false;
-        }
-        heldBytes.merge(user, bytes, Long::sum);
-        return true;
-    }
-
-    synchronized void release(Object user, long bytes) {
-        heldBytes.computeIfPresent(user, (same, held) -> held == bytes ? null : held - bytes);
     }
 
     /** Runs the task after the user's earlier ones, unless the broker stops. The caller limits their number. */

@@ -46,6 +46,7 @@ class UnpackingTest {
     private final Queue<Runnable> queued = new ConcurrentLinkedQueue<>();
     private TestBroker broker;
     private int sizeOfRequests;
+    private boolean hasRoomToWait = true;
 
     @BeforeEach
     void start(@TempDir Path logDir) throws IOException {
@@ -82,6 +83,11 @@ class UnpackingTest {
                     @Override
                     public int requestBytes() {
                         return sizeOfRequests;
+                    }
+
+                    @Override
+                    public boolean tryWaitForUnpacking() {
+                        return hasRoomToWait;
                     }
                 };
         return context.from(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, user), SecurityProtocol.SASL_PLAINTEXT)
@@ -166,22 +172,27 @@ class UnpackingTest {
     }
 
     @Test
-    void shouldLimitTheRequestMemoryThatAUserHoldsInTheQueue() {
+    void shouldLetABurstOfOneUserWait() {
         // Given
         produce("alice", "t", zstd(LARGE));
-        produce("bob", "t", zstd(LARGE));
         sizeOfRequests = 1_000_000;
-        for (int i = 0; i < 7; i++) {
-            produce("alice", "t", zstd(1));
-        }
-        FakeContext last = produce("alice", "t", zstd(1));
+
+        // When
+        List<FakeContext> burst =
+                Stream.generate(() -> produce("alice", "t", zstd(1))).limit(80).toList();
+
+        // Then
+        assertEquals(List.of(80L), offsets(finished(burst.get(79))));
+    }
+
+    @Test
+    void shouldRefuseOnlyBatchesThatMustWaitIfThereIsNoRoomForThat() {
+        // Given
+        hasRoomToWait = false;
 
         // When, then
-        assertEquals(Errors.REQUEST_TIMED_OUT, error(produce("alice", "t", zstd(1))));
-        FakeContext other = produce("bob", "t", zstd(1));
-        assertEquals(Errors.NONE, error(finished(other)));
-        assertEquals(Errors.NONE, error(finished(last)));
-        assertEquals(Errors.NONE, error(produce("alice", "t", zstd(1))));
+        assertEquals(Errors.REQUEST_TIMED_OUT, error(produce("alice", "t", zstd(LARGE))));
+        assertEquals(Errors.NONE, error(produce("alice", "t", zstd(SMALL))));
     }
 
     @ParameterizedTest

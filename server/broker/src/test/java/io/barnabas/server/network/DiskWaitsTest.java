@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The memory of connections while Produce requests wait for a disk. */
+/** The memory of connections while Produce requests wait for a disk, or to be unpacked. */
 @Timeout(30)
 class DiskWaitsTest {
     private static final int KIB = 1024;
@@ -25,7 +25,7 @@ class DiskWaitsTest {
     private final List<TestClient> clients = new ArrayList<>();
     /** The pool for usual requests has 100 KiB. A user's waits for a disk may take another 100 KiB. */
     private final TestSocketServer server = new TestSocketServer.Builder()
-            .requestLimits(new RequestLimits(1024 * KIB, 200 * KIB))
+            .requestLimits(new RequestLimits(2048 * KIB, 200 * KIB))
             .maxMemory(1 << 30, 800 * KIB)
             .with(ApiKeys.PRODUCE, true, (context, request) -> begun.add(context))
             .start();
@@ -79,6 +79,18 @@ class DiskWaitsTest {
 
         // Then
         assertFalse(last.tryWaitForDisk());
+    }
+
+    @Test
+    void shouldLetRequestsWaitForUnpackingInTheUsersShareAndAQuarterOfThePool() throws InterruptedException {
+        // Given
+        assertTrue(produce(connect(), 90 * KIB).tryWaitForUnpacking());
+        assertEquals(0, server.queuedRequestBytes());
+
+        // When, then
+        assertTrue(produce(connect(), 22 * KIB).tryWaitForUnpacking());
+        assertFalse(produce(connect(), 22 * KIB).tryWaitForUnpacking());
+        assertTrue(produce(connect(), 1100 * KIB).tryWaitForUnpacking());
     }
 
     @Test

@@ -260,7 +260,8 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         @Override
         protected synchronized RequestUnpacking unpacking() {
             if (unpacking == null) {
-                unpacking = new RequestUnpacking(unpackingQueue, context.user(), context.requestBytes());
+                unpacking = new RequestUnpacking(
+                        unpackingQueue, context.user(), context.requestBytes(), context::tryWaitForUnpacking);
             }
             return unpacking;
         }
