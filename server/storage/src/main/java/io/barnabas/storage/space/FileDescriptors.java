@@ -32,6 +32,8 @@ public final class FileDescriptors {
     private static final Logger LOG = LoggerFactory.getLogger(FileDescriptors.class);
     private static final long LOW_LIMIT = 10_000;
     private static final long MIN_RESERVE = 32;
+    /** The reserve at the recommended limit. A higher limit does not make the logs open more files. */
+    private static final long MAX_RESERVE = 10_000;
 
     /** The uses that can be refused, in the order in which they are. */
     public enum Use {
@@ -156,7 +158,7 @@ public final class FileDescriptors {
     }
 
     private long reserve() {
-        return Math.max(MIN_RESERVE, limit / 10);
+        return Math.max(MIN_RESERVE, Math.min(limit / 10, MAX_RESERVE));
     }
 
     private static String nameOf(Use use) {

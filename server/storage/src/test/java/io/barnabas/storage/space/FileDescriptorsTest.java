@@ -43,6 +43,14 @@ class FileDescriptorsTest {
     }
 
     @Test
+    void shouldKeepNoLargerReserveThanAtTheRecommendedLimit() {
+        usage = new Usage(979_999, 1_000_000);
+        descriptors.count();
+
+        assertEquals(1, takeAll(Use.LOG));
+    }
+
+    @Test
     void shouldRetryLogsOnlyWhenThereIsRoomForSeveral() {
         usage = new Usage(799, 1000);
         descriptors.count();
