@@ -131,6 +131,11 @@ public final class FrameAccumulator {
         return taken;
     }
 
+    /** Whether memory is reserved for the current frame. */
+    public boolean hasReservation() {
+        return reservedBytes > 0;
+    }
+
     /** The length of the current frame, or -1 if it has not arrived. */
     public int announcedBytes() {
         return buffer == null || buffer.readableBytes() < LENGTH_BYTES ? -1 : buffer.getInt(buffer.readerIndex());

@@ -37,7 +37,8 @@ import org.slf4j.LoggerFactory;
  *   <li>the client is within its quotas, or has waited long enough,
  *   <li>the client takes its responses: what is written and not yet sent is below the channel's water mark,
  *   <li>its user has heap left for it,
- *   <li>shared memory is not exceeded, or this connection waits for no answer (so it cannot wait for itself).
+ *   <li>shared memory is not exceeded, or this connection waits for no answer (so it cannot wait for itself), or the request
+ *       has its memory already (which it would keep from others while it waits).
  * </ul>
  * Until then bytes that arrive stay where they are; reading stops with the first of them ({@link #updateReading}), so
  * an idle or well-behaved connection never touches its interest set.
@@ -484,7 +485,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
                 && !memory.waitsForHeap()
                 && outstanding < MAX_IN_FLIGHT
                 && channel.isWritable()
-                && (outstanding == 0 || !memory.isExceeded());
+                && (outstanding == 0 || accumulator.hasReservation() || !memory.isExceeded());
     }
 
     private void muteFor(int delayMs) {

@@ -35,10 +35,10 @@ final class ConnectionMemory implements FrameMemory {
 
     /**
      * Whether there is no memory for pipelining. A connection may pipeline into only half of a pool, so that a few producers whose appends
-     * wait for a slow disk cannot fill it.
+     * wait for a slow disk cannot fill it. A postponed request has its memory already.
      */
     boolean isExceeded() {
-        return pools.isExceeded() || usual.holdsScarceBytes() || large.holdsScarceBytes();
+        return postponed == null && (pools.isExceeded() || usual.holdsScarceBytes() || large.holdsScarceBytes());
     }
 
     @Override

@@ -94,6 +94,19 @@ class DiskWaitsTest {
     }
 
     @Test
+    void shouldReadAnAdmittedRequestToItsEndWhileAnEarlierOneWaitsForReplicas() throws InterruptedException {
+        // Given
+        TestClient client = connect();
+        produce(client, KIB).releaseRequest();
+
+        // When its own reservation fills more than half of the pool
+        produce(client, 70 * KIB).releaseRequest();
+
+        // Then
+        assertEquals(0, server.queuedRequestBytes());
+    }
+
+    @Test
     void shouldLetAConnectionPipelineIntoOnlyHalfOfThePool() throws InterruptedException {
         // Given
         InFlightRequest appended = produce(connect(), KIB);
