@@ -17,6 +17,7 @@ final class MemoryLease {
     private final Runnable wakeUp;
     private final AtomicLong held = new AtomicLong();
     private volatile long grantedBytes;
+    private boolean isRefused;
 
     /**
      * An empty lease.
@@ -29,20 +30,24 @@ final class MemoryLease {
         this.wakeUp = wakeUp;
     }
 
-    /** Reserves memory. If it is refused, request the same amount again after the wake-up. */
+    /**
+     * Reserves memory. If it is refused, request the same amount again after the wake-up. Asking earlier changes nothing: a connection is
+     * also woken for the heap of an earlier request.
+     */
     boolean reserve(int bytes) {
         long granted = grantedBytes;
         if (granted > 0) {
             // These bytes were granted during the wait, and are already counted as held.
             grantedBytes = 0;
-            return true;
+            isRefused = false;
+        } else if (!isRefused) {
+            held.addAndGet(bytes);
+            isRefused = !memory.reserve(this, bytes);
+            if (isRefused) {
+                held.addAndGet(-bytes);
+            }
         }
-        held.addAndGet(bytes);
-        if (!memory.reserve(this, bytes)) {
-            held.addAndGet(-bytes);
-            return false;
-        }
-        return true;
+        return !isRefused;
     }
 
     void release(int bytes) {

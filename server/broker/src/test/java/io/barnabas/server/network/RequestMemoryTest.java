@@ -70,6 +70,21 @@ class RequestMemoryTest {
     }
 
     @Test
+    void shouldGrantOnceToALeaseThatAsksAgainWhileItWaits() {
+        // Given
+        MemoryLease holder = lease("holder");
+        holder.reserve(101);
+        MemoryLease early = lease("early");
+        assertFalse(early.reserve(30));
+        // When
+        assertFalse(early.reserve(30));
+        holder.release(101);
+        // Then
+        assertTrue(early.reserve(30));
+        assertEquals(30, memory.usedBytes());
+    }
+
+    @Test
     void shouldGrantInTheOrderOfAsking() {
         // Given
         MemoryLease holder = lease("holder");
