@@ -21,7 +21,7 @@ import javax.net.ssl.SSLEngine;
  * refused only if every address refuses.
  */
 final class ConnectAttempt {
-    /** The time-out of the requests of a login. */
+    /** The time-out of the TLS handshake, and of the requests of a login. Both wait when many clients connect to the same listener. */
     private static final long LOGIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     /** The lower and upper bound of the fraction of a login's lifetime after which the link re-authenticates. */
     private static final double MIN_LIFETIME_SHARE = 0.85;
@@ -86,13 +86,19 @@ final class ConnectAttempt {
                         if (engine == null) {
                             connection.readDirectly();
                         } else {
-                            channel.pipeline().addLast(new SslHandler(engine));
+                            channel.pipeline().addLast(newTlsHandler(engine));
                         }
                         channel.pipeline().addLast("link", connection);
                     }
                 })
                 .connect(new InetSocketAddress(address, endPoint.port()))
                 .addListener((ChannelFuture connected) -> onTried(connected));
+    }
+
+    static SslHandler newTlsHandler(SSLEngine engine) {
+        SslHandler tls = new SslHandler(engine);
+        tls.setHandshakeTimeout(LOGIN_TIMEOUT_NS, TimeUnit.NANOSECONDS);
+        return tls;
     }
 
     private void onTried(ChannelFuture tried) {
