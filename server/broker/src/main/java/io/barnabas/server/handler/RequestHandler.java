@@ -77,6 +77,14 @@ public interface RequestHandler<Q extends ApiMessage> {
     }
 
     /**
+     * An upper estimate of the encoded response in bytes, if a small request can ask for megabytes. The request waits until its user has
+     * that much room for unread responses. Without an estimate, a response that finds no room closes its connection.
+     */
+    default long responseBytes(Q request) {
+        return 0;
+    }
+
+    /**
      * Serves one request.
      *
      * @param context the client, and the methods that end the request

@@ -546,6 +546,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
             int bytes = services.encoder()
                     .write(channel, request.responseHeader(), request.response(), request.responseVersion(), unsent);
             unsent.add(request.heapBytes(), 0);
+            unsent.allow(request.responseRoomBytes);
             metrics.onSent(bytes);
             timer.onWritten(request, bytes);
             return null;

@@ -50,6 +50,9 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     /** The next request of the connection. {@link ResponseOrderer} owns this field. */
     InFlightRequest next;
 
+    /** The room for unread responses that this request has been granted, or 0. */
+    long responseRoomBytes;
+
     private final Connection connection;
     private final RequestHandler<ApiMessage> handler;
     private final RequestHeader header;
@@ -61,7 +64,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     private MemoryLease lease;
     private final long heapBytes;
     private MemoryPools pools;
-    /** The heap granted to this request; null if the request is small, or its heap is not counted. */
+    /** The heap granted to this request, or the room for its response; null if the request is small, or its heap is not counted. */
     private FairMemory.Claim heap;
 
     /** The room for the frame while it waits for a disk or to be unpacked. It replaces the reserved bytes. */

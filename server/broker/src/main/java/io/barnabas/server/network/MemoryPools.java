@@ -93,7 +93,9 @@ record MemoryPools(
 
     /** Connections that wait for memory. */
     int waiting() {
-        return counted().stream().mapToInt(RequestMemory::waiting).sum() + requestHeap.waiting();
+        return counted().stream().mapToInt(RequestMemory::waiting).sum()
+                + requestHeap.waiting()
+                + responseBuffers.waiting();
     }
 
     /** The recent part of the time in which requests waited for memory, from 0 to 1. */

@@ -105,9 +105,13 @@ final class RequestDispatcher {
         boolean isSmall;
         try {
             request = read(connection, frame);
-            isSmall = claim == null && pools.smallRequestHeap().tryTake(request.heapBytes());
+            request.responseRoomBytes = responseRoomBytes(request);
+            boolean needsRoom = request.responseRoomBytes > 0;
+            isSmall = claim == null && !needsRoom && pools.smallRequestHeap().tryTake(request.heapBytes());
             if (claim == null && !isSmall && isCounted(request)) {
-                claim = heap.claim(request.principal(), request.heapBytes());
+                claim = needsRoom
+                        ? pools.responseBuffers().claim(request.principal(), request.responseRoomBytes)
+                        : heap.claim(request.principal(), request.heapBytes());
                 if (!connection.memory().takeOrPostpone(claim, frame.readerIndex(start), reservedBytes)) {
                     return;
                 }
@@ -125,6 +129,15 @@ final class RequestDispatcher {
             request.reserved(reservedBytes, lease);
         }
         begin(connection, request, frame);
+    }
+
+    /** The room for a large response, which a small request waits for instead of its heap; or 0. */
+    private long responseRoomBytes(InFlightRequest request) {
+        long bytes = request.handler().responseBytes(request.request());
+        // Twice, because a response's buffer grows by doubling.
+        return bytes > UnsentResponses.FREE_BYTES && request.heapBytes() <= SmallRequestHeap.MAX_REQUEST_BYTES
+                ? Math.min(2 * bytes, pools.responseBuffers().share())
+                : 0;
     }
 
     /**

@@ -8,11 +8,12 @@ import io.netty.channel.ChannelPromise;
 
 /**
  * Counts the memory of a connection's responses that its socket has not taken. A response cannot wait for memory, because it
- * exists already. So a connection is closed if its user has too many unread responses. Used on the event loop.
+ * exists already. So a connection is closed if its user has too many unread responses, unless its request has waited for the room.
+ * Used on the event loop.
  */
 final class UnsentResponses {
     /** The unsent bytes that a connection may always have. Fetched records that go out by sendfile take no memory. */
-    private static final int FREE_BYTES = 2 * ResponseWriter.MAX_COPIED_BYTES;
+    static final int FREE_BYTES = 2 * ResponseWriter.MAX_COPIED_BYTES;
 
     /** How long a client may pause while its user still has room. Consumers do not read while they process records. */
     private static final long PAUSE_NS = 30_000_000_000L;
@@ -24,6 +25,7 @@ final class UnsentResponses {
     // Since the last flush.
     private long writtenHeapBytes;
     private long writtenBufferBytes;
+    private long allowedBytes;
 
     private long unsentBufferBytes;
     private long lastProgress;
@@ -41,10 +43,17 @@ final class UnsentResponses {
         writtenBufferBytes += bufferBytes;
     }
 
+    /** Lets the next flush keep the bytes that were granted to a request, even if another request has got them meanwhile. */
+    void allow(long bytes) {
+        allowedBytes += bytes;
+    }
+
     /** Flushes the channel. Returns false if the connection must be closed. */
     boolean flush(KafkaPrincipal user) {
         long heapBytes = writtenHeapBytes;
         long bufferBytes = writtenBufferBytes;
+        long freeBytes = FREE_BYTES + allowedBytes;
+        allowedBytes = 0;
         writtenHeapBytes = 0;
         writtenBufferBytes = 0;
         channel.flush();
@@ -54,7 +63,7 @@ final class UnsentResponses {
             return true;
         }
         FairMemory.Claim buffers = pools.responseBuffers().claim(user, bufferBytes);
-        if (unsentBufferBytes + bufferBytes <= FREE_BYTES) {
+        if (unsentBufferBytes + bufferBytes <= freeBytes) {
             buffers.take();
         } else if (!buffers.tryTake()) {
             return false;

@@ -129,6 +129,23 @@ class HandlersTest {
     }
 
     @Test
+    void shouldAnnounceTheSizeOfTheMetadataOfAllTopics() {
+        // Given
+        var topic = new UpdateMetadataRequestData.UpdateMetadataTopicState().setTopicName("orders");
+        for (int i = 0; i < 100; i++) {
+            topic.partitionStates()
+                    .add(new UpdateMetadataRequestData.UpdateMetadataPartitionState().setPartitionIndex(i));
+        }
+        MetadataCache cache = new MetadataCache();
+        cache.update(new UpdateMetadataRequestData().setTopicStates(List.of(topic)));
+        MetadataHandler handler = new MetadataHandler(cache, null, TestBroker.CLUSTER_ID, null);
+
+        // When / Then
+        assertEquals(38 + 100 * 64, handler.responseBytes(new MetadataRequestData().setTopics(null)));
+        assertEquals(0, handler.responseBytes(metadata("orders", Uuid.ZERO_UUID)));
+    }
+
+    @Test
     void shouldTellTheOldestClientsThatAReplicaIsDown() {
         // Given
         var update = new UpdateMetadataRequestData();

@@ -347,7 +347,7 @@ class RequestHeapTest {
     }
 
     /** A user may have one of these responses unread, but not two. Their objects are too many to be kept. */
-    private void startWithLargeResponses() {
+    private void startWithLargeResponses(long announcedBytes) {
         var topic = new MetadataResponseTopic().setName("t".repeat(200));
         var large = new MetadataResponseData().setTopics(Collections.nCopies(30_000, topic));
         server = builder(SMALL_HEAP)
@@ -358,7 +358,7 @@ class RequestHeapTest {
                         ended.add(request);
                     }
                 })
-                .with(ApiKeys.METADATA, false, (context, request) -> context.respond(large))
+                .withMetadata(announcedBytes, large)
                 .start();
     }
 
@@ -372,7 +372,7 @@ class RequestHeapTest {
     @Test
     void shouldCloseTheConnectionWhoseUnreadResponseIsTooMuchForItsUser() throws InterruptedException {
         // Given
-        startWithLargeResponses();
+        startWithLargeResponses(0);
         TestClient first = withUnreadResponse();
 
         // When
@@ -386,9 +386,31 @@ class RequestHeapTest {
     }
 
     @Test
+    void shouldLetRequestsWaitForTheRoomOfTheirAnnouncedResponses() throws InterruptedException {
+        // Given
+        startWithLargeResponses(7 << 20);
+        TestClient first = withUnreadResponse();
+        List<TestClient> waiting = List.of(alice(), alice());
+
+        // When
+        for (int i = 0; i < waiting.size(); i++) {
+            int count = i + 1;
+            waiting.get(i).send(TestClient.metadata(1));
+            await(() -> server.waitingRequests() == count);
+        }
+
+        // Then the user's other requests and other users do not wait.
+        describe(alice(), 10);
+        next();
+        anonymous().requestMetadata(1);
+        first.receive();
+        waiting.forEach(TestClient::receive);
+    }
+
+    @Test
     void shouldCloseAConnectionThatHoldsMuchAndStopsReading() throws InterruptedException {
         // Given
-        startWithLargeResponses();
+        startWithLargeResponses(0);
         withUnreadResponse();
 
         // When, then

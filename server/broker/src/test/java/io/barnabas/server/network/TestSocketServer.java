@@ -162,7 +162,14 @@ final class TestSocketServer implements AutoCloseable {
         }
 
         Builder with(ApiKeys api, boolean pipelined, BiConsumer<RequestContext, ApiMessage> body) {
-            handlers.put(api, new TestHandler(api, pipelined, body));
+            handlers.put(api, new TestHandler(api, pipelined, 0, body));
+            return this;
+        }
+
+        /** Answers Metadata with a response of the announced size. */
+        Builder withMetadata(long announcedBytes, MetadataResponseData response) {
+            BiConsumer<RequestContext, ApiMessage> body = (context, request) -> context.respond(response);
+            handlers.put(ApiKeys.METADATA, new TestHandler(ApiKeys.METADATA, false, announcedBytes, body));
             return this;
         }
 
@@ -263,7 +270,8 @@ final class TestSocketServer implements AutoCloseable {
         context.respond(new ProduceResponseData().setResponses(topics));
     }
 
-    private record TestHandler(ApiKeys apiKey, boolean pipelined, BiConsumer<RequestContext, ApiMessage> body)
+    private record TestHandler(
+            ApiKeys apiKey, boolean pipelined, long announcedBytes, BiConsumer<RequestContext, ApiMessage> body)
             implements RequestHandler<ApiMessage> {
         @Override
         public short minVersion() {
@@ -285,6 +293,11 @@ final class TestSocketServer implements AutoCloseable {
             return apiKey == ApiKeys.OFFSET_FETCH
                     ? OffsetFetchHandler.HEAP_PER_ELEMENT
                     : RequestHandler.super.heapPerElement();
+        }
+
+        @Override
+        public long responseBytes(ApiMessage request) {
+            return announcedBytes;
         }
 
         @Override

@@ -46,6 +46,10 @@ public final class MetadataHandler implements RequestHandler<MetadataRequestData
      */
     private static final long FIRST_UPDATE_WAIT_MS = 20_000;
 
+    // Sizes in a response: a topic without its name, and a partition with up to four replicas.
+    private static final int TOPIC_BYTES = 32;
+    private static final int PARTITION_BYTES = 64;
+
     private final MetadataCache metadataCache;
     private final MetadataWaits waits;
     private final String clusterId;
@@ -76,6 +80,19 @@ public final class MetadataHandler implements RequestHandler<MetadataRequestData
     @Override
     public short maxVersion() {
         return 12;
+    }
+
+    /** Many clients ask for all topics at once, for example after a broker has failed. */
+    @Override
+    public long responseBytes(MetadataRequestData request) {
+        if (request.topics() != null) {
+            return 0;
+        }
+        long[] bytes = {0};
+        metadataCache.image().forEachTopic(topic -> {
+            bytes[0] += TOPIC_BYTES + topic.name().length() + (long) PARTITION_BYTES * topic.partitionCount();
+        });
+        return bytes[0];
     }
 
     @Override
