@@ -11,6 +11,8 @@ import io.barnabas.coordination.store.MetadataStore.Write;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the detectors of a few brokers with the in-memory store and a simulated clock. */
 class FailureDetectorTest {
@@ -36,6 +38,37 @@ class FailureDetectorTest {
         assertEquals(Set.of(1, 3), cluster.registered());
         assertEquals(1, cluster.controller());
         assertEquals(Set.of(), cluster.marks("refused"));
+    }
+
+    /** A listener with TLS or SASL closes them, because they never log in. */
+    @Test
+    void shouldNotSuspectABrokerThatClosesTheHeldConnections() {
+        long requests = cluster.storeRequests();
+
+        for (int i = 0; i < 10; i++) {
+            assertEquals(2, cluster.closeHeld(2));
+            cluster.pass(31_000);
+        }
+
+        assertEquals(requests, cluster.storeRequests());
+        assertEquals(Set.of(1, 2, 3), cluster.registered());
+    }
+
+    /** The others check the broker after 0 and 50 ms, and connect again after a second. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 49, 50, 51, 999, 1_000, 30_000})
+    void shouldNoticeADeathAtAnyTimeAfterTheHeldConnectionsWereClosed(long afterMs) {
+        // Given
+        cluster.closeHeld(2);
+        cluster.pass(afterMs);
+
+        // When
+        cluster.kill(2);
+        cluster.closeHeld(2);
+
+        // Then
+        cluster.pass(Math.max(0, 1_000 - afterMs) + NOTICED_MS);
+        assertEquals(Set.of(1, 3), cluster.registered());
     }
 
     @Test

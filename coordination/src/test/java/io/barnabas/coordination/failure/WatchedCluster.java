@@ -6,6 +6,7 @@ import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.FailureDetectionConfig;
@@ -22,6 +23,7 @@ import io.barnabas.coordination.znode.FailureDetectionZNode;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +43,8 @@ final class WatchedCluster {
     private final Set<Integer> listening = new HashSet<>();
     private final Map<List<Integer>, Finding> links =
             new TreeMap<>((a, b) -> a.toString().compareTo(b.toString()));
+    /** The listeners of the held connections, with their ports. */
+    private final Map<Runnable, Integer> held = new LinkedHashMap<>();
 
     /** One process. */
     static final class Member {
@@ -84,7 +88,7 @@ final class WatchedCluster {
                 Time.SYSTEM,
                 bound -> 0,
                 Uuid::randomUuid,
-                endPoint -> probe(id, endPoint),
+                probeOf(id),
                 new NoRegistrationMemory(),
                 name -> loop,
                 new Metrics());
@@ -191,6 +195,34 @@ final class WatchedCluster {
 
     void heal(int id, int other) {
         links.remove(List.of(id, other));
+    }
+
+    private BrokerProbe probeOf(int id) {
+        return new BrokerProbe() {
+            @Override
+            public CompletableFuture<Finding> probe(EndPoint endPoint) {
+                return WatchedCluster.this.probe(id, endPoint);
+            }
+
+            @Override
+            public Held hold(EndPoint endPoint, Runnable onEnd) {
+                if (listening.contains(endPoint.port())) {
+                    held.put(onEnd, endPoint.port());
+                } else {
+                    onEnd.run();
+                }
+                return () -> held.remove(onEnd);
+            }
+        };
+    }
+
+    /** Closes the connections that others hold to the broker, and returns their number. */
+    int closeHeld(int id) {
+        List<Runnable> closed =
+                held.keySet().stream().filter(onEnd -> held.get(onEnd) == id).toList();
+        closed.forEach(held::remove);
+        closed.forEach(Runnable::run);
+        return closed.size();
     }
 
     private CompletableFuture<Finding> probe(int from, EndPoint endPoint) {
