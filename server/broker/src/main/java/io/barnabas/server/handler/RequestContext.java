@@ -21,8 +21,8 @@ public interface RequestContext extends AuthorizableRequest {
     short apiVersion();
 
     /** The user whose limits apply. Anonymous ones are told apart by their address. */
-    default Object user() {
-        return principal().equals(KafkaPrincipal.ANONYMOUS) ? clientAddress() : principal();
+    static Object userOf(RequestContext context) {
+        return context.principal().equals(KafkaPrincipal.ANONYMOUS) ? context.clientAddress() : context.principal();
     }
 
     /** The client's number for this request. */
@@ -133,14 +133,10 @@ public interface RequestContext extends AuthorizableRequest {
      *
      * @return false if so many bytes wait that the request must be refused
      */
-    default boolean tryWaitForDisk() {
-        return true;
-    }
+    boolean tryWaitForDisk();
 
     /** Like {@link #tryWaitForDisk}, but refuses earlier, because a hostile client can cause this wait at will. */
-    default boolean tryWaitForUnpacking() {
-        return true;
-    }
+    boolean tryWaitForUnpacking();
 
     /** Stores the client's name and version (ApiVersions from version 3 on). */
     void onClientInformation(ClientInformation information);

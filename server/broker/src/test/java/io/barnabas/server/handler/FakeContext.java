@@ -254,6 +254,16 @@ public class FakeContext implements RequestContext {
     }
 
     @Override
+    public boolean tryWaitForDisk() {
+        return true;
+    }
+
+    @Override
+    public boolean tryWaitForUnpacking() {
+        return true;
+    }
+
+    @Override
     public Runnable tryHoldHeap(long bytes) {
         if (freeHeapBytes.get() < bytes) {
             return null;

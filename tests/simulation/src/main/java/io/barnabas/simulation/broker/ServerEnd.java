@@ -315,6 +315,16 @@ public final class ServerEnd implements SimConnection.End {
         }
 
         @Override
+        public boolean tryWaitForDisk() {
+            return true;
+        }
+
+        @Override
+        public boolean tryWaitForUnpacking() {
+            return true;
+        }
+
+        @Override
         public Runnable tryHoldHeap(long bytes) {
             return () -> {};
         }

@@ -124,6 +124,7 @@ public final class GroupHandler<Q extends ApiMessage, R extends ApiMessage> impl
         String host = JOINING.contains(context.apiKey())
                 ? "/" + context.clientAddress().getHostAddress()
                 : "";
-        return new GroupRequest(coordinator.nowMs(), context.apiVersion(), context.clientId(), host, context.user());
+        return new GroupRequest(
+                coordinator.nowMs(), context.apiVersion(), context.clientId(), host, RequestContext.userOf(context));
     }
 }

@@ -109,7 +109,7 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
                 }
             }
         }
-        return search -> unpackingQueue.execute(context.user(), search);
+        return search -> unpackingQueue.execute(RequestContext.userOf(context), search);
     }
 
     private static boolean hasSearch(ListOffsetsTopic topic) {

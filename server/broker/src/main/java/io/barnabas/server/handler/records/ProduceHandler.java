@@ -261,7 +261,10 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         protected synchronized RequestUnpacking unpacking() {
             if (unpacking == null) {
                 unpacking = new RequestUnpacking(
-                        unpackingQueue, context.user(), context.requestBytes(), context::tryWaitForUnpacking);
+                        unpackingQueue,
+                        RequestContext.userOf(context),
+                        context.requestBytes(),
+                        context::tryWaitForUnpacking);
             }
             return unpacking;
         }
@@ -273,7 +276,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
 
         @Override
         protected Object user() {
-            return context.user();
+            return RequestContext.userOf(context);
         }
 
         @Override
