@@ -33,6 +33,9 @@ final class DamagedReplicas {
     /** The time in which a replica that has the records can join the ISR, before it would learn a higher log start offset. */
     static final long GRACE_MS = 10_000;
 
+    /** The same time for a replica that is stopped, or that has the records and catches up. It covers the restart of a machine. */
+    static final long RETURN_MS = 15 * 60_000;
+
     private final int brokerId;
     private final PartitionLogs logs;
     private final ReplicaFetchers fetchers;
@@ -57,7 +60,7 @@ final class DamagedReplicas {
     private enum Response {
         NONE,
         WHOLE,
-        /** It is damaged too, but a higher log start offset would delete records that it has. */
+        /** It is damaged too, or outside the ISR, but a higher log start offset would delete records that it has. */
         STARTS_EARLIER,
         DAMAGED
     }
@@ -149,7 +152,12 @@ final class DamagedReplicas {
         }
         if (leads && !repair.isWithheld()) {
             long waitedMs = now - aloneSinceMs.computeIfAbsent(repair, key -> now);
-            if (role.replicas().size() == 1 || (waitedMs >= GRACE_MS && !inSync.contains(Response.NONE))) {
+            boolean allLackIt = role.replicas().stream()
+                    .filter(id -> id != brokerId)
+                    .map(known::of)
+                    .allMatch(Response.DAMAGED::equals);
+            long limitMs = allLackIt ? GRACE_MS : RETURN_MS;
+            if (role.replicas().size() == 1 || (waitedMs >= limitMs && !inSync.contains(Response.NONE))) {
                 repair.skipMissingStart();
             }
         } else {
@@ -165,7 +173,7 @@ final class DamagedReplicas {
         surveys.put(repair, next);
         for (int broker : role.replicas()) {
             if (broker != brokerId) {
-                var unused = query(broker, tp, repair.lastOffsetOfMissingStart())
+                var unused = query(broker, tp, repair.lastOffsetOfMissingStart(), role)
                         .thenAccept(answer -> {
                             next.responses().put(broker, answer);
                             boolean matters = answer != Response.DAMAGED || repair.lastOffsetOfMissingStart() >= 0;
@@ -177,9 +185,11 @@ final class DamagedReplicas {
         }
     }
 
-    private CompletableFuture<Response> query(int broker, TopicPartition tp, long missingOffset) {
+    private CompletableFuture<Response> query(
+            int broker, TopicPartition tp, long missingOffset, LeaderAndIsrState role) {
         return others.isWhole(broker, tp).thenCompose(whole -> {
-            if (whole || missingOffset < 0) {
+            // Outside the ISR, a log without gaps may be empty.
+            if (missingOffset < 0 || (whole && role.isr().contains(broker))) {
                 return CompletableFuture.completedFuture(whole ? Response.WHOLE : Response.DAMAGED);
             }
             return others.hasOffset(broker, tp, missingOffset)

@@ -46,16 +46,17 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
     private long nowMs;
     private boolean otherIsWhole = true;
     private boolean otherHasStart;
+    private boolean otherRuns = true;
     private String cleanupPolicy = "compact";
 
     @Override
     public CompletableFuture<Boolean> isWhole(int broker, TopicPartition tp) {
-        return CompletableFuture.completedFuture(otherIsWhole);
+        return otherRuns ? CompletableFuture.completedFuture(otherIsWhole) : new CompletableFuture<>();
     }
 
     @Override
     public CompletableFuture<Boolean> hasOffset(int broker, TopicPartition tp, long offset) {
-        return CompletableFuture.completedFuture(otherHasStart);
+        return otherRuns ? CompletableFuture.completedFuture(otherHasStart) : new CompletableFuture<>();
     }
 
     @BeforeEach
@@ -289,6 +290,40 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
 
         // When
         nowMs += DamagedReplicas.GRACE_MS;
+
+        // Then: it needs a new answer
+        assertEquals(0, sendState(0, 0).logStartOffset());
+        assertEquals(1, sendState(0, 0).logStartOffset());
+    }
+
+    @Test
+    void shouldKeepTheLogStartWhileAReplicaThatHasItRestartsAndCatchesUp() {
+        // Given
+        otherRuns = false;
+        otherHasStart = true;
+        sendState(0, 0);
+        nowMs += DamagedReplicas.GRACE_MS;
+        assertEquals(0, sendState(0, 0).logStartOffset());
+
+        // When
+        otherRuns = true;
+        sendState(0, 0);
+
+        // Then
+        assertEquals(0, sendState(0, 0).logStartOffset());
+        assertThrows(ApiException.class, () -> sendState(0, 0, 1));
+    }
+
+    @Test
+    void shouldMoveTheLogStartWhenAStoppedReplicaStaysAway() {
+        // Given
+        otherRuns = false;
+        sendState(0, 0);
+        nowMs += DamagedReplicas.RETURN_MS - 1;
+        assertEquals(0, sendState(0, 0).logStartOffset());
+
+        // When
+        nowMs++;
 
         // Then
         assertEquals(1, sendState(0, 0).logStartOffset());
