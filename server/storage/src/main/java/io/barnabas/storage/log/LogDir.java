@@ -259,10 +259,14 @@ public final class LogDir implements AutoCloseable {
     }
 
     private void tryWriteStamp(String line) {
+        // A failure is reported only after this write. If it blocks, the directory must lose its leaders as a hanging one.
+        watch.begin();
         try {
             lockChannel.write(StandardCharsets.US_ASCII.encode(line + "\n"), STAMP_POSITION);
         } catch (IOException e) {
             LOG.debug("Could not write to the lock file of log directory {}", path, e);
+        } finally {
+            watch.end();
         }
     }
 
