@@ -3,6 +3,7 @@ package io.barnabas.storage.file;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,9 +39,12 @@ public final class MountIdentity {
             Map<String, Object> stat = Files.readAttributes(file, "unix:dev,ino,ctime");
             Path device = root.resolve("sys/dev/block/" + majorAndMinor((Long) stat.get("dev")))
                     .toRealPath();
+            if (OLD_KERNEL.matcher(kernel).lookingAt() || isBackdated(file.getParent())) {
+                return Optional.empty();
+            }
             for (String type : List.of("ext4", "xfs")) {
                 Path mount = root.resolve("sys/fs/" + type).resolve(device.getFileName());
-                if (Files.isDirectory(mount) && !OLD_KERNEL.matcher(kernel).lookingAt()) {
+                if (Files.isDirectory(mount)) {
                     return Optional.of("boot %s %s mount %s file %s %s"
                             .formatted(
                                     boot,
@@ -54,6 +58,15 @@ public final class MountIdentity {
         } catch (IOException | UnsupportedOperationException e) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Whether the times of a folder show that a backup was put back into it. {@code rsync -a} skips a file that has not changed, but
+     * gives the folder its old time. A broker changes both times at once.
+     */
+    private static boolean isBackdated(Path folder) throws IOException {
+        FileTime changed = (FileTime) Files.getAttribute(folder, "unix:ctime");
+        return changed.toMillis() - Files.getLastModifiedTime(folder).toMillis() > 1_000;
     }
 
     private static String line(Path file, String prefix) throws IOException {

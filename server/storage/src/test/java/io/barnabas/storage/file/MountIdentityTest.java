@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,6 +90,17 @@ class MountIdentityTest {
         Files.move(copy, file, StandardCopyOption.REPLACE_EXISTING);
 
         assertNotEquals(before, identity());
+    }
+
+    @Test
+    void shouldBeUnknownAfterRsyncHasPutABackupBackAroundTheFile() throws IOException {
+        Instant backup = Files.getLastModifiedTime(root).toInstant().minusSeconds(2);
+        write("replication-offset-checkpoint", "0");
+        assertEquals(before, identity());
+
+        Files.setLastModifiedTime(root, FileTime.from(backup));
+
+        assertEquals(Optional.empty(), identity());
     }
 
     @Test
