@@ -123,7 +123,7 @@ final class ControllerLogger {
                     LOG.warn(
                             elected
                                     + (hasCompleteLog(event, partition, known)
-                                            ? " after an unclean shutdown. It has all committed records{}"
+                                            ? " after an unclean shutdown. No committed record is known to be lost{}"
                                             : ", although no replica is known to be complete. Possible data loss{}"),
                             brokerId,
                             leader,
