@@ -136,6 +136,8 @@ public class LogManagerLogs implements PartitionLogs {
     @Override
     public void setAside(TopicPartition topicPartition, String reason) {
         logManager.getLog(topicPartition).ifPresent(log -> {
+            // After a kill, an empty replacement that is not marked yet would pass for intact.
+            log.logDir().withdrawStamp();
             Path stray = logManager.setAside(log);
             LOG.warn(
                     "Set the log of {} aside in {}. {} See \"Stray logs\" in docs/storage.md",

@@ -17,6 +17,7 @@ import io.barnabas.partition.FollowerLog;
 import io.barnabas.partition.LeaderAndIsrState;
 import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.manager.LogManager;
@@ -175,6 +176,22 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
 
         // Then
         assertEquals(1, new FollowerLog(partition, 1).firstReadableOffset());
+    }
+
+    @Test
+    void shouldLeaveNoProofOfAKillOnceItsLogWasSetAside() throws IOException {
+        // Given
+        LogDir dir = manager.getLog(TP).orElseThrow().logDir();
+        dir.stamp("run");
+        sendState(1, 1);
+
+        // When
+        sendState(1, 1);
+
+        // Then
+        assertEquals("", dir.takeStamp());
+        dir.stamp("again");
+        assertEquals("", dir.takeStamp());
     }
 
     @Test

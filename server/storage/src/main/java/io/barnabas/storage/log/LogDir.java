@@ -76,6 +76,7 @@ public final class LogDir implements AutoCloseable {
     private volatile RemoteTier tier;
     private volatile FileChannel lockChannel;
     private volatile boolean stamped;
+    private volatile boolean stampWithdrawn;
 
     /**
      * Creates the object without accessing the disk.
@@ -234,9 +235,15 @@ public final class LogDir implements AutoCloseable {
     public void stamp(String line) {
         stamped = true;
         tryWriteStamp(line);
-        if (isOffline()) {
+        if (stampWithdrawn) {
             eraseStamp();
         }
+    }
+
+    /** Erases the {@link #stamp} for the rest of this run, because the directory may lose records in a way that no recovery sees. */
+    public void withdrawStamp() {
+        stampWithdrawn = true;
+        eraseStamp();
     }
 
     /** Reads and erases the {@link #stamp} of the last process. It is empty if there is none. */
@@ -259,7 +266,8 @@ public final class LogDir implements AutoCloseable {
     }
 
     private void tryWriteStamp(String line) {
-        // A failure is reported only after this write. If it blocks, the directory must lose its leaders as a hanging one.
+        // A failure is reported only after this write. If it blocks, the directory must lose its leaders as a hanging
+        // one.
         watch.begin();
         try {
             lockChannel.write(StandardCharsets.US_ASCII.encode(line + "\n"), STAMP_POSITION);
@@ -348,7 +356,7 @@ public final class LogDir implements AutoCloseable {
             LOG.error("{}; log directory {} is taken offline: {}", what, path, cause.toString());
             LOG.debug("Stack trace of the failure in log directory {}", path, cause);
             // After a failed fsync, the page cache may have records that the device never gets.
-            eraseStamp();
+            withdrawStamp();
             onFailure.accept(this);
         }
     }
