@@ -26,7 +26,9 @@ import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.BrokerConfigs;
+import io.barnabas.server.config.CommonHeap;
 import io.barnabas.server.config.DynamicBrokerConfig;
+import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.QuotaConfigs;
@@ -91,6 +93,7 @@ public final class Broker {
     private final StoredClientQuotas clientQuotas;
     private final BrokerPorts ports;
     private final MetadataCache metadataCache = new MetadataCache();
+    private final CommonHeap heap = CommonHeap.of(HeapBudget.sharedBytes());
     private final LeaderFetchers fetchers;
     private final ReplicaManager replicaManager;
     private final ControllerFinder controllerFinder;
@@ -219,7 +222,7 @@ public final class Broker {
     private ReplicaManager replicaManager(InterBrokerProtocol protocol) {
         BrokerExecutors executors = ports.executors();
         return new ReplicaManager(
-                ReplicaManagerConfig.of(brokerId, config),
+                ReplicaManagerConfig.of(brokerId, config, heap.state()),
                 ports.logs(),
                 metadataCache,
                 new RequestTimer(executors.scheduler()),
@@ -324,6 +327,11 @@ public final class Broker {
     /** Handles this broker's requests. They may come as soon as {@link #start} was called. */
     public RequestHandlers handlers() {
         return handlers;
+    }
+
+    /** The heap that the state of this broker shares with its connections and requests. */
+    public CommonHeap heap() {
+        return heap;
     }
 
     /** Reads the client quotas and follows their changes. The future completes when they apply. Clients must wait for that. */

@@ -304,8 +304,8 @@ public final class KafkaServer {
                         loaded,
                         store));
         links.followAddresses(broker::endPointOf);
-        socketServer =
-                new SocketServer(Listeners.socketServerConfig(brokerId, config, security), broker.handlers(), time);
+        socketServer = new SocketServer(
+                Listeners.socketServerConfig(brokerId, config, security), broker.handlers(), broker.heap(), time);
         socketServer.bind();
         replaceBlockedLoops();
         followDynamicSettings();

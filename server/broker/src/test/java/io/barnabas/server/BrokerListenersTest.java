@@ -18,7 +18,9 @@ import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.BrokerConfigs;
+import io.barnabas.server.config.CommonHeap;
 import io.barnabas.server.config.DynamicBrokerConfig;
+import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.handler.RequestHandlers;
@@ -77,6 +79,7 @@ class BrokerListenersTest {
                     new ClientQuotas(QuotaWindows.DEFAULT, QuotaWindows.DEFAULT, Time.SYSTEM),
                     null,
                     () -> FeatureLevels.NONE),
+            CommonHeap.of(HeapBudget.sharedBytes()),
             Time.SYSTEM);
 
     @BeforeEach

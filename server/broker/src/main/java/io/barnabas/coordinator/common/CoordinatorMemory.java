@@ -15,7 +15,7 @@ public final class CoordinatorMemory {
     public static final int RESERVE_DIVISOR = 16;
 
     private final long limitBytes;
-    private final LongSupplier producerBytes;
+    private final LongSupplier otherBytes;
     private final Runnable refusalListener;
     private final Reserve reserve;
     private final AtomicLong bytes = new AtomicLong();
@@ -23,12 +23,12 @@ public final class CoordinatorMemory {
     /**
      * Creates an empty account with a limit.
      *
-     * @param producerBytes the part of the limit that producers take
+     * @param otherBytes the part of the limit that others take, such as producers
      * @param refusalListener runs whenever something is refused
      */
-    public CoordinatorMemory(long limitBytes, LongSupplier producerBytes, Runnable refusalListener) {
+    public CoordinatorMemory(long limitBytes, LongSupplier otherBytes, Runnable refusalListener) {
         this.limitBytes = limitBytes;
-        this.producerBytes = producerBytes;
+        this.otherBytes = otherBytes;
         this.refusalListener = refusalListener;
         this.reserve = new Reserve(limitBytes / RESERVE_DIVISOR);
     }
@@ -49,7 +49,7 @@ public final class CoordinatorMemory {
 
     /** Whether this many more bytes fit within the limit. If so, nothing of the reserve is in use any more. */
     boolean hasRoom(long moreBytes) {
-        boolean hasRoom = bytes.get() + producerBytes.getAsLong() + moreBytes < limitBytes;
+        boolean hasRoom = bytes.get() + otherBytes.getAsLong() + moreBytes < limitBytes;
         if (hasRoom) {
             reserve.renew();
         }

@@ -5,7 +5,9 @@ package io.barnabas.server.config;
  * the heap. docs/sizing.md adds them up.
  */
 public enum HeapBudget {
-    /** Groups, offsets, transactional ids and producer ids. Their two reserves are 3.4 more. */
+    /** State, requests and connections together, without their reserves. See {@link CommonHeap}. */
+    COMMON(40),
+    /** Groups, offsets, transactional ids and producer ids. Their three reserves are 5 more. */
     STATE(27),
     /** The objects of requests in progress. Their reserve is 2 more. */
     REQUESTS(16),
@@ -14,6 +16,8 @@ public enum HeapBudget {
     /** A small heap gives them more: see {@link #connectionBytes}. */
     CONNECTIONS(6),
     FETCH_SESSIONS(4),
+    /** The usage that quotas track for each client id. A small heap gives them more: see {@link #clientIdBytes}. */
+    CLIENT_IDS(4),
     /** The log cleaner's map of keys, unless {@code log.cleaner.dedupe.buffer.size} is set. */
     CLEANER(4);
 
@@ -48,5 +52,10 @@ public enum HeapBudget {
     /** The heap for connections. From a heap of 512 MB on, it has room for 10,000 with TLS. */
     public static long connectionBytes(long sharedBytes) {
         return Math.max(CONNECTIONS.of(sharedBytes), Math.min(96 << 20, sharedBytes / 4));
+    }
+
+    /** The heap for the client ids of quotas. It always has room for 10,000. */
+    public static long clientIdBytes(long sharedBytes) {
+        return Math.max(CLIENT_IDS.of(sharedBytes), 40_000_000);
     }
 }

@@ -316,6 +316,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         }
         if (watch.isStalled(elapsedNs, waitsForUs ? 0 : memory.heldBytes(), receivedBytes) && memory.isInTheWay()) {
             closeFor(memory.describeStall(accumulator));
+        } else if (!memory.recheckPostponed()) {
+            closeFor("its request needs more heap than is left beside groups, producer ids and connections");
         } else if (unsent.isStalled(gate.principal(), elapsedNs)) {
             closeFor("it does not read its responses, and its user has much memory in unread responses");
         } else if (watch.isIdle(elapsedNs, services.maxIdleNs(), unsent.progress())) {

@@ -105,6 +105,11 @@ final class ConnectionMemory implements FrameMemory {
         return postponed != null && !postponed.heap().isGranted();
     }
 
+    /** See {@link FairMemory.Claim#recheck}. */
+    boolean recheckPostponed() {
+        return postponed == null || postponed.heap().recheck();
+    }
+
     /** Hands the postponed request over to the caller. */
     Postponed takePostponed() {
         Postponed taken = postponed;

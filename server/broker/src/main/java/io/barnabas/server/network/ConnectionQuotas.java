@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.network.SocketServerConfig.ConnectionLimits;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -13,7 +14,7 @@ import java.util.Map;
  * {@code max.connection.creation.rate}. It also limits their heap, because these settings have no limit by default.
  */
 final class ConnectionQuotas {
-    private final long maxHeapBytes;
+    private final HeapShare heap;
     private ConnectionLimits limits;
     private Map<InetAddress, Integer> overrides;
     private final Map<InetAddress, Integer> perIp = new HashMap<>();
@@ -22,17 +23,19 @@ final class ConnectionQuotas {
     private final Map<String, AcceptRate> listenerRates = new HashMap<>();
     private final List<Runnable> onRoom = new ArrayList<>();
     private int total;
-    private long heapBytes;
+    private volatile long heapBytes;
+    private long heapBytesOfBrokers;
 
     /**
      * Creates the quotas without any connections.
      *
      * @throws IllegalArgumentException if a host of the overrides is unknown
      */
-    ConnectionQuotas(ConnectionLimits limits, long maxHeapBytes) {
-        this.maxHeapBytes = maxHeapBytes;
+    ConnectionQuotas(ConnectionLimits limits, HeapShare heap) {
+        this.heap = heap;
         this.limits = limits;
         this.overrides = resolve(limits);
+        heap.measureWith(() -> heapBytes);
     }
 
     private static Map<InetAddress, Integer> resolve(ConnectionLimits limits) {
@@ -48,10 +51,17 @@ final class ConnectionQuotas {
      */
     void update(ConnectionLimits newLimits) {
         Map<InetAddress, Integer> newOverrides = resolve(newLimits);
-        List<Runnable> toRun;
         synchronized (this) {
             limits = newLimits;
             overrides = newOverrides;
+        }
+        wakeListeners();
+    }
+
+    /** Lets the listeners that wait for room look again. */
+    void wakeListeners() {
+        List<Runnable> toRun;
+        synchronized (this) {
             toRun = List.copyOf(onRoom);
             onRoom.clear();
         }
@@ -73,21 +83,20 @@ final class ConnectionQuotas {
         perListener.merge(listener, 1, Integer::sum);
         total++;
         heapBytes += bytes;
+        heapBytesOfBrokers += isForBrokers(listener) ? bytes : 0;
         return true;
     }
 
     /** Removes a closed connection from the counts, and wakes the listeners that wait for room. */
     void remove(String listener, InetAddress address, int bytes) {
-        List<Runnable> toRun;
         synchronized (this) {
             perIp.computeIfPresent(address, (ip, count) -> count == 1 ? null : count - 1);
             perListener.merge(listener, -1, Integer::sum);
             total--;
             heapBytes -= bytes;
-            toRun = List.copyOf(onRoom);
-            onRoom.clear();
+            heapBytesOfBrokers -= isForBrokers(listener) ? bytes : 0;
         }
-        toRun.forEach(Runnable::run);
+        wakeListeners();
     }
 
     /** Whether this listener has reached a connection limit. */
@@ -97,7 +106,7 @@ final class ConnectionQuotas {
                 || isHeapFull(listener);
     }
 
-    /** Like {@link #isFull(String)}. If the listener is full, {@code whenRoom} runs once when a connection closes. */
+    /** Like {@link #isFull(String)}. If the listener is full, {@code whenRoom} runs once when there may be room. */
     synchronized boolean isFull(String listener, Runnable whenRoom) {
         boolean full = isFull(listener);
         if (full && !onRoom.contains(whenRoom)) {
@@ -106,9 +115,12 @@ final class ConnectionQuotas {
         return full;
     }
 
-    /** Whether the heap allows no further connection. The last eighth is for a listener that only brokers use. */
+    /** Whether the heap allows no further connection. An eighth is for a listener that only brokers use, however low the limit is. */
     synchronized boolean isHeapFull(String listener) {
-        return heapBytes >= (isForBrokers(listener) ? maxHeapBytes : maxHeapBytes - maxHeapBytes / 8);
+        long reserve = heap.maxBytes() / 8;
+        return isForBrokers(listener)
+                ? heapBytes >= (heapBytesOfBrokers < reserve ? heap.maxBytes() : heap.limitBytes())
+                : heapBytes >= Math.min(heap.limitBytes(), heap.maxBytes() - reserve);
     }
 
     /** Whether connections of other brokers have exceeded max.connections, so that a client's connection must be closed. */

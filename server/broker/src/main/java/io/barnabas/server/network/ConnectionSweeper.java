@@ -83,6 +83,8 @@ final class ConnectionSweeper implements Runnable {
             }
         }
         makeRoom();
+        // The limit of their heap may have risen.
+        quotas.wakeListeners();
     }
 
     /** Closes the oldest connections of full listeners that have not logged in, and silent ones before the others. */

@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -22,13 +23,21 @@ final class FairMemory {
      */
     private static final int SMALL_PARTS = 64;
 
+    private final HeapShare heap;
     private final long capacity;
     private final Map<KafkaPrincipal, Long> held = new HashMap<>();
     private final Map<KafkaPrincipal, Set<Claim>> waiting = new LinkedHashMap<>();
-    private long usedBytes;
+    private volatile long usedBytes;
 
     FairMemory(long capacity) {
-        this.capacity = capacity;
+        this(HeapShare.fixed(capacity));
+    }
+
+    /** Memory whose limit can be below its capacity. Claims that wait for it need {@link Claim#recheck}. */
+    FairMemory(HeapShare heap) {
+        this.heap = heap;
+        this.capacity = heap.maxBytes();
+        heap.measureWith(() -> usedBytes);
     }
 
     /** The bytes that a single user can count on. */
@@ -39,6 +48,11 @@ final class FairMemory {
     /** The most that a single user can hold. It gets that much only while the others hold little. */
     long maxShare() {
         return capacity / 4 * 3;
+    }
+
+    /** Like {@link #maxShare}, but under the limit of this moment. */
+    long currentMaxShare() {
+        return heap.limitBytes() / 4 * 3;
     }
 
     /** A claim that holds nothing yet. */
@@ -62,12 +76,12 @@ final class FairMemory {
     }
 
     private boolean fits(KafkaPrincipal user, long bytes) {
-        long freeBytes = capacity - usedBytes;
+        long freeBytes = heap.limitBytes() - usedBytes;
         long smallPartBytes = Math.min(capacity / SMALL_PARTS, freeBytes + capacity / 8);
         return held.getOrDefault(user, 0L) + bytes <= Math.max(freeBytes, smallPartBytes);
     }
 
-    private void count(KafkaPrincipal user, long bytes) {
+    private synchronized void count(KafkaPrincipal user, long bytes) {
         usedBytes += bytes;
         held.merge(user, bytes, (before, more) -> before + more == 0 ? null : before + more);
     }
@@ -135,6 +149,14 @@ final class FairMemory {
                             .add(this);
                 }
                 return granted;
+            }
+        }
+
+        /** Grants what fits since the limit has risen. Returns false if the limit is so low that this claim may wait for ever. */
+        boolean recheck() {
+            synchronized (FairMemory.this) {
+                grantWaiting();
+                return granted || bytes <= currentMaxShare();
             }
         }
 

@@ -2,6 +2,7 @@ package io.barnabas.server.network;
 
 import io.barnabas.common.Time;
 import io.barnabas.server.config.HeapBudget;
+import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.network.SocketServerConfig.RequestLimits;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.netty.util.internal.PlatformDependent;
@@ -52,11 +53,12 @@ record MemoryPools(
     }
 
     /** Pools with a capacity of {@code queued.max.request.bytes} for each kind of client. */
-    static MemoryPools of(RequestLimits limits, Time time) {
-        return of(limits, HeapBudget.sharedBytes(), PlatformDependent.maxDirectMemory(), time);
+    static MemoryPools of(RequestLimits limits, HeapShare requests, Time time) {
+        return of(limits, requests, HeapBudget.sharedBytes(), PlatformDependent.maxDirectMemory(), time);
     }
 
-    static MemoryPools of(RequestLimits limits, long sharedHeapBytes, long maxDirectBytes, Time time) {
+    static MemoryPools of(
+            RequestLimits limits, HeapShare requests, long sharedHeapBytes, long maxDirectBytes, Time time) {
         long bytes = limits.queuedMaxRequestBytes() > 0
                 ? limits.queuedMaxRequestBytes()
                 : RequestMemory.defaultCapacity(maxDirectBytes);
@@ -64,7 +66,7 @@ record MemoryPools(
                 new Halves(bytes, time),
                 new Halves(bytes, time),
                 new Halves(Long.MAX_VALUE, time),
-                new FairMemory(HeapBudget.REQUESTS.of(sharedHeapBytes)),
+                new FairMemory(requests),
                 new SmallRequestHeap(HeapBudget.SMALL_REQUESTS.of(sharedHeapBytes)),
                 new FairMemory(HeapBudget.UNSENT_RESPONSES.of(sharedHeapBytes)),
                 new FairMemory(maxDirectBytes / 4),

@@ -37,8 +37,8 @@ final class RequestDispatcher {
 
     /** The divisor of the heap limit for a request for brokers that comes from another sender. The threads of plugins read it uncounted. */
     private static final int UNAUTHORIZED_SHARES = 8;
-    /** A request for brokers up to this size is read like that of any client. */
-    private static final int SMALL_CLUSTER_REQUEST_BYTES = 100_000;
+    /** Up to this size, a request has the same limits whoever sends it, and however full the heap is. */
+    private static final int ORDINARY_FRAME_BYTES = 100_000;
     /** The heap of a user for each byte of the largest request. */
     private static final int HEAP_PER_REQUEST_BYTE = 8;
 
@@ -221,7 +221,7 @@ final class RequestDispatcher {
 
     /** Whether the request may need the higher limits of brokers. */
     private static boolean mayExceedLimits(RequestHandler<ApiMessage> handler, int frameBytes) {
-        return handler.apiKey().clusterAction && frameBytes > SMALL_CLUSTER_REQUEST_BYTES;
+        return handler.apiKey().clusterAction && frameBytes > ORDINARY_FRAME_BYTES;
     }
 
     private MessageReader reader(RequestHandler<ApiMessage> handler, ByteBuf frame, boolean unauthorized) {
@@ -235,7 +235,11 @@ final class RequestDispatcher {
         if (unauthorized) {
             reader.limitHeap(heap.share() / UNAUTHORIZED_SHARES);
         } else if (!mayExceedLimits(handler, frame.readableBytes())) {
-            reader.limitHeap(heap.maxShare());
+            // A request is read before it has its heap. A follower's must not depend on what clients hold.
+            boolean mayBeFollower =
+                    handler.apiKey() == ApiKeys.FETCH || handler.apiKey() == ApiKeys.OFFSET_FOR_LEADER_EPOCH;
+            boolean isLarge = frame.readableBytes() > ORDINARY_FRAME_BYTES;
+            reader.limitHeap(isLarge && !mayBeFollower ? heap.currentMaxShare() : heap.maxShare());
         }
         return reader;
     }

@@ -2,7 +2,7 @@ package io.barnabas.server.network;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.network.NetworkTransport;
-import io.barnabas.server.config.HeapBudget;
+import io.barnabas.server.config.CommonHeap;
 import io.barnabas.server.handler.RequestHandlers;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
@@ -49,15 +49,15 @@ public final class SocketServer implements AutoCloseable {
     private final BoundListeners listeners;
 
     /** A server on the best transport of this machine. Nothing is opened yet. */
-    public SocketServer(SocketServerConfig config, RequestHandlers handlers, Time time) {
+    public SocketServer(SocketServerConfig config, RequestHandlers handlers, CommonHeap heap, Time time) {
         this(
                 config,
                 handlers,
                 time,
                 NetworkTransport.best(),
                 ConnectionSweeper.INTERVAL_MS,
-                new ConnectionQuotas(config.connectionLimits(), HeapBudget.connectionBytes(HeapBudget.sharedBytes())),
-                MemoryPools.of(config.requestLimits(), time));
+                new ConnectionQuotas(config.connectionLimits(), heap.connections()),
+                MemoryPools.of(config.requestLimits(), heap.requests(), time));
     }
 
     SocketServer(

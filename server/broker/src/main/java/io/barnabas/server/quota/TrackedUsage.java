@@ -37,7 +37,7 @@ final class TrackedUsage<K, U extends TrackedUsage.Usage> {
     }
 
     static int maxKeys(long sharedHeapBytes) {
-        return (int) Math.max(10_000, sharedHeapBytes / 50_000);
+        return (int) (HeapBudget.clientIdBytes(sharedHeapBytes) / 4_000);
     }
 
     /** The usage of a client, or null if it is new and {@link #MAX_KEYS} are tracked already. */

@@ -6,6 +6,7 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.common.Reserve;
+import io.barnabas.server.config.HeapShare;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +36,7 @@ final class ProducerMemory {
     static final String CURE = "Reuse producers, lower producer.id.expiration.ms, or give the brokers more heap";
     private static final Logger LOG = LoggerFactory.getLogger(ProducerMemory.class);
 
-    private final long limitBytes;
+    private final HeapShare heap;
     private final long reserveBytes;
     private final LongSupplier bytesOfLogs;
     private final LongSupplier nowMs;
@@ -57,14 +58,16 @@ final class ProducerMemory {
     private long nextWarningMs;
 
     /** @param bytesOfLogs sums up the producer state of all logs */
-    ProducerMemory(long limitBytes, LongSupplier bytesOfLogs, LongSupplier nowMs, Metrics metrics) {
-        this.limitBytes = limitBytes;
-        this.reserveBytes = limitBytes / CoordinatorMemory.RESERVE_DIVISOR;
+    ProducerMemory(HeapShare heap, LongSupplier bytesOfLogs, LongSupplier nowMs, Metrics metrics) {
+        this.heap = heap;
+        this.reserveBytes = heap.maxBytes() / CoordinatorMemory.RESERVE_DIVISOR;
         this.bytesOfLogs = bytesOfLogs;
         this.nowMs = nowMs;
         this.newIds = new Reserve(reserveBytes);
         this.knownIds = new Reserve(reserveBytes);
-        this.coordinators = new CoordinatorMemory(limitBytes, this::chargedBytes, () -> onRefusal(coordinatorRefusals));
+        this.coordinators =
+                new CoordinatorMemory(heap.maxBytes(), this::takenByOthers, () -> onRefusal(coordinatorRefusals));
+        heap.measureWith(this::usedBytes);
         metrics.register(MetricName.of("kafka.server", "ReplicaManager", "RefusedProducerIdsPerSec"), refusals);
         metrics.register(
                 MetricName.of("kafka.server", "ReplicaManager", "RefusedCoordinatorStatePerSec"), coordinatorRefusals);
@@ -79,15 +82,21 @@ final class ProducerMemory {
      * from the logs.
      */
     void onGrowth(long bytes) {
-        if (uncountedBytes.addAndGet(bytes) > limitBytes / 256) {
+        if (uncountedBytes.addAndGet(bytes) > heap.maxBytes() / 256) {
             nextRecountMs = 0;
         }
         maybeRecount();
     }
 
-    private long chargedBytes() {
+    /** The part of the coordinators' limit that producers, connections and requests take. */
+    private long takenByOthers() {
         maybeRecount();
-        return chargedBytes;
+        return chargedBytes + heap.maxBytes() - heap.limitBytes();
+    }
+
+    private long usedBytes() {
+        maybeRecount();
+        return countedBytes + coordinators.bytes();
     }
 
     private void maybeRecount() {
@@ -100,7 +109,7 @@ final class ProducerMemory {
         nextRecountMs = nowMs.getAsLong() + RECOUNT_INTERVAL_MS;
         uncountedBytes.set(0);
         countedBytes = bytesOfLogs.getAsLong();
-        long ownPart = Math.max(0, limitBytes - reserveBytes - coordinators.bytes());
+        long ownPart = Math.max(0, heap.limitBytes() - reserveBytes - coordinators.bytes());
         // The charge must not fall while the coordinators use up their free part, or that part would never end.
         chargedBytes = Math.min(countedBytes, Math.max(ownPart, chargedBytes));
         isTight = countedBytes >= ownPart;
@@ -160,6 +169,6 @@ final class ProducerMemory {
                 ? Optional.empty()
                 : Optional.of("Producer ids take " + Quantities.bytes(countedBytes)
                         + ". Groups, offsets and transactional ids take " + Quantities.bytes(coordinators.bytes())
-                        + ". The heap allows " + Quantities.bytes(limitBytes) + " for both.");
+                        + ". The heap allows " + Quantities.bytes(heap.limitBytes()) + " for both.");
     }
 }

@@ -111,7 +111,7 @@ public final class ReplicaManager {
         this.nowMs = steady(time);
         this.refusedFirstBatches = new RefusedFirstBatches(nowMs);
         this.partitions = new PartitionRegistry(metadataCache);
-        this.producerMemory = new ProducerMemory(config.stateBytes(), partitions::producerBytes, nowMs, metrics);
+        this.producerMemory = new ProducerMemory(config.stateHeap(), partitions::producerBytes, nowMs, metrics);
         this.traffic = new BrokerTraffic(metrics);
         this.waits = WaitCounter.All.register(metrics);
         ReplicaMetrics.register(metrics, partitions, config.maxTransactionTimeoutMs());

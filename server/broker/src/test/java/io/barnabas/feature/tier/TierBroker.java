@@ -24,6 +24,7 @@ import io.barnabas.feature.FeatureContext;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionImage;
+import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.handler.FakeCluster;
 import io.barnabas.server.replica.LogManagerLogs;
@@ -114,7 +115,7 @@ final class TierBroker implements AutoCloseable {
                 cluster.time);
         LogManagers.start(logs, topic -> topicSettings);
         replicas = new ReplicaManager(
-                new ReplicaManagerConfig(1, 30_000, false, 900_000, 1 << 20),
+                new ReplicaManagerConfig(1, 30_000, false, 900_000, HeapShare.fixed(1 << 20)),
                 partitionLogs(),
                 cluster.cache,
                 new RequestTimer(loop),

@@ -30,6 +30,7 @@ import io.barnabas.server.BrokerPorts;
 import io.barnabas.server.CoreFeatures;
 import io.barnabas.server.CoreHandlers;
 import io.barnabas.server.config.BrokerConfigs;
+import io.barnabas.server.config.CommonHeap;
 import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.StoredGroupConfigs;
@@ -115,6 +116,8 @@ public final class TestBroker implements AutoCloseable {
     /** Knows no schema, and answers nothing. */
     public volatile SchemaIds schemaIdsInUse = SchemaIds.UNAVAILABLE;
 
+    private final CommonHeap heap = CommonHeap.of(HeapBudget.sharedBytes());
+
     private final SchemaIds schemaIds = new SchemaIds() {
         @Override
         public boolean isKnown(SchemaId id) {
@@ -152,7 +155,7 @@ public final class TestBroker implements AutoCloseable {
         LogManagers.start(logManager, overrides);
         logs = new LogManagerLogs(logManager, overrides);
         replicaManager = new ReplicaManager(
-                new ReplicaManagerConfig(FakeCluster.BROKER_ID, 30_000, false, 900_000, HeapBudget.STATE.bytes()),
+                new ReplicaManagerConfig(FakeCluster.BROKER_ID, 30_000, false, 900_000, heap.state()),
                 logs,
                 metadataCache,
                 new RequestTimer(scheduler),
@@ -208,6 +211,7 @@ public final class TestBroker implements AutoCloseable {
                         ConnectionLimits.DEFAULT,
                         RequestLimits.DEFAULT),
                 handlers,
+                heap,
                 Time.SYSTEM);
         socketServer.bind();
         cluster.start(replicaManager, port());

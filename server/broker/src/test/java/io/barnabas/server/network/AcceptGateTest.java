@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.security.SecurityProtocol;
-import io.barnabas.server.config.HeapBudget;
+import io.barnabas.server.config.CommonHeap;
+import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.network.SocketServerConfig.ConnectionLimits;
 import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.quota.QuotaWindows;
@@ -17,12 +18,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AcceptGateTest {
-    private final ConnectionQuotas roomForOne = new ConnectionQuotas(ConnectionLimits.DEFAULT, 1);
+    private final ConnectionQuotas roomForOne = new ConnectionQuotas(ConnectionLimits.DEFAULT, HeapShare.fixed(1));
 
     @Test
     void shouldKeepAcceptingIfAConnectionClosesJustBeforeThePause() {
@@ -51,7 +53,8 @@ class AcceptGateTest {
     @CsvSource({"256, 5824", "512, 10752", "1024, 10752", "4096, 42504"})
     void shouldAcceptAsManyTlsConnectionsAsTheHeapHolds(long heapMib, int expected) {
         // Given the heap of all connections but three, at 8 KiB each
-        var quotas = new ConnectionQuotas(ConnectionLimits.DEFAULT, HeapBudget.connectionBytes((heapMib - 48) << 20));
+        var quotas = new ConnectionQuotas(
+                ConnectionLimits.DEFAULT, CommonHeap.of((heapMib - 48) << 20).connections());
         quotas.tryAdd("CLIENTS", InetAddress.getLoopbackAddress(), (expected - 3) * 8 * 1024);
         EmbeddedChannel server = new EmbeddedChannel(gate(TestSecurity.listener(SecurityProtocol.SSL), quotas));
         List<EmbeddedChannel> last = List.of(connection(), connection(), connection());
@@ -62,6 +65,24 @@ class AcceptGateTest {
         server.writeInbound(last.get(2));
         assertFalse(server.config().isAutoRead());
         last.forEach(EmbeddedChannel::close);
+    }
+
+    @Test
+    void shouldKeepTheReserveOfBrokersWhenRequestsHaveTakenTheHeap() {
+        // Given clients beyond the limit of 6 MiB, and a reserve of 2 MiB
+        CommonHeap heap = CommonHeap.of(64 << 20);
+        var limits = new ConnectionLimits(100, 100, Map.of(), -1, 100, Map.of(), "BROKERS");
+        var quotas = new ConnectionQuotas(limits, heap.connections());
+        quotas.tryAdd("CLIENTS", InetAddress.getLoopbackAddress(), 10 << 20);
+        assertFalse(quotas.isHeapFull("CLIENTS"));
+        heap.requests().measureWith(() -> 18 << 20);
+
+        // When, then
+        assertTrue(quotas.isHeapFull("CLIENTS"));
+        quotas.tryAdd("BROKERS", InetAddress.getLoopbackAddress(), (2 << 20) - 1);
+        assertFalse(quotas.isHeapFull("BROKERS"));
+        quotas.tryAdd("BROKERS", InetAddress.getLoopbackAddress(), 1);
+        assertTrue(quotas.isHeapFull("BROKERS"));
     }
 
     private static EmbeddedChannel connection() {

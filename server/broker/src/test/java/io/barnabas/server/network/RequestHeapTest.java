@@ -10,6 +10,7 @@ import io.barnabas.common.ManualTime;
 import io.barnabas.common.message.ApiMessages;
 import io.barnabas.common.message.DescribeConfigsRequestData;
 import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import io.barnabas.common.message.DescribeGroupsRequestData;
 import io.barnabas.common.message.DescribeProducersRequestData;
 import io.barnabas.common.message.DescribeProducersRequestData.TopicRequest;
 import io.barnabas.common.message.DescribeProducersResponseData;
@@ -34,11 +35,13 @@ import io.barnabas.common.message.ProduceRequestData.TopicProduceData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.handler.ObservedRequest;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.TestBroker;
 import io.barnabas.server.network.SocketServerConfig.ConnectionLimits;
 import io.barnabas.server.network.SocketServerConfig.RequestLimits;
+import io.barnabas.server.security.listener.ListenerSecurity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -196,7 +199,7 @@ class RequestHeapTest {
     @Test
     void shouldLetConnectionsWaitWhenTheirHeapIsUsed() {
         // Given room for 21 connections
-        server = new TestSocketServer.Builder().maxMemory(512 << 10, 64 << 20).start();
+        server = new TestSocketServer.Builder().maxMemory(192 << 10, 64 << 20).start();
         for (int i = 0; i < 21; i++) {
             clients.add(server.connect());
             clients.get(i).requestMetadata(1);
@@ -212,6 +215,80 @@ class RequestHeapTest {
         assertEquals(21, server.connectionCount());
         clients.get(0).close();
         waiting.receive();
+    }
+
+    @Test
+    void shouldLetConnectionsWaitUntilStateHasReturnedTheHeapThatTheyShare() {
+        // Given room for 9 connections beside the state
+        server = builder(192 << 10)
+                .security(ListenerSecurity.PLAINTEXT)
+                .manualSweeps(time)
+                .start();
+        server.heap.state().measureWith(() -> 90 << 10);
+        for (int i = 0; i < 9; i++) {
+            clients.add(server.connect());
+            clients.get(i).requestMetadata(1);
+        }
+        TestClient waiting = server.connect();
+        clients.add(waiting);
+        waiting.send(TestClient.metadata(7));
+        server.sweep(time, 1);
+        clients.get(0).requestMetadata(2);
+        assertEquals(9, server.connectionCount());
+
+        // When
+        server.heap.state().measureWith(() -> 0);
+        server.sweep(time, 1);
+
+        // Then
+        waiting.receive();
+    }
+
+    @Test
+    void shouldLetARequestWaitUntilStateHasReturnedTheHeapThatTheyShare() throws InterruptedException {
+        // Given a request that waits, although it would fit beside another one with less state
+        server = builder(SMALL_HEAP).manualSweeps(time).start();
+        server.heap.state().measureWith(() -> HeapBudget.STATE.of(SMALL_HEAP));
+        describe(anonymous(), MANY / 2);
+        next();
+        describe(anonymous(), MANY / 2);
+        await(() -> server.waitingRequests() == 1);
+        server.sweep(time, 5);
+        assertEquals(1, server.waitingRequests());
+
+        // When
+        server.heap.state().measureWith(() -> 0);
+        server.sweep(time, 1);
+
+        // Then
+        next();
+    }
+
+    @Test
+    void shouldCloseARequestThatCannotFitBesideTheStateButServeBrokers() throws InterruptedException {
+        // Given
+        server = builder(8 * SMALL_HEAP)
+                .with(ApiKeys.FETCH, false, (context, request) -> begun.add(context))
+                .manualSweeps(time)
+                .start();
+        server.heap.state().measureWith(() -> 8 * SMALL_HEAP);
+        var partitions = Collections.nCopies(40_000, new PartitionProduceData());
+        var fetched = new FetchTopic().setPartitions(Collections.nCopies(40_000, new FetchPartition()));
+
+        // When, then a large request is not even read, and one that is small on the wire does not wait for ever.
+        var produce =
+                new ProduceRequestData().setTopicData(List.of(new TopicProduceData().setPartitionData(partitions)));
+        assertTrue(send(anonymous(), 9, produce).isClosedByServer());
+        var groups = new DescribeGroupsRequestData().setGroups(Collections.nCopies(40_000, ""));
+        TestClient waiting = send(anonymous(), 5, groups);
+        await(() -> server.waitingRequests() == 1);
+        server.sweep(time, 1);
+        assertTrue(waiting.isClosedByServer());
+
+        send(anonymous(), 12, new FetchRequestData().setReplicaId(1).setTopics(List.of(fetched)));
+        assertEquals(ApiKeys.FETCH, next().apiKey());
+        send(anonymous(), 7, leaderAndIsr(10_000));
+        assertEquals(ApiKeys.LEADER_AND_ISR, next().apiKey());
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.config.CommonHeap;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.handler.RequestObserver;
@@ -433,6 +434,7 @@ public class SocketServerTest {
                                 ConnectionLimits.DEFAULT,
                                 RequestLimits.DEFAULT),
                         new RequestHandlers(List.of(), Authorizer.ALLOW_ALL, RequestObserver.NONE),
+                        CommonHeap.of(1 << 30),
                         Time.SYSTEM)) {
             // When
             SocketServerBindException refused = assertThrows(SocketServerBindException.class, second::bind);

@@ -15,7 +15,7 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.feature.group.handler.OffsetFetchHandler;
-import io.barnabas.server.config.HeapBudget;
+import io.barnabas.server.config.CommonHeap;
 import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
@@ -51,13 +51,15 @@ final class TestSocketServer implements AutoCloseable {
     private static final long SWEEP_INTERVAL_MS = 50;
 
     final SocketServer server;
+    final CommonHeap heap;
     private final ConnectionQuotas connections;
     private final MemoryPools memory;
 
     private TestSocketServer(Builder builder) {
-        this.connections =
-                new ConnectionQuotas(builder.connectionLimits, HeapBudget.CONNECTIONS.of(builder.maxHeapBytes));
-        this.memory = MemoryPools.of(builder.requestLimits, builder.maxHeapBytes, builder.maxDirectBytes, builder.time);
+        this.heap = CommonHeap.of(builder.maxHeapBytes);
+        this.connections = new ConnectionQuotas(builder.connectionLimits, heap.connections());
+        this.memory = MemoryPools.of(
+                builder.requestLimits, heap.requests(), builder.maxHeapBytes, builder.maxDirectBytes, builder.time);
         this.server = new SocketServer(
                 new SocketServerConfig(
                         0,

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.ManualTime;
 import io.barnabas.common.protocol.ResponseHeader;
 import io.barnabas.common.record.FileRecords;
+import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.handler.RequestObserver;
 import io.barnabas.server.network.SocketServerConfig.RequestLimits;
 import io.barnabas.server.security.KafkaPrincipal;
@@ -33,7 +34,8 @@ class UnsentResponsesTest {
     private static final int FILE_BYTES = 1 << 20;
 
     private final ManualTime time = new ManualTime();
-    private final MemoryPools pools = MemoryPools.of(RequestLimits.DEFAULT, 64 << 20, 64 << 20, time);
+    private final MemoryPools pools =
+            MemoryPools.of(RequestLimits.DEFAULT, HeapShare.fixed(16 << 20), 64 << 20, 64 << 20, time);
 
     /** Takes the first pieces of a file, and asks for no more. */
     private static final class StalledClient extends ChannelOutboundHandlerAdapter {

@@ -192,7 +192,7 @@ class ClientQuotasTest {
     @Test
     void shouldTrackMoreClientIdsWithALargerHeap() {
         assertEquals(10_000, TrackedUsage.maxKeys(256_000_000));
-        assertEquals(120_000, TrackedUsage.maxKeys(6_000_000_000L));
+        assertEquals(93_750, TrackedUsage.maxKeys(6_000_000_000L));
     }
 
     @Test

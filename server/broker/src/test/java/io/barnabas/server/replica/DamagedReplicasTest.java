@@ -16,6 +16,7 @@ import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.partition.FollowerLog;
 import io.barnabas.partition.LeaderAndIsrState;
 import io.barnabas.partition.Partition;
+import io.barnabas.server.config.HeapShare;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.PartitionLog;
@@ -109,7 +110,7 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
                 new PartitionOwner(Runnable::run, () -> 0, partition::log),
                 null,
                 null,
-                new ProducerMemory(0, () -> 0, () -> 0, new Metrics()),
+                new ProducerMemory(HeapShare.fixed(0), () -> 0, () -> 0, new Metrics()),
                 new RefusedFirstBatches(() -> 0));
         LeaderAndIsrState role = new LeaderAndIsrState(1, leader, 1, 1, List.of(isr), List.of(0, 1));
         return damaged.logFor(hosted, Uuid.ZERO_UUID, role, manager.getLog(TP).orElseThrow());

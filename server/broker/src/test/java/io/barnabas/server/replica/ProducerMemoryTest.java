@@ -9,7 +9,9 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.coordinator.common.ShardMemory;
+import io.barnabas.server.config.CommonHeap;
 import io.barnabas.server.config.HeapBudget;
+import io.barnabas.server.config.HeapShare;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -56,8 +58,8 @@ class ProducerMemoryTest {
         long oneBatch = (apacheMb << 20) / 264 * (ProducerStateEntry.EMPTY_BYTES + ProducerStateEntry.BATCH_BYTES);
         long fiveBatches = (apacheMb << 20) / 424 * ProducerStateEntry.MAX_BYTES;
         long quota = limitBytes / 64;
-        ProducerMemory memory =
-                new ProducerMemory(limitBytes, () -> Math.max(oneBatch, fiveBatches) - quota, () -> 0, new Metrics());
+        ProducerMemory memory = new ProducerMemory(
+                HeapShare.fixed(limitBytes), () -> Math.max(oneBatch, fiveBatches) - quota, () -> 0, new Metrics());
 
         memory.onGrowth(1);
 
@@ -80,6 +82,28 @@ class ProducerMemoryTest {
         assertEquals(20 * 206 / 24, grown);
         assertEquals(Errors.NONE, produce("mallory", 0, 5));
         assertEquals(Errors.NONE, produce("alice", 999, 1));
+    }
+
+    @Test
+    void shouldShareTheHeapWithRequests() {
+        // Given
+        CommonHeap heap = CommonHeap.of(64 << 20);
+        long[] nowMs = {0};
+        var memory = new ProducerMemory(heap.state(), () -> 15 << 20, () -> nowMs[0], new Metrics());
+        var shard = new ShardMemory(memory.coordinators(), warning -> {});
+        shard.setActive(true);
+        shard.add(5 << 20);
+        assertEquals(14 << 20, heap.requests().limitBytes());
+        assertTrue(shard.hasRoom());
+        assertFalse(memory.isTight());
+
+        // When
+        heap.requests().measureWith(() -> 14 << 20);
+        nowMs[0] += 10_000;
+
+        // Then
+        assertFalse(shard.hasRoom());
+        assertTrue(memory.isTight());
     }
 
     @Test

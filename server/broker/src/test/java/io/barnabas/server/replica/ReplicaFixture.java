@@ -12,6 +12,7 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.Batches;
 import io.barnabas.partition.InMemoryLog;
+import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.quota.ReplicationQuotaManager;
 import io.barnabas.storage.log.FetchIsolation;
@@ -40,7 +41,7 @@ final class ReplicaFixture {
     final ReplicationQuotaManager alterLogDirsQuota = new ReplicationQuotaManager(11, 1_000, () -> nowMs);
     final Metrics metrics = new Metrics();
     final ReplicaManager manager = new ReplicaManager(
-            new ReplicaManagerConfig(0, 30_000, true, 900_000, STATE_BYTES),
+            new ReplicaManagerConfig(0, 30_000, true, 900_000, HeapShare.fixed(STATE_BYTES)),
             logs,
             metadataCache,
             new RequestTimer(loop),

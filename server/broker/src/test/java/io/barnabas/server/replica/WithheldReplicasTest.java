@@ -15,6 +15,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.Batches;
 import io.barnabas.partition.Partition;
+import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.storage.log.ErasureMark;
 import io.barnabas.storage.log.LogConfig;
@@ -117,7 +118,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
                         new PartitionOwner(Runnable::run, () -> 0, partition::log),
                         registry.trafficOf(tp.topic(), new BrokerTraffic(new Metrics())),
                         null,
-                        new ProducerMemory(0, () -> 0, () -> 0, new Metrics()),
+                        new ProducerMemory(HeapShare.fixed(0), () -> 0, () -> 0, new Metrics()),
                         new RefusedFirstBatches(() -> 0)));
     }
 

@@ -5,6 +5,8 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.MessageWriter;
 import io.barnabas.common.protocol.RequestHeader;
+import io.barnabas.server.config.CommonHeap;
+import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.network.ListenerEndpoint;
 import io.barnabas.server.network.SocketServer;
@@ -41,6 +43,7 @@ public final class FrameClient implements AutoCloseable {
                 new SocketServerConfig(
                         0, listeners, 1, SocketOptions.DEFAULT, ConnectionLimits.DEFAULT, RequestLimits.DEFAULT),
                 handlers,
+                CommonHeap.of(HeapBudget.sharedBytes()),
                 Time.SYSTEM);
         server.bind();
         server.enableRequestProcessing();

@@ -19,6 +19,7 @@ import io.barnabas.feature.group.coordinator.ModernServices;
 import io.barnabas.feature.transaction.coordinator.TransactionCoordinator;
 import io.barnabas.feature.transaction.coordinator.TransactionMarkerSender;
 import io.barnabas.metadata.ProducerIdBlock;
+import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.controlplane.FakeLinks;
 import io.barnabas.server.coordinator.runtime.ShardThreads;
@@ -62,7 +63,7 @@ final class CoordinatorFixture implements ProducerIdAllocator {
             new Metrics());
 
     final ReplicaManager replicas = new ReplicaManager(
-            new ReplicaManagerConfig(0, 30_000, false, 900_000, 1 << 20),
+            new ReplicaManagerConfig(0, 30_000, false, 900_000, HeapShare.fixed(1 << 20)),
             new FakeLogs(),
             metadata,
             new RequestTimer(links.loop),
