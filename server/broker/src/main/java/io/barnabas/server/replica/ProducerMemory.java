@@ -135,14 +135,16 @@ final class ProducerMemory {
             return true;
         }
         long now = nowMs.getAsLong();
-        if (now >= nextQuotaMs) {
+        boolean hasReserve = countedBytes < chargedBytes + reserveBytes;
+        // Otherwise known ids would grow day after day, to twice the limit.
+        if (hasReserve && now >= nextQuotaMs) {
             nextQuotaMs = now + QUOTA_PERIOD_MS;
             newIds.renew();
             knownIds.renew();
         }
         boolean isAdmitted = isKnown
                 ? knownIds.take(user, ProducerStateEntry.BATCH_BYTES)
-                : countedBytes < chargedBytes + reserveBytes && newIds.take(user, ProducerStateEntry.MAX_BYTES);
+                : hasReserve && newIds.take(user, ProducerStateEntry.MAX_BYTES);
         if (isAdmitted) {
             return true;
         }

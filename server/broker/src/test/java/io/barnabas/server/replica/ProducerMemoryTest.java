@@ -85,6 +85,25 @@ class ProducerMemoryTest {
     }
 
     @Test
+    void shouldNotLetKnownProducersGrowDayAfterDay() {
+        // Given
+        long[] bytes = {1_600_000};
+        long[] nowMs = {0};
+        var memory = new ProducerMemory(HeapShare.fixed(1_600_000), () -> bytes[0], () -> nowMs[0], new Metrics());
+
+        // When
+        for (int day = 0; day < 30; day++) {
+            while (memory.admit("mallory", 1)) {
+                bytes[0] += ProducerStateEntry.BATCH_BYTES;
+            }
+            nowMs[0] += TimeUnit.DAYS.toMillis(1);
+        }
+
+        // Then she has got the quota of one day.
+        assertEquals(1_600_000 + 25_000 / 24 * 24, bytes[0]);
+    }
+
+    @Test
     void shouldShareTheHeapWithRequests() {
         // Given
         CommonHeap heap = CommonHeap.of(64 << 20);
