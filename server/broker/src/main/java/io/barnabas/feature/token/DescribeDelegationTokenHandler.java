@@ -15,6 +15,9 @@ import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Handles DescribeDelegationToken 0 to 3, at any broker. The response contains HMACs, so a client gets only the tokens that it owns, has
@@ -43,8 +46,9 @@ final class DescribeDelegationTokenHandler implements RequestHandler<DescribeDel
     public void handle(RequestContext context, DescribeDelegationTokenRequestData request) {
         DelegationTokenAccess.throwIfNotAllowed(context);
         DescribeDelegationTokenResponseData response = new DescribeDelegationTokenResponseData();
+        Predicate<DelegationToken> isRequested = requested(request.owners());
         for (SignedToken each : access.enabled().all()) {
-            if (isRequested(each.token(), request.owners()) && isVisible(each.token(), context)) {
+            if (isRequested.test(each.token()) && isVisible(each.token(), context)) {
                 response.tokens().add(described(each, context.apiVersion()));
             }
         }
@@ -55,24 +59,26 @@ final class DescribeDelegationTokenHandler implements RequestHandler<DescribeDel
      * Whether a token involves one of the requested principals. No list means all tokens. An empty list means none, which is what
      * kafka-delegation-tokens.sh sends by default.
      */
-    private static boolean isRequested(DelegationToken token, List<DescribeDelegationTokenOwner> owners) {
-        return owners == null
-                || owners.stream()
-                        .map(owner -> new KafkaPrincipal(owner.principalType(), owner.principalName()))
-                        .anyMatch(owner -> isInvolved(owner, token));
+    private static Predicate<DelegationToken> requested(List<DescribeDelegationTokenOwner> owners) {
+        if (owners == null) {
+            return token -> true;
+        }
+        Set<String> names = owners.stream()
+                .map(owner -> new KafkaPrincipal(owner.principalType(), owner.principalName()).toString())
+                .collect(Collectors.toSet());
+        return token -> isInvolved(names, token);
     }
 
     private static boolean isVisible(DelegationToken token, RequestContext context) {
-        return isInvolved(context.principal(), token)
+        return isInvolved(Set.of(context.principal().toString()), token)
                 || context.authorize(AclOperation.DESCRIBE, ResourceType.DELEGATION_TOKEN, token.id())
                 || context.authorize(AclOperation.DESCRIBE_TOKENS, ResourceType.USER, token.owner());
     }
 
-    private static boolean isInvolved(KafkaPrincipal principal, DelegationToken token) {
-        String name = principal.toString();
-        return name.equals(token.owner())
-                || name.equals(token.requester())
-                || token.renewers().contains(name);
+    private static boolean isInvolved(Set<String> principals, DelegationToken token) {
+        return principals.contains(token.owner())
+                || principals.contains(token.requester())
+                || token.renewers().stream().anyMatch(principals::contains);
     }
 
     private static DescribedDelegationToken described(SignedToken signed, short version) {

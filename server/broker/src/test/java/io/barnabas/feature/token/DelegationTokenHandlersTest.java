@@ -26,9 +26,11 @@ import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.security.KafkaPrincipal;
+import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** The four APIs of delegation tokens. The expected errors were recorded with Apache Kafka 3.9.2. */
@@ -129,6 +131,34 @@ class DelegationTokenHandlersTest {
         FakeContext context = new FakeContext(ApiKeys.CREATE_DELEGATION_TOKEN, 3).from(ALICE, SecurityProtocol.SSL);
         CreateDelegationTokenResponseData response = send(context, creation(null));
         assertEquals(Errors.NONE.code(), response.errorCode());
+    }
+
+    @Test
+    void shouldReadTheRequestedOwnersOnceForAllTokens() {
+        // Given
+        create(ALICE);
+        create(ALICE);
+        AtomicInteger reads = new AtomicInteger();
+        List<DescribeDelegationTokenOwner> owners = new AbstractList<>() {
+            @Override
+            public DescribeDelegationTokenOwner get(int index) {
+                reads.incrementAndGet();
+                return description(ALICE).owners().get(index);
+            }
+
+            @Override
+            public int size() {
+                return 1;
+            }
+        };
+
+        // When
+        int described = count(
+                from(ALICE, ApiKeys.DESCRIBE_DELEGATION_TOKEN, 3), description().setOwners(owners));
+
+        // Then
+        assertEquals(2, described);
+        assertEquals(1, reads.get());
     }
 
     @Test
