@@ -9,15 +9,18 @@ import io.barnabas.common.record.Record;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.feature.group.rules.offsets.OffsetAndMetadata;
 import io.barnabas.server.coordinator.runtime.RecordSerde;
+import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /**
  * Estimates the heap that a coordinator needs for one partition of {@code __consumer_offsets} or {@code __transaction_state}. This
@@ -45,14 +48,24 @@ final class CoordinatorLogScan {
         this.serde = serde;
     }
 
-    /** Reads all segments in the folder of a log, which a broker may be writing. */
-    static long heapBytes(Path folder, RecordSerde serde) throws IOException {
+    /**
+     * Reads all segments in the folder of a log, which a broker may be writing.
+     *
+     * @throws IOException also if the log is encrypted, or if it is too late for the next segment
+     */
+    static long heapBytes(Path folder, RecordSerde serde, BooleanSupplier isLate) throws IOException {
+        if (Files.exists(folder.resolve(TopicKeyFile.NAME))) {
+            throw new IOException("the log is encrypted");
+        }
         CoordinatorLogScan scan = new CoordinatorLogScan(serde);
         List<String> segments = LogFileNames.list(folder).stream()
                 .filter(name -> name.endsWith(LogFileNames.LOG))
                 .sorted()
                 .toList();
         for (String name : segments) {
+            if (isLate.getAsBoolean()) {
+                throw new IOException("reading all logs takes too long");
+            }
             try (FileChannel file = FileChannel.open(folder.resolve(name))) {
                 scan.read(new FileRecords(file, 0, Math.toIntExact(file.size())).batches(0));
             } catch (NoSuchFileException e) {

@@ -3,6 +3,7 @@ package io.barnabas.tools.doctor;
 import io.barnabas.clients.DirectConnection;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.Quantities;
+import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeProducersRequestData;
 import io.barnabas.common.message.DescribeProducersRequestData.TopicRequest;
@@ -24,11 +25,14 @@ import io.barnabas.storage.producer.ProducerStateEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** Checks whether a broker's heap is enough for the state of its producers and coordinators, also when another broker fails. */
 final class HeapCheck {
@@ -39,14 +43,19 @@ final class HeapCheck {
 
     private static final long HEAP_STEP_BYTES = 256 << 20;
 
+    /** The time for asking the broker, and again for reading the logs. Both grow with the cluster. */
+    private static final int TIME_LIMIT_SECONDS = 30;
+
     private final int brokerId;
     private final List<Path> logDirs;
     private final List<Partition> replicas;
+    private final Time time;
 
     /** The numbers of producers that the running broker has reported. */
     private final Map<TopicPartition, Long> reportedProducers = new HashMap<>();
 
-    HeapCheck(int brokerId, List<Path> logDirs, List<Partition> partitions) {
+    HeapCheck(int brokerId, List<Path> logDirs, List<Partition> partitions, Time time) {
+        this.time = time;
         this.brokerId = brokerId;
         this.logDirs = logDirs;
         this.replicas = partitions.stream()
@@ -54,8 +63,18 @@ final class HeapCheck {
                 .toList();
     }
 
-    /** Asks the running broker for its producers, because its snapshots lack those of the active segments. */
+    /** Returns what tells whether the time limit has passed since now. */
+    private BooleanSupplier startTimeLimit() {
+        long startNs = time.nanoseconds();
+        return () -> time.nanoseconds() - startNs > TimeUnit.SECONDS.toNanos(TIME_LIMIT_SECONDS);
+    }
+
+    /**
+     * Asks the running broker for its producers, because its snapshots lack those of the active segments. It asks for one partition at a
+     * time, because a response with all producers could fill the broker's heap.
+     */
     void askForProducers(DirectConnection broker) {
+        BooleanSupplier isLate = startTimeLimit();
         try {
             for (Partition replica : replicas) {
                 TopicPartition name = replica.name();
@@ -69,7 +88,7 @@ final class HeapCheck {
                         .get(0)
                         .partitions()
                         .get(0);
-                if (answer.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED.code()) {
+                if (answer.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED.code() || isLate.getAsBoolean()) {
                     return;
                 } else if (answer.errorCode() == Errors.NONE.code()) {
                     reportedProducers.put(name, (long) answer.activeProducers().size());
@@ -86,6 +105,8 @@ final class HeapCheck {
      * @param heapBytes the broker's {@code -Xmx}, if it is known
      */
     void run(OptionalLong heapBytes, boolean isRunning, List<Finding> findings) {
+        BooleanSupplier isLate = startTimeLimit();
+        List<String> uncounted = new ArrayList<>();
         long producers = 0;
         Map<Integer, Long> bytesByLeader = new HashMap<>();
         for (Partition replica : replicas) {
@@ -100,12 +121,16 @@ final class HeapCheck {
                     producers += reportedProducers.containsKey(name) ? reportedProducers.get(name) : inSnapshot(folder);
                     if (serde != null) {
                         int leader = replica.assignment().replicas().get(0);
-                        bytesByLeader.merge(leader, CoordinatorLogScan.heapBytes(folder, serde), Long::sum);
+                        bytesByLeader.merge(leader, CoordinatorLogScan.heapBytes(folder, serde, isLate), Long::sum);
                     }
                 } catch (IOException | CorruptRecordException | InvalidRecordException | SchemaException e) {
-                    findings.add(Finding.warn("The state in " + folder + " was not counted: " + e.getMessage()));
+                    uncounted.add(folder + ": " + e.getMessage());
                 }
             }
+        }
+        if (!uncounted.isEmpty()) {
+            findings.add(Finding.warn("The state in " + uncounted.size()
+                    + " of the logs was not counted, for example in " + uncounted.get(0)));
         }
         if (isRunning && reportedProducers.size() < replicas.size()) {
             findings.add(Finding.warn(

@@ -2,6 +2,7 @@ package io.barnabas.tools.doctor;
 
 import io.barnabas.clients.DirectConnection;
 import io.barnabas.common.MetadataVersion;
+import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.SchemaException;
@@ -101,7 +102,7 @@ final class Preflight {
                 "can be read and written, and have free space",
                 found -> dirs.directories(found));
         check("limits", dirs != null, "allow enough open files. Logs need no memory maps", found -> dirs.limits(found));
-        heap = known ? new HeapCheck(brokerId, config.logDirs(), cluster.partitions()) : null;
+        heap = known ? new HeapCheck(brokerId, config.logDirs(), cluster.partitions(), Time.SYSTEM) : null;
         check(
                 "protocol",
                 cluster != null && security != null,

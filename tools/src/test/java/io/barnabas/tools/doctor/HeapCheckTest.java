@@ -1,7 +1,9 @@
 package io.barnabas.tools.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.barnabas.common.ManualTime;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.OffsetCommitValue;
 import io.barnabas.common.record.Compression;
@@ -11,6 +13,7 @@ import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.feature.group.rules.common.GroupRecords;
 import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.server.coordinator.runtime.RecordSerde;
+import io.barnabas.storage.encryption.TopicKeyFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -61,7 +64,8 @@ class HeapCheckTest {
         List<Finding> findings = new ArrayList<>();
 
         // When
-        new HeapCheck(1, List.of(logDir), partitions).run(OptionalLong.of(512 << 20), false, findings);
+        new HeapCheck(1, List.of(logDir), partitions, new ManualTime())
+                .run(OptionalLong.of(512 << 20), false, findings);
 
         // Then
         assertEquals(
@@ -71,11 +75,40 @@ class HeapCheckTest {
     }
 
     @Test
+    void shouldWarnOnceOfEncryptedLogs() throws IOException {
+        // Given
+        List<Partition> partitions = List.of(offsets(0, 1, 1), offsets(1, 1, 1), offsets(2, 1, 1));
+        Path first = logDir.resolve("__consumer_offsets-0");
+        Files.createFile(first.resolve(TopicKeyFile.NAME));
+        Files.createFile(logDir.resolve("__consumer_offsets-2").resolve(TopicKeyFile.NAME));
+        List<Finding> findings = new ArrayList<>();
+
+        // When
+        new HeapCheck(1, List.of(logDir), partitions, new ManualTime()).run(OptionalLong.empty(), false, findings);
+
+        // Then
+        assertEquals(
+                Finding.warn("The state in 2 of the logs was not counted, for example in " + first
+                        + ": the log is encrypted"),
+                findings.get(0));
+    }
+
+    @Test
+    void shouldStopReadingWhenItIsLate() throws IOException {
+        offsets(0, 1, 1);
+        Path folder = logDir.resolve("__consumer_offsets-0");
+
+        var late = assertThrows(IOException.class, () -> CoordinatorLogScan.heapBytes(folder, SERDE, () -> true));
+
+        assertEquals("reading all logs takes too long", late.getMessage());
+    }
+
+    @Test
     void shouldEstimateALargeLogFromASample() throws IOException {
         int count = CoordinatorLogScan.MAX_KEYS + 10_000;
         offsets(0, count, 1);
 
-        long bytes = CoordinatorLogScan.heapBytes(logDir.resolve("__consumer_offsets-0"), SERDE);
+        long bytes = CoordinatorLogScan.heapBytes(logDir.resolve("__consumer_offsets-0"), SERDE, () -> false);
 
         assertEquals(120.0, (double) bytes / count, 2.0);
     }
