@@ -3,8 +3,10 @@ package io.barnabas.simulation;
 import io.barnabas.common.message.WriteTxnMarkersRequestData;
 import io.barnabas.common.message.WriteTxnMarkersRequestData.WritableTxnMarker;
 import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.simulation.broker.Hooks;
 import io.barnabas.simulation.disk.StoredBatch;
@@ -14,6 +16,7 @@ import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.log.LogDefects;
+import io.barnabas.storage.validation.AppendOrigin;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -137,13 +140,24 @@ class TransactionMutationsTest {
 
     @Test
     void shouldNoticeEpochsThatAreNotFenced() {
-        expect("ProducersInOrder", Mutations.log("", log -> new BrokenLog(log) {
+        // Fenced producers rarely write, so the log adds such a batch itself. Forgetting the producers at
+        // every append would break other invariants first.
+        Hooks unfenced = Mutations.log("", log -> new BrokenLog(log) {
             @Override
             public LogAppendInfo appendAsLeader(MemoryRecords records, int leaderEpoch, AppendContext context) {
-                LogDefects.forgetProducers(log.real());
-                return log.appendAsLeader(records, leaderEpoch, new AppendContext(context.origin()));
+                LogAppendInfo info = log.appendAsLeader(records, leaderEpoch, context);
+                RecordBatch batch = records.firstBatch();
+                if (batch.isControlBatch() && batch.producerEpoch() > 0) {
+                    RecordBatchBuilder late = new RecordBatchBuilder(Compression.NONE);
+                    late.producerState(batch.producerId(), (short) (batch.producerEpoch() - 1), 0);
+                    late.append(0, new byte[1], new byte[1]);
+                    LogDefects.forgetProducers(log.real());
+                    log.appendAsLeader(late.build(), leaderEpoch, new AppendContext(AppendOrigin.CLIENT));
+                }
+                return info;
             }
-        }));
+        });
+        Mutations.expect("ProducersInOrder", "after epoch", unfenced, Focus.ALL, 2, 2);
     }
 
     private static Hooks afterCleaning(Consumer<WatchedLog> damage) {
