@@ -26,6 +26,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -299,8 +300,10 @@ final class LeaderAndIsrApplier {
         }
     }
 
+    /** Starts again if a move between log directories ends meanwhile, because the log that it has looked up is deleted then. */
     private Errors changeRole(HostedPartition hosted, Uuid topicId, boolean isNew, LeaderAndIsrState leaderAndIsr) {
         Partition partition = hosted.partition();
+        PartitionLog logBefore = partition.log();
         int fences = hosted.fences();
         try {
             PartitionLog log = damaged.logFor(
@@ -314,7 +317,7 @@ final class LeaderAndIsrApplier {
             boolean withheld = logs.repair(partition.topicPartition())
                     .filter(LogRepair::isWithheld)
                     .isPresent();
-            hosted.owner().executeAndWait(() -> {
+            boolean applied = applyUnlessMoved(hosted, logBefore, () -> {
                 partition.setWithheld(withheld);
                 if (leaderAndIsr.leaderId() == brokerId) {
                     partition.makeLeader(leaderAndIsr, log);
@@ -332,18 +335,35 @@ final class LeaderAndIsrApplier {
                 }
                 hosted.notifyRole();
             });
+            if (applied) {
+                return Errors.NONE;
+            }
         } catch (ApiException e) {
-            logFailure(partition, e);
-            hosted.setLogFailure(e);
-            hosted.owner().executeAndWait(() -> {
+            boolean applied = applyUnlessMoved(hosted, logBefore, () -> {
+                logFailure(partition, e);
+                hosted.setLogFailure(e);
                 partition.makeOffline(true);
                 hosted.notifyRole();
             });
-            return e.error();
+            if (applied) {
+                return e.error();
+            }
         } finally {
             hosted.onRoleChange();
         }
-        return Errors.NONE;
+        return changeRole(hosted, topicId, isNew, leaderAndIsr);
+    }
+
+    /** Runs the change in an event of the owner, and waits for it. Returns false instead if an earlier event has replaced the log. */
+    private static boolean applyUnlessMoved(HostedPartition hosted, PartitionLog logBefore, Runnable change) {
+        AtomicBoolean hasMoved = new AtomicBoolean();
+        hosted.owner().executeAndWait(() -> {
+            hasMoved.set(hosted.partition().log() != logBefore);
+            if (!hasMoved.get()) {
+                change.run();
+            }
+        });
+        return !hasMoved.get();
     }
 
     /**

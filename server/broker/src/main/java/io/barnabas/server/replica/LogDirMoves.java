@@ -8,6 +8,7 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.partition.Offline;
 import io.barnabas.server.quota.ReplicationQuotaManager;
 import io.barnabas.storage.log.DiskFullException;
 import java.util.Map;
@@ -84,7 +85,7 @@ final class LogDirMoves {
             if (refusal != Errors.NONE) {
                 return refusal;
             }
-            if (hosted == null || hosted.partition().log() == null || scheduler == null) {
+            if (hosted == null || hosted.partition().state() instanceof Offline || scheduler == null) {
                 logs.prefer(tp, directory);
                 return Errors.REPLICA_NOT_AVAILABLE;
             }
@@ -164,9 +165,12 @@ final class LogDirMoves {
         }
     }
 
-    /** Whether the move was cancelled, or the replica was removed from this broker. */
+    /**
+     * Whether the move was cancelled, or the replica was stopped. Its next role then has another owner, which would not learn of the
+     * copy, and go on writing to the deleted original.
+     */
     private boolean isOver(TopicPartition tp, HostedPartition hosted, LogMove move) {
-        if (moves.get(tp) == move && hosted.partition().log() == null) {
+        if (moves.get(tp) == move && hosted.partition().state() instanceof Offline) {
             stop(tp);
         }
         return moves.get(tp) != move;

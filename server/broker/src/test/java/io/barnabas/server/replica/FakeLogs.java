@@ -43,6 +43,12 @@ public final class FakeLogs implements PartitionLogs {
     /** If set, the log of every partition. */
     PartitionLog given;
 
+    /** Runs when a log has been looked up, before the caller gets it. */
+    Runnable afterLookUp = () -> {};
+
+    /** If set, every directory exists, and this is the move into it. */
+    LogMove move;
+
     @Override
     public List<LogDirAtStart> atStart() {
         return List.of();
@@ -58,7 +64,9 @@ public final class FakeLogs implements PartitionLogs {
         if (broken.contains(topicPartition)) {
             throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "the disk of " + topicPartition + " is broken");
         }
-        return given != null ? given : logs.computeIfAbsent(topicPartition, tp -> new InMemoryLog());
+        PartitionLog log = given != null ? given : logs.computeIfAbsent(topicPartition, tp -> new InMemoryLog());
+        afterLookUp.run();
+        return log;
     }
 
     @Override
@@ -177,7 +185,7 @@ public final class FakeLogs implements PartitionLogs {
 
     @Override
     public Errors checkDirectory(String directory) {
-        return Errors.LOG_DIR_NOT_FOUND;
+        return move == null ? Errors.LOG_DIR_NOT_FOUND : Errors.NONE;
     }
 
     @Override
@@ -185,6 +193,6 @@ public final class FakeLogs implements PartitionLogs {
 
     @Override
     public LogMove beginMove(PartitionLog log, String directory, Consumer<PartitionLog> onMoved) {
-        throw Errors.LOG_DIR_NOT_FOUND.exception();
+        return move;
     }
 }
