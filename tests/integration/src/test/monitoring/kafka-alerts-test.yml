@@ -1,7 +1,8 @@
 # Cases for `promtool test rules`: every alert fires in a cluster where everything is wrong, and none in a healthy one.
 rule_files:
   - ../../../../../config/monitoring/kafka-alerts.yml
-evaluation_interval: 15s
+# As often as the series below change. Each evaluation takes 10 ms.
+evaluation_interval: 1m
 
 tests:
   - interval: 1m
