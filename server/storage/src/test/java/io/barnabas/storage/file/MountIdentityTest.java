@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the identity with imitations of {@code proc} and {@code sys}. */
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "The identity needs Unix file attributes and symbolic links")
 class MountIdentityTest {
     @TempDir
     Path root;
