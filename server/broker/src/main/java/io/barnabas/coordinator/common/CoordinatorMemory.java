@@ -14,11 +14,15 @@ public final class CoordinatorMemory {
     /** The limit divided by the size of a reserve. */
     public static final int RESERVE_DIVISOR = 16;
 
+    /** The least that the open transactions of all shards may hold beyond the limit. One shard cannot take it all. */
+    private static final long MIN_OPEN_BYTES = 4 << 20;
+
     private final long limitBytes;
     private final LongSupplier otherBytes;
     private final Runnable refusalListener;
     private final Reserve reserve;
     private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong openBytes = new AtomicLong();
 
     /**
      * Creates an empty account with a limit.
@@ -40,6 +44,15 @@ public final class CoordinatorMemory {
 
     void add(long change) {
         bytes.addAndGet(change);
+    }
+
+    void addOpen(long change) {
+        openBytes.addAndGet(change);
+    }
+
+    /** Whether the open transactions of all shards may hold this much more, although the limit is reached. */
+    boolean fitsOpenReserve(long moreBytes) {
+        return openBytes.get() + moreBytes <= Math.max(MIN_OPEN_BYTES, limitBytes / RESERVE_DIVISOR);
     }
 
     /** The bytes of the coordinators alone. */

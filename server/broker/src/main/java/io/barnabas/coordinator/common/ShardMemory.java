@@ -13,6 +13,7 @@ public final class ShardMemory {
     private final CoordinatorMemory ofBroker;
     private final Consumer<String> warn;
     private long bytes;
+    private long openBytes;
     private boolean active;
     private long nextWarningMs;
 
@@ -24,6 +25,7 @@ public final class ShardMemory {
     public void setActive(boolean nowActive) {
         if (active != nowActive) {
             ofBroker.add(nowActive ? bytes : -bytes);
+            ofBroker.addOpen(nowActive ? openBytes : -openBytes);
             active = nowActive;
         }
     }
@@ -34,6 +36,24 @@ public final class ShardMemory {
         if (active && change != 0) {
             ofBroker.add(change);
         }
+    }
+
+    /** As {@link #add}, for the partitions and offsets of open transactions. */
+    public void addOpen(long change) {
+        add(change);
+        openBytes += change;
+        if (active && change != 0) {
+            ofBroker.addOpen(change);
+        }
+    }
+
+    /**
+     * Whether open transactions may hold this much more, although the broker has reached its limit.
+     *
+     * @param shareBytes the most that this shard gets of the broker's reserve
+     */
+    public boolean fitsOpenReserve(long moreBytes, long shareBytes) {
+        return openBytes + moreBytes <= shareBytes && ofBroker.fitsOpenReserve(moreBytes);
     }
 
     /** Whether the broker is below its limit. */

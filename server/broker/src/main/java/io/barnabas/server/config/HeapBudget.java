@@ -7,7 +7,7 @@ package io.barnabas.server.config;
 public enum HeapBudget {
     /** State, requests and connections together, without their reserves. See {@link CommonHeap}. */
     COMMON(40),
-    /** Groups, offsets, transactional ids and producer ids. Their three reserves are 5 more. */
+    /** Groups, offsets, transactional ids and producer ids. Their four reserves are 7 more. */
     STATE(27),
     /** The objects of requests in progress. Their reserve is 2 more. */
     REQUESTS(16),

@@ -22,7 +22,7 @@ class CommonHeapTest {
 
     /** docs/sizing.md names these numbers. */
     @ParameterizedTest
-    @CsvSource({"256, 24", "512, 45", "1024, 81", "6144, 547"})
+    @CsvSource({"256, 19", "512, 33", "1024, 56", "6144, 391"})
     void shouldLeaveHeapWhenAllBudgetsAndReservesAreUsedInAnyOrder(long heapMib, long leftMib) {
         long sharedBytes = HeapBudget.sharedBytes(usableBytes(heapMib));
         for (int order = 0; order < 6; order++) {
@@ -38,7 +38,7 @@ class CommonHeapTest {
                 use(share, share.limitBytes());
                 sum += share.limitBytes();
             }
-            sum += 3 * heap.state().maxBytes() / CoordinatorMemory.RESERVE_DIVISOR
+            sum += 4 * heap.state().maxBytes() / CoordinatorMemory.RESERVE_DIVISOR
                     + heap.requests().maxBytes() / 8
                     + Math.min(
                             heap.connections().maxBytes() / 8,

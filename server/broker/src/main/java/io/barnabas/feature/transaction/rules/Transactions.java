@@ -27,16 +27,15 @@ final class Transactions {
 
     private final ShardMemory memory;
 
-    /** The heap of the partitions of all transactions. */
-    private long openBytes;
-
     Transactions(ShardMemory memory) {
         this.memory = memory;
     }
 
     /** Whether a request may add this id, or partitions to it. */
     boolean mayGrow(String transactionalId, long nowMs) {
-        if (memory.hasRoom() || (byId.containsKey(transactionalId) && openBytes < RESERVED_OPEN_BYTES)) {
+        if (memory.hasRoom()
+                || (byId.containsKey(transactionalId)
+                        && memory.fitsOpenReserve(PARTITION_BYTES, RESERVED_OPEN_BYTES))) {
             return true;
         }
         memory.onRefusal(transactionalId, nowMs);
@@ -72,8 +71,8 @@ final class Transactions {
             ofPartitions += PARTITION_BYTES + partition.topic().length();
         }
         long ofId = ID_BYTES + 2L * entry.metadata().transactionalId().length();
-        openBytes += sign * ofPartitions;
-        memory.add(sign * (ofId + ofPartitions));
+        memory.add(sign * ofId);
+        memory.addOpen(sign * ofPartitions);
     }
 
     @Nullable

@@ -16,6 +16,7 @@ import io.barnabas.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequ
 import io.barnabas.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorMemory;
+import io.barnabas.coordinator.common.ShardMemory;
 import io.barnabas.coordinator.common.TransactionalProducer;
 import io.barnabas.feature.group.rules.common.GroupConfig;
 import io.barnabas.feature.group.rules.common.GroupRequest;
@@ -235,6 +236,16 @@ class GroupMemoryTest {
         assertTrue(open > 1_000, open + " transactions");
         runner.shard.replayMarker(0, 1_000_001, true);
         assertEquals(Errors.NONE, commitInTransaction(0, 0));
+    }
+
+    @Test
+    void shouldPileUpFewerOffsetsWhileOtherShardsHaveOpenTransactions() {
+        fillWithOffsets();
+        ShardMemory others = new ShardMemory(runner.memory, text -> {});
+        others.setActive(true);
+        others.addOpen((4 << 20) - 300);
+
+        assertEquals(1, countUntil(Errors.INVALID_COMMIT_OFFSET_SIZE, producer -> commitInTransaction(producer, 0)));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.barnabas.feature.transaction.rules.TransactionWorld.producer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.coordinator.common.CoordinatorMemory;
+import io.barnabas.coordinator.common.ShardMemory;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +59,23 @@ class TransactionMemoryTest {
         assertEquals("NONE", shard.end("large", producer(100, 0), true));
         shard.writeAll();
         assertEquals("NONE", shard.add("small", producer(101, 0), "t-0"));
+    }
+
+    @Test
+    void shouldLimitTheOpenTransactionsOfAllShardsTogether() {
+        // Given
+        shard.init("known");
+        ShardMemory others = new ShardMemory(memory, text -> {});
+        others.setActive(true);
+        others.addOpen((4 << 20) - 120);
+
+        // When, then
+        assertEquals("NONE", shard.add("known", producer(100, 0), "t-0"));
+        assertEquals(REFUSED, shard.add("known", producer(100, 0), "t-1"));
+
+        others.setActive(false);
+        shard.init(LONG_ID);
+        assertEquals("NONE", shard.add("known", producer(100, 0), "t-1"));
     }
 
     @Test

@@ -33,7 +33,7 @@ public final class StoredGroups {
 
     public StoredGroups(ShardMemory memory) {
         this.memory = memory;
-        this.offsets = new CommittedOffsets(memory::add);
+        this.offsets = new CommittedOffsets(memory);
     }
 
     /** The account of this state, and of all groups that are built on it. */

@@ -1,13 +1,13 @@
 package io.barnabas.feature.group.rules.offsets;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.coordinator.common.ShardMemory;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,16 +25,11 @@ public final class CommittedOffsets {
     private final Map<String, Map<TopicPartition, OffsetAndMetadata>> byGroup = new HashMap<>();
     private final PendingOffsets pending;
     private final UncommittedChanges uncommitted = new UncommittedChanges();
-    private final LongConsumer memory;
+    private final ShardMemory memory;
 
-    /**
-     * Creates an empty set of offsets.
-     *
-     * @param memory takes the changes of the estimated heap, in bytes
-     */
-    public CommittedOffsets(LongConsumer memory) {
+    public CommittedOffsets(ShardMemory memory) {
         this.memory = memory;
-        this.pending = new PendingOffsets(memory);
+        this.pending = new PendingOffsets(memory::addOpen);
     }
 
     /** Applies an offset commit. Only for replay. */
@@ -47,7 +42,7 @@ public final class CommittedOffsets {
         Map<TopicPartition, OffsetAndMetadata> offsets = byGroup.computeIfAbsent(groupId, id -> new HashMap<>());
         long ofGroup = offsets.isEmpty() ? bytesOfGroup(groupId) : 0;
         OffsetAndMetadata before = offsets.put(partition, offset);
-        memory.accept(ofGroup + OffsetAndMetadata.bytesOf(offset) - OffsetAndMetadata.bytesOf(before));
+        memory.add(ofGroup + OffsetAndMetadata.bytesOf(offset) - OffsetAndMetadata.bytesOf(before));
         return before;
     }
 
@@ -63,7 +58,7 @@ public final class CommittedOffsets {
 
     /** Whether this many further offsets in transactions fit into their reserve. */
     public boolean fitPendingReserve(String groupId, int count) {
-        return pending.bytes() + count * PendingOffsets.bytesOfKey(groupId) <= RESERVED_PENDING_BYTES;
+        return memory.fitsOpenReserve(count * PendingOffsets.bytesOfKey(groupId), RESERVED_PENDING_BYTES);
     }
 
     /** Applies a tombstone. It also removes the pending offsets that transactions wrote before it. Only for replay. */
@@ -72,9 +67,9 @@ public final class CommittedOffsets {
         OffsetAndMetadata before = offsets == null ? null : offsets.remove(partition);
         if (offsets != null && before != null) {
             uncommitted.add(recordOffset, groupId, partition, before, false);
-            memory.accept(-OffsetAndMetadata.bytesOf(before));
+            memory.add(-OffsetAndMetadata.bytesOf(before));
             if (offsets.isEmpty()) {
-                memory.accept(-bytesOfGroup(groupId));
+                memory.add(-bytesOfGroup(groupId));
                 byGroup.remove(groupId);
             }
         }

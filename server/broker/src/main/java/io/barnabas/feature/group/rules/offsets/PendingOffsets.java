@@ -31,15 +31,9 @@ final class PendingOffsets {
     private final Map<String, Map<TopicPartition, Integer>> byGroup = new HashMap<>();
 
     private final LongConsumer memory;
-    private long bytes;
 
     PendingOffsets(LongConsumer memory) {
         this.memory = memory;
-    }
-
-    /** The estimated heap. */
-    long bytes() {
-        return bytes;
     }
 
     static long bytesOfKey(String groupId) {
@@ -49,7 +43,6 @@ final class PendingOffsets {
     /** Counts an offset that was added (1) or removed (-1). Returns whether there is one. */
     private boolean account(int sign, String groupId, @Nullable OffsetAndMetadata offset) {
         long change = offset == null ? 0 : sign * (bytesOfKey(groupId) + OffsetAndMetadata.bytesOf(offset));
-        bytes += change;
         memory.accept(change);
         return offset != null;
     }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.coordinator.common.CoordinatorMemory;
+import io.barnabas.coordinator.common.ShardMemory;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -13,7 +15,8 @@ class CommittedOffsetsTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final TopicPartition BILLS = new TopicPartition("bills", 0);
 
-    private final CommittedOffsets offsets = new CommittedOffsets(bytes -> {});
+    private final CommittedOffsets offsets =
+            new CommittedOffsets(new ShardMemory(new CoordinatorMemory(0), text -> {}));
 
     private static OffsetAndMetadata offset(long recordOffset, long offset) {
         return new OffsetAndMetadata(recordOffset, offset, -1, "", 0, OffsetAndMetadata.NO_TIMESTAMP);
