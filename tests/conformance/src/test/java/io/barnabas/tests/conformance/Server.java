@@ -25,6 +25,7 @@ final class Server implements AutoCloseable {
             "group.initial.rebalance.delay.ms=100",
             "group.min.session.timeout.ms=1000",
             "log.retention.ms=-1",
+            "zookeeper.connection.timeout.ms=18000",
             "zookeeper.session.timeout.ms=6000");
 
     /** Apache's broker does not start while ZooKeeper holds the session of the one that was killed. */

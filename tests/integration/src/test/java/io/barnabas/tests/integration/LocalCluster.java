@@ -82,7 +82,9 @@ public final class LocalCluster implements AutoCloseable {
                 "listeners=PLAINTEXT://127.0.0.1:" + brokerPort,
                 "log.dirs=" + dataDir(),
                 "zookeeper.connect=127.0.0.1:" + zooKeeperPort,
-                // As in config/server.properties. The offsets topic cannot have three replicas on one broker.
+                // As in config/server.properties. Without the first, a short session would also limit the start.
+                "zookeeper.connection.timeout.ms=18000",
+                // The offsets topic cannot have three replicas on one broker.
                 "offsets.topic.replication.factor=1",
                 "group.initial.rebalance.delay.ms=0");
     }
