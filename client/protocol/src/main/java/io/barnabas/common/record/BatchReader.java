@@ -18,8 +18,6 @@ import java.util.function.Predicate;
  * of a record with the claimed one.
  */
 public final class BatchReader implements AutoCloseable {
-    private static final int LARGEST_ARRAY = Integer.MAX_VALUE - 16;
-
     private final BufferSupplier buffers;
     private final int maxWindow;
     private final long baseOffset;
@@ -53,7 +51,7 @@ public final class BatchReader implements AutoCloseable {
      *     like one of its codec
      */
     public BatchReader(RecordBatch batch, BufferSupplier buffers) {
-        this(batch, buffers, LARGEST_ARRAY);
+        this(batch, buffers, RecordLimits.MAX_BYTES_IN_CLIENT);
     }
 
     /**
@@ -146,8 +144,13 @@ public final class BatchReader implements AutoCloseable {
             if (in == null) {
                 throw RecordCursor.prematureEnd();
             }
+            if (bytes > maxWindow) {
+                throw new InvalidRecordException("A record has more than " + maxWindow + " bytes");
+            }
             makeRoom();
-            fill();
+            if (!readMore()) {
+                throw RecordCursor.prematureEnd();
+            }
         }
     }
 
@@ -162,15 +165,6 @@ public final class BatchReader implements AutoCloseable {
             byte[] larger = Arrays.copyOf(window, (int) Math.min(maxWindow, 2L * window.length));
             buffers.release(window);
             window = larger;
-        }
-    }
-
-    private void fill() {
-        if (limit == window.length) {
-            throw new InvalidRecordException("A record has more than " + maxWindow + " bytes");
-        }
-        if (!readMore()) {
-            throw RecordCursor.prematureEnd();
         }
     }
 

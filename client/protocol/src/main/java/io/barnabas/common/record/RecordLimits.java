@@ -12,13 +12,14 @@ public final class RecordLimits {
 
     static final int MAX_BYTES_IN_BROKER =
             (int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / HEAP_SHARES);
+    /** A client may use all of its heap for one record, as Apache's does. A larger record could only cause an OutOfMemoryError. */
+    static final int MAX_BYTES_IN_CLIENT =
+            (int) Math.min(Integer.MAX_VALUE - 16, Runtime.getRuntime().maxMemory());
+
     static final int MAX_HEADERS = 1_000_000;
 
-    /**
-     * The largest unpacked record. It starts as the size of the largest array, because a client may use all of its heap for one record, as
-     * Apache's does.
-     */
-    private static volatile int maxBytes = Integer.MAX_VALUE - 16;
+    /** The largest unpacked record. */
+    private static volatile int maxBytes = MAX_BYTES_IN_CLIENT;
 
     private RecordLimits() {}
 
@@ -35,7 +36,7 @@ public final class RecordLimits {
     public static void throwIfTooLarge(long unpackedBytes) {
         if (unpackedBytes > maxBytes) {
             throw new InvalidRecordException("Compressed data unpacks to " + unpackedBytes + " bytes. The limit is "
-                    + maxBytes + " bytes. A broker's limit grows with the heap");
+                    + maxBytes + " bytes, and grows with the heap");
         }
     }
 

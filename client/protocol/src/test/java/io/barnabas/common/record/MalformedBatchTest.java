@@ -118,6 +118,36 @@ class MalformedBatchTest {
     }
 
     @ParameterizedTest
+    @EnumSource(CompressionType.class)
+    void shouldAllocateLittleForARecordThatClaimsTwoGigabytes(CompressionType type) {
+        // Given a record whose key claims nearly all of that
+        RecordBatch batch = forged(type, varints(2_000_000_000, 0, 0, 0, 1_999_999_000, 0), 1);
+
+        // When it is read as by the validation, by clients and tools, and by the conversion for old consumers
+        assertFalse(readEverything(batch.buffer(), type.toString()));
+
+        // Then the cleaner refuses it too
+        long before = allocated();
+        assertFalse(reads(() -> KeyStream.visit(batch, BufferSupplier.NO_CACHING, part -> {}, (at, k, v) -> true)));
+        assertTrue(allocated() - before < ALLOCATION_LIMIT);
+    }
+
+    @Test
+    void shouldNotUnpackARecordThatExceedsTheLimitOfItsReader() {
+        // Given
+        RecordBatch bomb = bomb(CompressionType.LZ4, 16 << 20);
+        long before = allocated();
+
+        // When
+        try (BatchReader reader = new BatchReader(bomb, BufferSupplier.NO_CACHING, 16 << 20)) {
+            assertThrows(InvalidRecordException.class, reader::next);
+        }
+
+        // Then
+        assertTrue(allocated() - before < ALLOCATION_LIMIT);
+    }
+
+    @ParameterizedTest
     @EnumSource(
             value = CompressionType.class,
             names = {"GZIP", "LZ4", "ZSTD", "SNAPPY"})

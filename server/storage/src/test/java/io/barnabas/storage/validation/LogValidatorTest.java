@@ -23,9 +23,13 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.common.record.TimestampType;
 import io.barnabas.common.record.compression.BufferSupplier;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.Random;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -148,6 +152,22 @@ class LogValidatorTest {
         ByteBuffer bytes = messages.buffer();
         bytes.put(bytes.limit() - 2, (byte) (bytes.get(bytes.limit() - 2) ^ 4));
         expect(Errors.CORRUPT_MESSAGE, messages, ValidationConfig.DEFAULT);
+    }
+
+    /** Apache's consumer would allocate the size that the record claims, so the batch must never be stored. */
+    @Test
+    void shouldRefuseARecordThatClaimsTwoGigabytes() throws IOException {
+        // Given the size 2,000,000,000 as a varint, followed by the fields of an empty record
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write(batch(CompressionType.GZIP, 1).buffer().array(), 0, RecordBatch.RECORD_BATCH_OVERHEAD);
+        try (GZIPOutputStream records = new GZIPOutputStream(out)) {
+            records.write(HexFormat.of().parseHex("80d0acf30e" + "000000010100"));
+        }
+        ByteBuffer bytes = ByteBuffer.wrap(out.toByteArray()).putInt(Long.BYTES, out.size() - RecordBatch.LOG_OVERHEAD);
+
+        // When, then: whether it is stored as it is, or compressed again
+        expect(Errors.INVALID_RECORD, mended(bytes), ValidationConfig.DEFAULT);
+        expect(Errors.INVALID_RECORD, mended(bytes), withMaxSize(10_000, Compression.NONE));
     }
 
     @Test
