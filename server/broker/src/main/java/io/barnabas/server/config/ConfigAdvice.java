@@ -8,6 +8,7 @@ import io.barnabas.server.config.keys.BrokerConfigDef;
 import io.barnabas.server.config.keys.EncryptedTopicConfigs;
 import io.barnabas.server.config.keys.LogConfigs;
 import io.barnabas.server.config.keys.RemoteLogConfigs;
+import io.barnabas.server.config.keys.SaslConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.config.keys.ZkConfigs;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Warns about settings that are accepted but do not have the effect that an operator expects. */
 final class ConfigAdvice {
@@ -42,6 +44,9 @@ final class ConfigAdvice {
     private static final List<String> WITHOUT_EFFECT_PREFIXES =
             List.of("early.start.listeners", "controller.quorum.", "metadata.log.", "group.share.max.groups");
 
+    private static final String ISSUER = "sasl.oauthbearer.expected.issuer";
+    private static final String AUDIENCE = "sasl.oauthbearer.expected.audience";
+
     private ConfigAdvice() {}
 
     /** Returns the warnings, one line each. All keys without effect share one line. */
@@ -62,6 +67,7 @@ final class ConfigAdvice {
             }
         }
         messageFormat(config, warnings);
+        config.listeners().listeners().forEach(listener -> uncheckedClaims(config, listener, warnings));
         if (!withoutEffect.isEmpty()) {
             warnings.add("Configurations of features this release does not have are ignored: "
                     + String.join(", ", withoutEffect));
@@ -119,6 +125,26 @@ final class ConfigAdvice {
         } else if (format.isLessThan(MetadataVersion.IBP_0_11_0_IV0)) {
             warnings.add("Configuration log.message.format.version=" + configured + " is ignored: this release writes"
                     + " only the record format of Kafka 0.11 and later. Records are converted for older consumers.");
+        }
+    }
+
+    /** Warns of the claims that the built-in validator of OAuth tokens checks only on request (CVE-2026-110952). */
+    private static void uncheckedClaims(KafkaConfig config, Listener listener, List<String> warnings) {
+        ListenerSettings settings = new ListenerSettings(config, listener.name());
+        Function<String, Object> oauth =
+                key -> settings.get("OAUTHBEARER", BrokerConfigDef.DEF.key(key).orElseThrow());
+        if (!listener.securityProtocol().usesSasl()
+                || !settings.get(SaslConfigs.SASL_ENABLED_MECHANISMS).contains("OAUTHBEARER")
+                || oauth.apply("sasl.oauthbearer.jwks.endpoint.url") == null
+                || PluginSetting.isPlugin((String) oauth.apply(PluginSetting.Kind.SERVER_CALLBACK_HANDLER.key()))) {
+            return;
+        }
+        String accepts = "Listener " + listener.name() + " accepts OAuth tokens ";
+        if (oauth.apply(ISSUER) == null) {
+            warnings.add(accepts + "of every issuer that shares the provider's keys. Set " + ISSUER + ".");
+        }
+        if (!(oauth.apply(AUDIENCE) instanceof List<?> audiences) || audiences.isEmpty()) {
+            warnings.add(accepts + "that name no audience. Set " + AUDIENCE + ".");
         }
     }
 

@@ -10,6 +10,38 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigAdviceTest {
+    private static final String OAUTH = "listeners=PLAINTEXT://:9092,SASL_SSL://:9093;"
+            + "sasl.enabled.mechanisms=OAUTHBEARER;sasl.oauthbearer.jwks.endpoint.url=https://provider/keys;";
+
+    @Test
+    void shouldWarnOfAnUncheckedIssuerOrAudienceButStart() {
+        KafkaConfig anyIssuer = config(OAUTH + "sasl.oauthbearer.expected.audience=kafka");
+        KafkaConfig noAudience = config(OAUTH + "sasl.oauthbearer.expected.issuer=me");
+
+        assertEquals(
+                List.of("Listener SASL_SSL accepts OAuth tokens of every issuer that shares the provider's keys."
+                        + " Set sasl.oauthbearer.expected.issuer."),
+                anyIssuer.warnings());
+        assertEquals(
+                List.of("Listener SASL_SSL accepts OAuth tokens that name no audience."
+                        + " Set sasl.oauthbearer.expected.audience."),
+                noAudience.warnings());
+        assertEquals(List.of(), config(OAUTH).refusals());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sasl.oauthbearer.expected.audience=kafka;sasl.oauthbearer.expected.issuer=me",
+                "listener.name.sasl_ssl.sasl.oauthbearer.expected.audience=kafka;"
+                        + "listener.name.sasl_ssl.oauthbearer.sasl.oauthbearer.expected.issuer=me",
+                "listener.name.sasl_ssl.sasl.enabled.mechanisms=PLAIN",
+                "listener.name.sasl_ssl.oauthbearer.sasl.server.callback.handler.class=org.acme.Tokens",
+            })
+    void shouldNotWarnOfTokensThatAreCheckedOrNotAccepted(String settings) {
+        assertEquals(List.of(), config(OAUTH + settings).warnings());
+    }
+
     @Test
     void shouldNameTheKeyThatWasProbablyMeant() {
         assertEquals(
