@@ -19,18 +19,19 @@ if [ ! -r "$file" ]; then
   exit 2
 fi
 
+libs=$base_dir/libs
+if [ ! -d "$libs" ]; then
+  libs=$base_dir/scripts/distribution/target/libs
+  # The quickstart leaves our plugins out.
+  [ -d "$libs/plugins" ] || "$bin_dir/install-component.sh" connect > /dev/null || exit 1
+fi
+
 # Some defaults differ from Apache's. Each client of the REST port can run code, so it is only open to this machine. Our own
 # plugins are found, and the installed components that are plugins. All of these have manifests. Without a search for others,
 # a worker starts in half the time. The file comes last, so its settings win. The runtime reads everything from a pipe,
 # because the file may hold passwords, which must not be copied to the disk.
 defaults="listeners=http://127.0.0.1:8083"
 if ! grep -q '^[[:space:]]*plugin\.path' "$file"; then
-  libs=$base_dir/libs
-  if [ ! -d "$libs" ]; then
-    libs=$base_dir/scripts/distribution/target/libs
-    # The quickstart leaves our plugins out.
-    [ -d "$libs/plugins" ] || "$bin_dir/install-component.sh" connect > /dev/null || exit 1
-  fi
   plugins=
   for folder in "$libs/plugins" {"$base_dir","${XDG_DATA_HOME:-${HOME-/tmp}/.local/share}/barnabas"}/components/tables; do
     [ -d "$folder" ] && plugins+=${plugins:+,}$folder
@@ -43,6 +44,25 @@ if ! grep -q '^[[:space:]]*plugin\.path' "$file"; then
   defaults+=$'\n'plugin.path=$plugins
   [ -n "${CLASSPATH-}" ] || defaults+=$'\n'plugin.discovery=service_load
 fi
+
+# This jar keeps the secrets of config providers out of the responses to validations (CVE-2026-116593).
+for jar in "$libs"/plugins/barnabas/barnabas-connect-*-rest.jar; do
+  [ ! -f "$jar" ] || export CLASSPATH=$jar${CLASSPATH:+:$CLASSPATH}
+done
+
+# setting PATTERN: prints the last value that the file has for the key.
+setting() { sed -n -e 's/[[:space:]]*$//' -e "s/^[[:space:]]*$1[[:space:]=:]\{1,\}//p" "$file" | tail -n 1; }
+
+# REST extensions, which check logins, do not run on admin.listeners (CVE-2026-115644). So those need another protection.
+overrides=
+admin=$(setting 'admin\.listeners')
+local_only='^https?://(localhost|127\.0\.0\.1|\[::1\]):[0-9]+$'
+if [[ -n $admin && -n $(setting 'rest\.extension\.classes') && ! $admin =~ $local_only ]] &&
+  [[ ! $admin =~ ^https://[^,]*$ || $(setting 'admin\.listeners\.https\.ssl\.client\.auth') != required ]]; then
+  echo "The admin API is off, because admin.listeners would bypass rest.extension.classes. Remove admin.listeners," \
+    "or name one listener that is on localhost or has admin.listeners.https.ssl.client.auth=required." >&2
+  overrides=$'\n\n'admin.listeners=
+fi
 # shellcheck disable=SC2086
 exec "$bin_dir/kafka-run-class.sh" $EXTRA_ARGS "-Dconnect.worker.config=$file" "$class" /dev/fd/9 "$@" 9<<< \
-  "$defaults"$'\n'"$(< "$file")"
+  "$defaults"$'\n'"$(< "$file")$overrides"

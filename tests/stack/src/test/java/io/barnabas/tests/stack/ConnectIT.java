@@ -8,6 +8,10 @@ import io.barnabas.common.Await;
 import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.RunningProcess;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -69,6 +73,28 @@ class ConnectIT {
         assertEquals(
                 List.of("file-source is [REMOVED]"),
                 stack.run("unload", "file-source").out());
+    }
+
+    @Test
+    @Tag("thorough")
+    void shouldHideTheMessagesOfAValidationOnlyIfItHasAVariable() throws Exception {
+        assertTrue(validateTasksMax("many").contains("Invalid value many"));
+        String hidden = validateTasksMax("${env:PATH}");
+        assertTrue(hidden.contains("The message is hidden") && !hidden.contains("Invalid value"), hidden);
+    }
+
+    private static String validateTasksMax(String value) throws Exception {
+        String settings = "{\"connector.class\":\"FileStreamSource\",\"tasks.max\":\"" + value + "\"}";
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(stack.connect() + "/connector-plugins/FileStreamSource/config/validate"))
+                .header("Content-Type", "application/json")
+                .PUT(HttpRequest.BodyPublishers.ofString(settings))
+                .version(HttpClient.Version.HTTP_1_1)
+                .timeout(LIMIT)
+                .build();
+        return HttpClient.newHttpClient()
+                .send(request, HttpResponse.BodyHandlers.ofString())
+                .body();
     }
 
     @Test

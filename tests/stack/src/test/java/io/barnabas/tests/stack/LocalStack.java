@@ -89,6 +89,10 @@ final class LocalStack implements AutoCloseable {
         return address("schema-registry");
     }
 
+    String connect() {
+        return address("connect-distributed");
+    }
+
     /** The last value of {@code listeners}. */
     private String address(String service) {
         try (Stream<String> lines = Files.lines(home.resolve("config/" + service + ".properties"))) {
