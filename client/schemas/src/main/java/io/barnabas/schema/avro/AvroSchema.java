@@ -16,8 +16,9 @@ import org.apache.avro.Schema;
  * An Avro schema.
  *
  * @param canonicalText types of referenced schemas appear only with their names, as the client sent them
+ * @param forwardReferences the types that the original text uses before it defines them
  */
-public record AvroSchema(Schema schema, String canonicalText) implements ParsedSchema {
+public record AvroSchema(Schema schema, String canonicalText, List<String> forwardReferences) implements ParsedSchema {
     /** Reads a schema and the named types that it uses. It accepts what any version of Avro has accepted. */
     public static AvroSchema parse(SchemaText text) throws InvalidSchemaException {
         try {
@@ -26,8 +27,11 @@ public record AvroSchema(Schema schema, String canonicalText) implements ParsedS
             Schema.Parser parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
             text.resolved().values().forEach(used -> parser.parse(new AvroTree(used).toString()));
             List<Schema> referenced = List.copyOf(parser.getTypes().values());
-            Schema schema = parser.parse(new AvroTree(text.text()).toString());
-            return new AvroSchema(schema, text(schema, referenced));
+            AvroTree tree = new AvroTree(text.text());
+            List<String> forwardReferences =
+                    tree.forwardReferences(parser.getTypes().keySet());
+            Schema schema = parser.parse(tree.toString());
+            return new AvroSchema(schema, text(schema, referenced), forwardReferences);
         } catch (RuntimeException e) {
             // Avro reports some mistakes with exceptions of the JDK, such as a schema that is only an unknown name.
             throw new InvalidSchemaException("Invalid Avro schema: " + e.getMessage(), e);
@@ -55,9 +59,13 @@ public record AvroSchema(Schema schema, String canonicalText) implements ParsedS
         return new AvroTree(canonicalText).sortedText();
     }
 
-    /** Checks names, but not namespaces. */
+    /** Checks the order of definitions, which Avro's parser no longer does since 1.12, and names, but not namespaces. */
     @Override
     public void validateAsNew() throws InvalidSchemaException {
+        if (!forwardReferences.isEmpty()) {
+            throw new InvalidSchemaException("Invalid Avro schema: it uses " + forwardReferences.get(0)
+                    + " before its definition. Define a type where it is first used");
+        }
         for (String name : new AvroTree(canonicalText).simpleNames()) {
             NameValidator.Result result = NameValidator.UTF_VALIDATOR.validate(name);
             if (!result.isOK()) {

@@ -50,6 +50,9 @@ final class AvroTree {
     private final List<Part> parts = new ArrayList<>();
 
     private final Set<String> typeNames = new HashSet<>();
+    /** The names that the text uses before it defines them, if it ever does: each full name with its first spelling. */
+    private final Map<String, String> undefinedNames = new LinkedHashMap<>();
+
     private long namespaceCharsLeft;
 
     /** @param scope the namespace of a type, or the full name of a field's record; can be empty */
@@ -74,7 +77,9 @@ final class AvroTree {
         if (!PRIMITIVES.contains(type.asText())) {
             spend(namespace.length());
         }
-        if (type instanceof ArrayNode union) {
+        if (type.isTextual()) {
+            visitName(type.asText(), namespace);
+        } else if (type instanceof ArrayNode union) {
             for (int i = 0; i < union.size(); i++) {
                 union.set(i, visit(union.get(i), namespace));
             }
@@ -86,11 +91,28 @@ final class AvroTree {
                 case "record", "error", "enum", "fixed" -> visitNamed(object, namespace);
                 default -> {
                     // Up to 1.11, Avro took {"type": "Name"} for "Name".
+                    visitName(kind, namespace);
                     return PRIMITIVES.contains(kind) ? type : object.get("type");
                 }
             }
         }
         return type;
+    }
+
+    private void visitName(String name, String namespace) {
+        // Avro looks for a simple name in the enclosing namespace, and then among the types that have none.
+        String spelling = name.startsWith(".") ? name.substring(1) : name;
+        String fullName = name.contains(".") || namespace.isEmpty() ? spelling : namespace + "." + name;
+        if (!PRIMITIVES.contains(name) && !typeNames.contains(fullName) && !typeNames.contains(spelling)) {
+            undefinedNames.putIfAbsent(fullName, spelling);
+        }
+    }
+
+    /** The full names of the types that are used before their definition, given the full names of the referenced types. */
+    List<String> forwardReferences(Set<String> referenced) {
+        return undefinedNames.keySet().stream()
+                .filter(name -> !referenced.contains(name) && !referenced.contains(undefinedNames.get(name)))
+                .toList();
     }
 
     private void visitMember(ObjectNode object, String key, String namespace) {

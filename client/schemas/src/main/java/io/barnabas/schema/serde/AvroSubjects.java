@@ -126,7 +126,7 @@ public final class AvroSubjects {
         if (registers || (fixedId < 0 && !usesLatest)) {
             return target(subject, registers ? registry.register(subject, text) : registry.find(subject, text), schema);
         }
-        AvroSchema own = new AvroSchema(schema, text.text());
+        AvroSchema own = new AvroSchema(schema, text.text(), List.of());
         if (fixedId >= 0) {
             return converting(subject, own, fixedId, registry.byId(fixedId, subject));
         }

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AvroSchemaTest {
     private static final String ONE = record("{\"name\":\"a\",\"type\":\"string\"}");
@@ -98,6 +99,33 @@ class AvroSchemaTest {
             assertEquals(old, stored.canonicalText());
             assertThrows(InvalidSchemaException.class, stored::validateAsNew);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"\"F\"", "\"n.F\"", "{\"type\":\"F\"}", "[\"null\",\"F\"]", "{\"type\":\"map\",\"values\":\"F\"}"
+            })
+    void shouldRefuseANewSchemaThatUsesATypeBeforeItsDefinition(String type) throws InvalidSchemaException {
+        String use = "{\"name\":\"a\",\"type\":" + type + "}";
+        String definition = "{\"name\":\"b\",\"type\":{\"type\":\"fixed\",\"name\":\"F\",\"size\":1}}";
+        ParsedSchema stored = parse(record(use + "," + definition));
+
+        assertEquals(
+                "Invalid Avro schema: it uses n.F before its definition. Define a type where it is first used",
+                assertThrows(InvalidSchemaException.class, stored::validateAsNew)
+                        .getMessage());
+        parse(record(definition + "," + use)).validateAsNew();
+    }
+
+    @Test
+    void shouldAcceptRecursionAndEarlierTypesWithoutANamespace() throws InvalidSchemaException {
+        String plain = "{\"type\":\"fixed\",\"name\":\"F\",\"size\":1}";
+        String using = record("{\"name\":\"a\",\"type\":[\"R\",\"F\"]}");
+        List<SchemaReference> references = List.of(new SchemaReference("F", "f", 1));
+
+        parse("[" + plain + "," + using + "]").validateAsNew();
+        SchemaParser.parse(new SchemaText(SchemaType.AVRO, using, references, Map.of("F", plain)))
+                .validateAsNew();
     }
 
     @Test

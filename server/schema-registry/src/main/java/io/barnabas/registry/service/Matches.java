@@ -39,7 +39,7 @@ final class Matches {
      *
      * @param resolved with its references written out; null unless it is Avro
      * @param resolvedNormalized the same, normalized; null unless it is Avro with references
-     * @param mayBeReordered whether its registry may have sorted the keys without being asked, as Karapace does
+     * @param mayBeReordered whether its registry may have sorted it, for normalization or unasked as Karapace does
      */
     private record Fingerprint(
             ByteBuffer canonical,
@@ -59,14 +59,16 @@ final class Matches {
      */
     Optional<SchemaVersion> registered(Draft draft, List<SchemaVersion> versions) {
         return inSameForm(draft, versions)
-                .or(() -> byContract(draft, withReferences(draft, versions), isComplete(draft)));
+                .or(() -> byContract(draft, withReferences(draft, versions), isComplete(draft)))
+                .or(() -> byContract(draft, inOtherOrder(draft, versions), isComplete(draft)));
     }
 
     /** Finds the version for a lookup. That creates nothing, so more versions match than for a registration. */
     Optional<SchemaVersion> lookUp(Draft draft, List<SchemaVersion> versions) {
         return inSameForm(draft, versions)
                 .or(() -> byContract(draft, withSameSchema(draft, versions, true), contract -> true))
-                .or(() -> byContract(draft, withReferences(draft, versions), contract -> true));
+                .or(() -> byContract(draft, withReferences(draft, versions), contract -> true))
+                .or(() -> byContract(draft, inOtherOrder(draft, versions), contract -> true));
     }
 
     private Optional<SchemaVersion> inSameForm(Draft draft, List<SchemaVersion> versions) {
@@ -134,7 +136,7 @@ final class Matches {
     }
 
     /**
-     * The versions with references that an Avro schema has written out, with its properties in any order. They are tried last, because a
+     * The versions with references that an Avro schema has written out, with its properties in any order. They are tried late, because a
      * subject can also have the written-out schema, under another id.
      */
     private List<SchemaVersion> withReferences(Draft draft, List<SchemaVersion> versions) {
@@ -145,6 +147,23 @@ final class Matches {
         ByteBuffer wanted = fingerprint(draft.subject(), content).normalized();
         return versions.stream()
                 .filter(version -> wanted.equals(fingerprint(version).resolvedNormalized()))
+                .toList();
+    }
+
+    /**
+     * The versions that differ from an Avro schema only in the order of properties and aliases. They are tried last, so that each order
+     * that is already stored keeps its id.
+     */
+    private List<SchemaVersion> inOtherOrder(Draft draft, List<SchemaVersion> versions) {
+        Content content = draft.content();
+        if (!content.type().equals(SchemaType.AVRO.name())) {
+            return List.of();
+        }
+        ByteBuffer wanted = fingerprint(draft.subject(), content).normalized();
+        return versions.stream()
+                .filter(version -> version.content().type().equals(content.type()))
+                .filter(version -> version.content().references().equals(content.references()))
+                .filter(version -> wanted.equals(fingerprint(version).normalized()))
                 .toList();
     }
 
@@ -173,12 +192,7 @@ final class Matches {
                         hash(avro.resolvedText()),
                         content.references().isEmpty() ? null : resolvedNormalized(avro),
                         !content.text().equals(avro.canonicalText()))
-                : new Fingerprint(
-                        canonical,
-                        normalized,
-                        null,
-                        null,
-                        schema.type() == SchemaType.JSON && canonical.equals(normalized));
+                : new Fingerprint(canonical, normalized, null, null, canonical.equals(normalized));
     }
 
     private static ByteBuffer resolvedNormalized(AvroSchema avro) {

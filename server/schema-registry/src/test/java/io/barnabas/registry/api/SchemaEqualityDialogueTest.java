@@ -13,7 +13,7 @@ class SchemaEqualityDialogueTest extends Dialogues {
             "\"schema\":\"{`type`:`record`,`name`:`R`,`fields`:[{`name`:`n`,`type`:`int`,`default`:`none`}]}\"";
 
     @Test
-    void shouldIgnoreTheOrderOfKeysOnlyWithNormalization() throws Exception {
+    void shouldIgnoreTheOrderOfJsonKeysOnlyWithNormalization() throws Exception {
         play(
                 """
                 POST /subjects/j/versions {"schemaType":"JSON","schema":"{`type`:`string`,`title`:`t`}"}
@@ -30,11 +30,94 @@ class SchemaEqualityDialogueTest extends Dialogues {
                   200 {"id":2}
                 POST /subjects/b/versions {"schema":"{`type`:`int`,`x`:2,`y`:1}"}
                   200 {"id":2}
-                PUT /config/a {"normalize":false}
+                PUT /config/j {"normalize":false}
                   200 {"normalize":false}
-                POST /subjects/a/versions {"schema":"{`type`:`int`,`y`:1,`x`:2}"}
+                POST /subjects/j/versions {"schemaType":"JSON","schema":"{`title`:`t`,`type`:`string`}"}
                   200 {"id":3}
                 """);
+    }
+
+    @Test
+    void shouldIgnoreTheOrderOfAvroPropertiesWithinASubject() throws Exception {
+        play(
+                """
+                POST /subjects/a/versions {"schema":"{`type`:`int`,`y`:1,`x`:{`q`:1,`p`:2}}"}
+                  200 {"id":1}
+                POST /subjects/a/versions {"schema":"{`type`:`int`,`x`:{`p`:2,`q`:1},`y`:1}"}
+                  200 {"id":1}
+                POST /subjects/a {"schema":"{`type`:`int`,`x`:{`p`:2,`q`:1},`y`:1}"}
+                  200 ...{"id":1,"schema":"{`type`:`int`,`y`:1,`x`:{`q`:1,`p`:2}}"}
+                POST /subjects/a/versions {"schema":"{`type`:`int`,`x`:{`p`:1,`q`:2},`y`:1}"}
+                  200 {"id":2}
+                """);
+    }
+
+    @Test
+    void shouldIgnoreTheOrderOfAvroPropertiesOnlyWithTheSameReferences() throws Exception {
+        stored("p", 1, 1, "AVRO", "{\"type\":\"enum\",\"name\":\"P\",\"symbols\":[\"A\"]}");
+        stored("p", 2, 2, "AVRO", "{\"type\":\"enum\",\"name\":\"P\",\"symbols\":[\"A\",\"B\"]}");
+
+        play(
+                """
+                POST /subjects/a/versions {"schema":"{MAP,`y`:1,`x`:2}","references":[{PART,"version":1}]}
+                  200 {"id":3}
+                POST /subjects/a/versions {"schema":"{MAP,`x`:2,`y`:1}","references":[{PART,"version":1}]}
+                  200 {"id":3}
+                POST /subjects/a/versions {"schema":"{MAP,`x`:2,`y`:1}","references":[{PART,"version":2}]}
+                  200 {"id":4}
+                """
+                        .replace("MAP", "`type`:`map`,`values`:`P`")
+                        .replace("PART", "\"name\":\"P\",\"subject\":\"p\""));
+    }
+
+    @Test
+    void shouldKeepTheIdsOfStoredVersionsThatDifferOnlyInTheOrderOfProperties() throws Exception {
+        stored("a", 1, 1, "AVRO", "{\"type\":\"int\",\"y\":1,\"x\":2}");
+        stored("a", 2, 2, "AVRO", "{\"type\":\"int\",\"x\":2,\"y\":1}");
+
+        play(
+                """
+                POST /subjects/a/versions {"schema":"{ `type`:`int`,`y`:1,`x`:2 }"}
+                  200 {"id":1}
+                POST /subjects/a {"schema":"{ `type`:`int`,`y`:1,`x`:2 }"}
+                  200 ...{"id":1}
+                POST /subjects/a/versions {"schema":"{ `type`:`int`,`x`:2,`y`:1 }"}
+                  200 {"id":2}
+                """);
+    }
+
+    @Test
+    void shouldFindANormalizedProtobufSchemaWithoutNormalization() throws Exception {
+        play(
+                """
+                POST /subjects/p/versions?normalize=true {PROTO { int32 b = 2; int32 a = 1; }"}
+                  200 {"id":1}
+                POST /subjects/p {PROTO { int32 b = 2; int32 a = 1; }"}
+                  200 ...{"id":1}
+                POST /subjects/p {PROTO { int32 b = 1; int32 a = 2; }"}
+                  404 ...{"error_code":40403}
+                """
+                        .replace("PROTO", "\"schemaType\":\"PROTOBUF\",\"schema\":\"syntax = 'proto3'; message M"));
+    }
+
+    @Test
+    void shouldRefuseOnlyANewSchemaThatUsesATypeBeforeItsDefinition() throws Exception {
+        String fields = "[{`name`:`a`,`type`:`F`},{`name`:`b`,`type`:{`type`:`fixed`,`name`:`F`,`size`:1}}]";
+        String schema = "{`type`:`record`,`name`:`R`,`fields`:" + fields + "}";
+        stored("old", 1, 1, "AVRO", schema.replace('`', '"'));
+
+        play(
+                """
+                POST /subjects/old/versions {"schema":" EARLY"}
+                  200 {"id":1}
+                POST /subjects/old {"schema":" EARLY"}
+                  200 ...{"id":1}
+                POST /subjects/new/versions {"schema":"EARLY"}
+                  422 ...{"error_code":42201}
+                POST /subjects/old/versions {"schema":"{`type`:`record`,`name`:`R`,`fields`:[]}"}
+                  200 {"id":2}
+                """
+                        .replace("EARLY", schema));
     }
 
     @Test
