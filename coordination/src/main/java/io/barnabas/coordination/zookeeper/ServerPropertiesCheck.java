@@ -1,5 +1,6 @@
 package io.barnabas.coordination.zookeeper;
 
+import io.barnabas.common.config.PrivateTmp;
 import io.barnabas.coordination.zookeeper.QuorumPeerMain.MistakeException;
 import java.io.IOException;
 import java.io.Reader;
@@ -35,13 +36,19 @@ final class ServerPropertiesCheck {
 
     private final Path file;
     private final Properties properties;
+    private final PrivateTmp tmp;
 
-    private ServerPropertiesCheck(Path file, Properties properties) {
+    private ServerPropertiesCheck(Path file, Properties properties, PrivateTmp tmp) {
         this.file = file;
         this.properties = properties;
+        this.tmp = tmp;
     }
 
     static void check(Path file) throws MistakeException {
+        check(file, PrivateTmp.ofThisProcess());
+    }
+
+    static void check(Path file, PrivateTmp tmp) throws MistakeException {
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw new MistakeException(file + " cannot be read. Name ZooKeeper's configuration file, as in"
                     + " zookeeper-server-start.sh config/zookeeper.properties.");
@@ -52,7 +59,7 @@ final class ServerPropertiesCheck {
         } catch (IOException | IllegalArgumentException e) {
             throw new MistakeException(file + " is not a properties file: " + e.getMessage());
         }
-        new ServerPropertiesCheck(file, properties).check();
+        new ServerPropertiesCheck(file, properties, tmp).check();
     }
 
     private void check() throws MistakeException {
@@ -122,15 +129,19 @@ final class ServerPropertiesCheck {
                     file + " sets no dataDir. Add the directory for ZooKeeper's data:" + " dataDir=/var/lib/zookeeper");
         }
         Path dataDir = Path.of(text).toAbsolutePath();
-        throwIfNotWritable("dataDir", dataDir);
+        throwIfUnusable("dataDir", dataDir);
         String log = properties.getProperty("dataLogDir", "").strip();
         if (!log.isEmpty()) {
-            throwIfNotWritable("dataLogDir", Path.of(log).toAbsolutePath());
+            throwIfUnusable("dataLogDir", Path.of(log).toAbsolutePath());
         }
         return dataDir;
     }
 
-    private void throwIfNotWritable(String key, Path dir) throws MistakeException {
+    private void throwIfUnusable(String key, Path dir) throws MistakeException {
+        String refusal = tmp.refusal(key, dir).orElse(null);
+        if (refusal != null) {
+            throw new MistakeException(refusal);
+        }
         try {
             Files.createDirectories(dir);
             Path probe = Files.createTempFile(dir, ".writable", null);

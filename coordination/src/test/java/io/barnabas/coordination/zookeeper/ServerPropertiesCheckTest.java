@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.config.PrivateTmp;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerPropertiesCheckTest {
     @TempDir
@@ -63,6 +66,19 @@ class ServerPropertiesCheckTest {
         String message = mistake("dataDir=" + dir.resolve("plain") + "\nclientPort=0\n");
 
         assertTrue(message.startsWith("dataDir=D/plain in D/zookeeper.properties cannot be written by user "), message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dataDir", "dataLogDir"})
+    void shouldRefuseDataInAPrivateTemporaryFolder(String key) throws IOException {
+        Path file = file("clientPort=0\ndataDir=DIR\n  " + key + " : DIR-tmp/zookeeper \n");
+        PrivateTmp tmp = new PrivateTmp(dir + "/data-tmp");
+
+        Exception refusal =
+                assertThrows(QuorumPeerMain.MistakeException.class, () -> ServerPropertiesCheck.check(file, tmp));
+
+        assertTrue(refusal.getMessage().endsWith("Set " + key + " to a permanent folder."), refusal::getMessage);
+        assertDoesNotThrow(() -> ServerPropertiesCheck.check(file, new PrivateTmp(dir + "/other")));
     }
 
     @Test

@@ -4,9 +4,18 @@ import io.barnabas.common.AppInfo;
 import io.barnabas.common.Failures;
 import io.barnabas.common.LogText;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.config.PrivateTmp;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
+import io.barnabas.server.config.keys.BarnabasConfigs;
+import io.barnabas.storage.tier.StoreSettings;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,12 +59,28 @@ public final class BrokerMain {
             CONFIG_LOG.info(
                     "Settings that differ from the defaults: {}", String.join(", ", config.describeNonDefaults()));
             config.warnings().forEach(CONFIG_LOG::warn);
-            config.refusals().forEach(refusal -> exit("Exiting Kafka due to fatal exception: " + refusal, null));
+            Consumer<String> refuse = refusal -> exit("Exiting Kafka due to fatal exception: " + refusal, null);
+            config.refusals().forEach(refuse);
+            temporaryData(config, PrivateTmp.ofThisProcess()).forEach(refuse);
             return config;
         } catch (ConfigException e) {
             exit("Exiting Kafka due to fatal exception: " + e.explanation(), null);
             throw e;
         }
+    }
+
+    /** Returns a refusal for each folder whose data would be deleted when the broker stops. */
+    static Stream<String> temporaryData(KafkaConfig config, PrivateTmp tmp) {
+        List<Optional<String>> refusals = new ArrayList<>();
+        config.logDirs().forEach(dir -> refusals.add(tmp.refusal("log.dirs", dir)));
+        config.builtInStore()
+                .flatMap(StoreSettings::folder)
+                .ifPresent(dir -> refusals.add(tmp.refusal(BarnabasConfigs.TIER_URL.name(), dir)));
+        String audit = config.get(BarnabasConfigs.AUDIT_LOG_DIR);
+        if (!audit.isEmpty()) {
+            refusals.add(tmp.refusal(BarnabasConfigs.AUDIT_LOG_DIR.name(), Path.of(audit)));
+        }
+        return refusals.stream().flatMap(Optional::stream);
     }
 
     private static void exit(String message, Throwable bug) {

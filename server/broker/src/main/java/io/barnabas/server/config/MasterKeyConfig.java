@@ -12,9 +12,9 @@ import static io.barnabas.server.config.keys.MasterKeyConfigs.VAULT_URL;
 
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
+import io.barnabas.common.config.Folders;
 import io.barnabas.common.security.tls.TlsConfig;
 import io.barnabas.server.rest.RestServer;
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -120,7 +120,7 @@ public record MasterKeyConfig(Optional<Path> keyFile, Optional<Vault> vault) {
             throw ConfigException.invalidValue(key.name(), config.get(key), e.getReason());
         }
         for (Path dir : config.logDirs()) {
-            if (withoutLinks(file.toAbsolutePath()).startsWith(withoutLinks(dir.toAbsolutePath()))) {
+            if (Folders.isInside(file, dir)) {
                 throw ConfigException.invalidValue(
                         key.name(),
                         file,
@@ -129,16 +129,5 @@ public record MasterKeyConfig(Optional<Path> keyFile, Optional<Vault> vault) {
             }
         }
         return file;
-    }
-
-    /** Follows the links in the part of an absolute path that exists. */
-    private static Path withoutLinks(Path path) {
-        try {
-            return path.toRealPath();
-        } catch (IOException e) {
-            return path.getParent() == null
-                    ? path
-                    : withoutLinks(path.getParent()).resolve(path.getFileName()).normalize();
-        }
     }
 }

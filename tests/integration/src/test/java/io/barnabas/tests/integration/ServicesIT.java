@@ -123,6 +123,15 @@ class ServicesIT {
         assertFalse(verify.said("barnabas-"), verify::transcript);
     }
 
+    @ParameterizedTest
+    @CsvSource({"broker", "zookeeper"})
+    void shouldTellAServerWithDataWhichFoldersItsUnitDeletes(String name) throws IOException {
+        List<String> unit =
+                Files.readAllLines(Installation.HOME.resolve("config/systemd/barnabas-" + name + ".service"));
+
+        assertTrue(unit.contains("Environment=BARNABAS_PRIVATE_TMP=/tmp:/var/tmp"), unit::toString);
+    }
+
     @Test
     void shouldHaveAnArchiveInThePrivateCacheWhenDaemonReturns() throws IOException {
         startDaemon();
