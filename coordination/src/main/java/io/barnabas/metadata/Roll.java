@@ -131,6 +131,10 @@ public record Roll(
         return new Roll(holder, released, done, remaining, step, epoch, true);
     }
 
+    public Roll asUndemoted() {
+        return new Roll(holder, released, done, remaining, step, epoch, false);
+    }
+
     public Roll at(Step newStep, long newEpoch) {
         return new Roll(holder, released, done, remaining, newStep, newEpoch, demoted);
     }

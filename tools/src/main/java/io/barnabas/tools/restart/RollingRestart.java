@@ -16,6 +16,8 @@ import io.barnabas.metadata.Roll.Step;
 import io.barnabas.tools.TerseException;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
@@ -35,6 +37,8 @@ final class RollingRestart {
     private final Lease lease;
     private final Waits waits;
     private final PrintStream out;
+    /** The epochs with which the restarted brokers have caught up, by their ids. */
+    private final Map<Integer, Long> restarted = new TreeMap<>();
 
     /** The registrations before the current broker's restart. */
     private RestartReport before;
@@ -48,8 +52,14 @@ final class RollingRestart {
         this.out = out;
     }
 
-    /** @throws TerseException if the roll cannot go on. The restart command has ended then */
-    void run(RestartCommand command, boolean acceptNeverSafe) throws InterruptedException {
+    /**
+     * Restarts the remaining brokers.
+     *
+     * @param pauseMs how long each broker must keep running after it has caught up
+     * @throws TerseException if the roll cannot go on. The restart command has ended then
+     */
+    void run(RestartCommand command, boolean acceptNeverSafe, long pauseMs) throws InterruptedException {
+        acceptRestarted();
         while (lease.roll().current() >= 0) {
             Roll roll = lease.roll();
             int id = roll.current();
@@ -68,10 +78,40 @@ final class RollingRestart {
             }
             waits.until(() -> lag(id));
             undemote();
-            waits.retry(() -> before = ports.describe(List.of()));
+            // After the undemotion, because a broker may fail only as a leader.
+            waits.atMost(pauseMs, () -> {
+                describe(List.of());
+                return "broker " + id + " must keep running for " + duration(pauseMs) + " (--pause).";
+            });
+            waits.retry(() -> before = describe(List.of()));
             store(lease.roll().advanced(before.response().controllerId()));
             out.println("  It has restarted and caught up, after " + duration(ports.nowMs() - startMs) + ".");
         }
+    }
+
+    /** Takes the brokers that an earlier process has restarted as they are now. The operator has chosen to go on. */
+    private void acceptRestarted() throws InterruptedException {
+        waits.retry(() -> before = ports.describe(List.of()));
+        for (int id : lease.roll().done()) {
+            if (before.isRegistered(id)) {
+                restarted.put(id, before.epoch(id));
+            } else {
+                out.println("Going on, although broker " + id + " has stopped after its restart.");
+            }
+        }
+    }
+
+    /** @throws TerseException if a restarted broker has not kept running. Its release or settings may do the same to all others */
+    private RestartReport describe(List<Integer> checked) throws InterruptedException {
+        RestartReport report = ports.describe(checked);
+        restarted.forEach((id, epoch) -> {
+            if (report.epoch(id) != epoch) {
+                throw new TerseException(
+                        "Broker " + id + " has stopped or lost its registration after its restart.",
+                        "find the cause in its log before you resume. It may hit the other brokers too.");
+            }
+        });
+        return report;
     }
 
     /** Ends the roll without further restarts. */
@@ -86,7 +126,7 @@ final class RollingRestart {
 
     /** Says why the broker may not be stopped now, or returns null. */
     private String obstacle(int id, boolean acceptNeverSafe) throws InterruptedException {
-        before = ports.describe(List.of(id));
+        before = describe(List.of(id));
         if (!before.isRegistered(id)) {
             // It may be starting, and the command could disturb that.
             return "broker " + id + " is not running. Start it.";
@@ -154,6 +194,7 @@ final class RollingRestart {
     private void undemote() throws InterruptedException {
         if (lease.roll().demoted()) {
             setDemoted(lease.roll().current(), false);
+            store(lease.roll().asUndemoted());
         }
     }
 
@@ -215,9 +256,9 @@ final class RollingRestart {
         }
     }
 
-    /** Says what the restarted broker still lacks, or returns null. */
+    /** Says what the restarted broker still lacks. If nothing, it notes its epoch and returns null. */
     private String lag(int id) throws InterruptedException {
-        RestartReport report = ports.describe(List.of(id));
+        RestartReport report = describe(List.of(id));
         if (!report.isRegistered(id) || report.epoch(id) == lease.roll().epoch()) {
             return "broker " + id + " has not registered again. If it stays down, read its log and start it.";
         }
@@ -225,8 +266,10 @@ final class RollingRestart {
         if (check.problem() != null) {
             return "broker " + id + " " + check.problem() + ".";
         }
-        return check.lagging() == 0
-                ? null
-                : "broker " + id + " has " + count(check.lagging(), "replica") + " offline or out of sync.";
+        if (check.lagging() > 0) {
+            return "broker " + id + " has " + count(check.lagging(), "replica") + " offline or out of sync.";
+        }
+        restarted.put(id, report.epoch(id));
+        return null;
     }
 }

@@ -47,7 +47,7 @@ public class RollingRestartCommand extends AdminTool {
     @Option(
             names = "--resume",
             description = "Continue an interrupted rolling restart. It needs --command again, and --accept-never-safe"
-                    + " if you gave that.")
+                    + " and --pause if you gave them.")
     boolean resume;
 
     @Option(names = "--abort", description = "End an interrupted rolling restart, and undo its demotion.")
@@ -87,6 +87,13 @@ public class RollingRestartCommand extends AdminTool {
             paramLabel = "SECONDS",
             description = "The limit of each wait, and of each run of the command. Default: ${DEFAULT-VALUE}.")
     int timeoutSeconds = 1800;
+
+    @Option(
+            names = "--pause",
+            paramLabel = "SECONDS",
+            description = "How long each broker must keep running after it has caught up, before the rolling restart"
+                    + " goes on. Default: ${DEFAULT-VALUE}.")
+    int pauseSeconds;
 
     @Option(
             names = "--force",
@@ -141,6 +148,9 @@ public class RollingRestartCommand extends AdminTool {
         }
         if (timeoutSeconds < 1) {
             throw new UsageException("--timeout must be at least 1");
+        }
+        if (pauseSeconds < 0 || pauseSeconds > timeoutSeconds) {
+            throw new UsageException("--pause must be between 0 and --timeout");
         }
     }
 
@@ -212,7 +222,7 @@ public class RollingRestartCommand extends AdminTool {
             if (abort) {
                 restart.abort();
             } else {
-                restart.run(new RestartCommand(command), acceptNeverSafe);
+                restart.run(new RestartCommand(command), acceptNeverSafe, TimeUnit.SECONDS.toMillis(pauseSeconds));
             }
             out.println("The rolling restart " + (abort ? "was aborted" : "has finished") + ". Restarted brokers: "
                     + RestartReport.ids(lease.roll().done()) + ".");

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,8 @@ final class FakePorts implements RollPorts {
     IntFunction<CompletableFuture<Integer>> command = this::restart;
     /** Runs once, after the next check of a single broker. */
     Runnable afterCheck;
+    /** Each runs once, when its time has come. */
+    final NavigableMap<Long, Runnable> accidents = new TreeMap<>();
 
     private int version = -1;
     private long storedMs;
@@ -140,6 +143,9 @@ final class FakePorts implements RollPorts {
     @Override
     public void sleep(long ms) throws InterruptedException {
         nowMs += ms;
+        while (accidents.floorKey(nowMs) != null) {
+            accidents.pollFirstEntry().getValue().run();
+        }
         if (nowMs >= interruptMs) {
             interruptMs = Long.MAX_VALUE;
             throw new InterruptedException();

@@ -12,6 +12,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RollingRestartCommandTest {
     private static final String WHOLE_ROLL =
@@ -152,6 +155,54 @@ class RollingRestartCommandTest {
         run(1, "Broker 3 has stopped or restarted during the turn of broker 2", "--execute");
 
         assertRestarts(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldStopWhenARestartedBrokerDiesAndGoOnWhenResumed(boolean returns) {
+        cluster.accidents.put(FakePorts.CATCH_UP_MS * 3 / 2, () -> die(2, returns));
+
+        run(1, "Broker 2 has stopped or lost its registration after its restart", "--execute");
+        assertRestarts(2, 3);
+
+        run(0, returns ? "has finished" : "Going on, although broker 2 has stopped after its restart", "--resume");
+        assertEvents(WHOLE_ROLL);
+    }
+
+    @Test
+    void shouldCheckTheRestartedBrokersRightBeforeTheCommandAlsoWhenResumed() {
+        cluster.needed.add(3);
+        run(1, "broker 3 is needed now", "--execute");
+        cluster.needed.clear();
+        cluster.afterCheck = () -> die(2, true);
+
+        run(1, "Broker 2 has stopped or lost its registration", "--resume");
+
+        assertRestarts(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 65000, 1", "1, 205000, 3"})
+    void shouldNoticeADeathDuringThePauseAlsoOfTheLastBroker(int id, long atMs, int restarts) {
+        cluster.accidents.put(atMs, () -> die(id, false));
+
+        run(1, "has stopped at broker " + id + ". --resume", "--execute --pause 60");
+
+        assertRestarts(List.of(2, 3, 1).subList(0, restarts).toArray(Integer[]::new));
+        assertEquals(Set.of(), cluster.demoted);
+    }
+
+    @Test
+    void shouldFinishAfterThePausesIfAllBrokersKeepRunning() {
+        run(1, "--pause must be between 0 and --timeout", "--execute --pause 61 --timeout 60");
+        run(0, "has finished", "--execute --pause 60 --timeout 60");
+
+        assertEvents(WHOLE_ROLL);
+        assertEquals(3, cluster.nowMs / (FakePorts.CATCH_UP_MS + 60_000));
+    }
+
+    private void die(int id, boolean returns) {
+        cluster.epochs.compute(id, (same, epoch) -> returns ? epoch + 100 : null);
     }
 
     @Test
