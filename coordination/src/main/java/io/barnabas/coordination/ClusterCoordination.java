@@ -149,6 +149,9 @@ public interface ClusterCoordination extends AutoCloseable {
      */
     void requestLeaderAndIsr(int brokerId);
 
+    /** Reads the store's wall clock, in milliseconds since 1970. It costs a write, and fails without a connection. */
+    CompletableFuture<Long> storeTimeMs();
+
     /** Says why this broker cannot use its ZooKeeper, in whole sentences. Empty if it can. It does not block. */
     Optional<String> connectionProblem();
 

@@ -20,4 +20,12 @@ public interface Time {
 
     /** Monotonic time in nanoseconds from an arbitrary origin, for durations only. */
     long nanoseconds();
+
+    /**
+     * The wall-clock time by which stored data expires. In a broker it is earlier than {@link #milliseconds} while that may be far ahead,
+     * and 0 while nothing is known. So never store it.
+     */
+    default long expiryTimeMs() {
+        return milliseconds();
+    }
 }

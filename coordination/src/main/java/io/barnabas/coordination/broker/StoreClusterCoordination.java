@@ -74,6 +74,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     private static final long REREGISTER_BACKOFF_MS = 1_000;
     private static final int MAX_NOTIFICATIONS = 60;
     private static final long NOTIFICATION_BACKOFF_S = 5;
+    private static final String CLOCK_PATH = "/barnabas/clock";
 
     private final MetadataStore store;
     private final CoordinationEnvironment environment;
@@ -339,6 +340,16 @@ public final class StoreClusterCoordination implements ClusterCoordination {
                         () -> requestLeaderAndIsr(brokerId, attempts - 1), NOTIFICATION_BACKOFF_S, TimeUnit.SECONDS);
             }
         });
+    }
+
+    @Override
+    public CompletableFuture<Long> storeTimeMs() {
+        // ZooKeeper tells its time only in the stat of a znode. This one exists only inside the transaction.
+        return store.multi(List.of(
+                        Write.createEphemeral(CLOCK_PATH, new byte[0]),
+                        Write.setData(CLOCK_PATH, null, 0),
+                        Write.delete(CLOCK_PATH, 1)))
+                .thenApply(results -> results.get(1).stat().orElseThrow().createdMs());
     }
 
     @Override

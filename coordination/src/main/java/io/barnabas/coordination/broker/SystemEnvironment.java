@@ -8,7 +8,7 @@ import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.failure.SocketBrokerProbe;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Creates the environment of a real broker: this machine's clock, random numbers, network and threads. */
+/** Creates the environment of a real broker: this machine's random numbers, network and threads. */
 public final class SystemEnvironment {
     private SystemEnvironment() {}
 
@@ -18,9 +18,9 @@ public final class SystemEnvironment {
      * @param memory the last registration of this broker
      * @param metrics gets the values of the controller
      */
-    public static CoordinationEnvironment create(RegistrationMemory memory, Metrics metrics) {
+    public static CoordinationEnvironment create(Time time, RegistrationMemory memory, Metrics metrics) {
         return new CoordinationEnvironment(
-                Time.SYSTEM,
+                time,
                 bound -> ThreadLocalRandom.current().nextInt(bound),
                 Uuid::randomUuid,
                 new SocketBrokerProbe(),

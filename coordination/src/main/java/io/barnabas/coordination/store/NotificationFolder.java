@@ -115,7 +115,7 @@ public final class NotificationFolder {
         }
         String path = path(oldestFirst.next());
         store.get(path).whenComplete((node, thrown) -> {
-            boolean old = thrown == null && time.milliseconds() - node.stat().createdMs() > LIFETIME_MS;
+            boolean old = thrown == null && time.expiryTimeMs() - node.stat().createdMs() > LIFETIME_MS;
             if (old) {
                 store.multi(List.of(Write.delete(path, node.stat().version())));
             }

@@ -1,6 +1,7 @@
 package io.barnabas.coordination.broker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Await;
 import io.barnabas.coordination.ClusterCoordination;
@@ -50,6 +51,19 @@ class ZooKeeperClusterCoordinationTest extends ClusterFixture {
     MetadataStore connect() {
         String address = "127.0.0.1:" + connections.getLocalPort();
         return ZooKeeperConnector.connect(new ZooKeeperConfig(address + chroot, 6_000, 10_000, false, Map.of()));
+    }
+
+    @Test
+    void shouldReadZooKeepersClockAndLeaveNoZnode() {
+        MetadataStore store = connect();
+        ClusterCoordination cluster = join(store, new NoRegistrationMemory());
+        List<String> znodes = Await.value(store.children("/barnabas"));
+        long beforeMs = System.currentTimeMillis();
+
+        long readMs = Await.value(cluster.storeTimeMs());
+
+        assertTrue(beforeMs <= readMs && readMs <= System.currentTimeMillis(), beforeMs + " and " + readMs);
+        assertEquals(znodes, Await.value(store.children("/barnabas")));
     }
 
     @Test

@@ -34,6 +34,7 @@ class ChangeFollowerTest {
     private long nowMs = 5;
     private final InMemoryMetadataServer server = new InMemoryMetadataServer(Runnable::run, () -> nowMs);
     private final InMemoryMetadataStore store = server.connect();
+    private long aheadMs;
     private int reloads;
     private CompletableFuture<Void> loadResult = DONE;
     private CompletableFuture<Void> changeResult = DONE;
@@ -41,6 +42,11 @@ class ChangeFollowerTest {
     private final Time time = new Time() {
         @Override
         public long milliseconds() {
+            return nowMs + aheadMs;
+        }
+
+        @Override
+        public long expiryTimeMs() {
             return nowMs;
         }
 
@@ -108,6 +114,16 @@ class ChangeFollowerTest {
         assertEquals(0, reloads);
         reconnectAfter(NotificationFolder.LIFETIME_MS + 1);
         assertEquals(1, reloads);
+    }
+
+    @Test
+    void shouldKeepNewNotificationsWhileTheClockIsAhead() {
+        aheadMs = 2 * NotificationFolder.LIFETIME_MS;
+
+        announce("first");
+        announce("second");
+
+        assertEquals(2, store.children(FOLDER).join().size());
     }
 
     @Test

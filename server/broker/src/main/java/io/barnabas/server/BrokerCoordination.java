@@ -1,5 +1,6 @@
 package io.barnabas.server;
 
+import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.coordination.ClusterCoordination;
@@ -41,11 +42,11 @@ final class BrokerCoordination {
      * @param metrics gets the values of the session and of the controller
      * @throws io.barnabas.coordination.CoordinationException if it fails; the message says what to check
      */
-    static ClusterCoordination connect(KafkaConfig config, BrokerIdentity identity, Metrics metrics) {
+    static ClusterCoordination connect(KafkaConfig config, BrokerIdentity identity, Time time, Metrics metrics) {
         ZooKeeperConfig zooKeeper = config.zooKeeper();
         LOG.info("Connecting to zookeeper on {}", zooKeeper.connect());
         CoordinationEnvironment environment = SystemEnvironment.create(
-                new FileRegistrationMemory(config.logDirs().get(0)), metrics);
+                time, new FileRegistrationMemory(config.logDirs().get(0)), metrics);
         TopicDefaults topics = config.topicDefaults();
         return new StoreClusterCoordination(
                 ZooKeeperConnector.connectBroker(

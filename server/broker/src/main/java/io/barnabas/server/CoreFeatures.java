@@ -101,6 +101,7 @@ public final class CoreFeatures {
                     logManager,
                     context.metadataCache(),
                     context.coordination()::connectionProblem,
+                    context.time(),
                     context.metrics());
         }
 

@@ -79,7 +79,7 @@ public final class KafkaServer {
     private KafkaConfig config;
 
     private BrokerConfigs brokerConfigs;
-    private final Time time;
+    private final CheckedTime time;
     private final BackgroundThreads threads;
     private final Monitoring monitoring;
     private final Runnable onAllLogDirsFailed;
@@ -117,7 +117,7 @@ public final class KafkaServer {
 
     private KafkaServer(KafkaConfig config, Monitoring monitoring, Runnable onAllLogDirsFailed) {
         this.config = config;
-        this.time = Time.SYSTEM;
+        this.time = new CheckedTime(Time.SYSTEM);
         this.threads = new BackgroundThreads();
         this.monitoring = monitoring;
         this.onAllLogDirsFailed = onAllLogDirsFailed;
@@ -154,10 +154,11 @@ public final class KafkaServer {
         LOG.info("starting");
         try {
             BrokerIdentity identity = BrokerIdentity.remembered(config.logDirs());
-            coordination = BrokerCoordination.connect(config, identity, monitoring.metrics());
+            coordination = BrokerCoordination.connect(config, identity, time, monitoring.metrics());
             String clusterId = coordination.clusterId();
             LOG.info("Cluster ID = {}", clusterId);
             identity.throwIfOtherCluster(clusterId);
+            time.start(coordination::storeTimeMs, threads.scheduler());
             int brokerId = identity.brokerId(
                     config.brokerId(), () -> coordination.generateBrokerId(config.reservedBrokerMaxId()));
             id = "[KafkaServer id=" + brokerId + "] ";

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The time by which remote segments expire. It follows a large forward jump of the wall clock only after a day, so that an operator can
- * correct the clock first. It belongs to the loop, apart from {@link #problem}.
+ * correct the clock first, also if ZooKeeper's has jumped too. It belongs to the loop, apart from {@link #problem}.
  */
 final class RetentionClock {
     private static final Logger LOG = LoggerFactory.getLogger(RetentionClock.class);
@@ -41,13 +41,13 @@ final class RetentionClock {
         } else if (problem == null) {
             problem = "The clock has jumped ahead by " + TimeUnit.MILLISECONDS.toHours(jumpMs)
                     + " h. If it is wrong, correct it: after a day, or after a restart of this broker, remote segments"
-                    + " expire by the new time.";
+                    + " expire by the new time if ZooKeeper's clock agrees.";
             LOG.warn("{}", problem);
         }
     }
 
     long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(time.nanoseconds()) + originMs;
+        return Math.min(time.expiryTimeMs(), TimeUnit.NANOSECONDS.toMillis(time.nanoseconds()) + originMs);
     }
 
     Optional<String> problem() {

@@ -301,7 +301,7 @@ public final class DelegationTokens {
         if (!isController.getAsBoolean() || !deletions.isDone()) {
             return;
         }
-        long nowMs = time.milliseconds();
+        long nowMs = time.expiryTimeMs();
         for (SignedToken each : cache.all()) {
             if (each.token().isExpiredAt(nowMs)) {
                 deletions = deletions.thenCompose(nothing -> delete(each.token()));

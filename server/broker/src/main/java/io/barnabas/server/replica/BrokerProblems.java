@@ -1,6 +1,8 @@
 package io.barnabas.server.replica;
 
 import io.barnabas.common.InternalTopics;
+import io.barnabas.common.Quantities;
+import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeProblemsResponseData;
 import io.barnabas.common.message.DescribeProblemsResponseData.DescribedProblem;
@@ -56,6 +58,7 @@ public final class BrokerProblems {
     private final LogManager logs;
     private final MetadataCache metadata;
     private final Supplier<Optional<String>> zooKeeper;
+    private final Time time;
     private final Metrics metrics;
 
     /** @param zooKeeper tells why ZooKeeper cannot be used */
@@ -64,11 +67,13 @@ public final class BrokerProblems {
             LogManager logs,
             MetadataCache metadata,
             Supplier<Optional<String>> zooKeeper,
+            Time time,
             Metrics metrics) {
         this.replicas = replicas;
         this.logs = logs;
         this.metadata = metadata;
         this.zooKeeper = zooKeeper;
+        this.time = time;
         this.metrics = metrics;
         metrics.gauge(
                 MetricName.of("kafka.log", "LogManager", "StrayLogCount"),
@@ -81,7 +86,8 @@ public final class BrokerProblems {
     public DescribeProblemsResponseData describe() {
         return new DescribeProblemsResponseData()
                 .setProblems(Stream.of(
-                                List.of(noZooKeeper(), failedDirectories(), hangingDirectories(), fullDirectories()),
+                                List.of(noZooKeeper(), wrongClock()),
+                                List.of(failedDirectories(), hangingDirectories(), fullDirectories()),
                                 List.of(remainingLogs(), gaps(), withheldLogs(), failedKeyCheck()),
                                 offlineReplicas(),
                                 List.of(blockedDeletions(), lateTransactions(), unknownTopics(), strayLogs()),
@@ -97,6 +103,22 @@ public final class BrokerProblems {
                 "Until ZooKeeper is back, topics cannot be changed and no leader is elected. To check its servers:",
                 "bin/kafka-doctor.sh --bootstrap-server HOST:PORT --zookeeper ZOOKEEPER");
         zooKeeper.get().ifPresent(reason -> add(problem, "", reason));
+        return problem;
+    }
+
+    private DescribedProblem wrongClock() {
+        DescribedProblem problem = problem(
+                "Retention waits for the clock",
+                "Records and offsets expire by ZooKeeper's time, so they may stay longer and fill the disks. Retention"
+                        + " by size goes on. Compare the clocks of the broker and of all ZooKeeper servers, and correct"
+                        + " the wrong one. No restart is needed.");
+        long nowMs = time.milliseconds();
+        long expiryMs = time.expiryTimeMs();
+        if (expiryMs == 0) {
+            add(problem, "", "ZooKeeper has not told its time yet. Until then, nothing expires by time.");
+        } else if (expiryMs < nowMs) {
+            add(problem, "", "The clock is " + Quantities.duration(nowMs - expiryMs) + " ahead of ZooKeeper's.");
+        }
         return problem;
     }
 

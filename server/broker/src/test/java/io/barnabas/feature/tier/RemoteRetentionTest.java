@@ -310,6 +310,26 @@ class RemoteRetentionTest {
     }
 
     @Test
+    void shouldKeepTheTierAfterAStartWithAClockThatIsAhead() throws IOException {
+        // Given
+        broker.setTopic("retention.ms", "" + TimeUnit.DAYS.toMillis(365));
+        broker.close();
+        broker.clockStepMs = TimeUnit.DAYS.toMillis(400);
+        broker.isStepNoticed = true;
+
+        // When
+        broker.start();
+        broker.elect(1, 0);
+        broker.rounds(5);
+
+        // Then
+        assertEquals(List.of(0L, 1L, 2L, 3L), store.offsets());
+        broker.isStepNoticed = false;
+        broker.rounds(3);
+        assertEquals(List.of(), store.offsets());
+    }
+
+    @Test
     void shouldKeepAndReportTheTierOfATopicWhoseSettingIsOff() {
         // When
         broker.setTopic("remote.storage.enable", "false");

@@ -76,6 +76,8 @@ final class TierBroker implements AutoCloseable {
 
     /** The error of the wall clock that tiered storage sees. */
     long clockStepMs;
+    /** Whether ZooKeeper's clock lacks that error. */
+    boolean isStepNoticed;
 
     private final Path dir;
     private final Map<String, String> settings = new HashMap<>(Map.of(
@@ -148,6 +150,11 @@ final class TierBroker implements AutoCloseable {
             @Override
             public long milliseconds() {
                 return cluster.time.milliseconds() + clockStepMs;
+            }
+
+            @Override
+            public long expiryTimeMs() {
+                return isStepNoticed ? cluster.time.milliseconds() : milliseconds();
             }
 
             @Override

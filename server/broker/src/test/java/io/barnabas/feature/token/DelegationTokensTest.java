@@ -43,11 +43,17 @@ class DelegationTokensTest {
     private final ManualLoop timers = new ManualLoop();
     private final DelegationTokens tokens = broker();
     private long nowMs = 1_000_000;
+    private long aheadMs;
 
     private DelegationTokens broker() {
         Time time = new Time() {
             @Override
             public long milliseconds() {
+                return nowMs + aheadMs;
+            }
+
+            @Override
+            public long expiryTimeMs() {
                 return nowMs;
             }
 
@@ -218,6 +224,16 @@ class DelegationTokensTest {
         tokens.deleteExpired(() -> true);
         assertEquals(Map.of(elsewhere.id(), elsewhere, fresh.token().id(), fresh.token()), store.tokens);
         assertEquals(2, tokens.all().size());
+    }
+
+    @Test
+    void shouldKeepTokensWhileTheClockIsAhead() {
+        create();
+        aheadMs = 400 * DAY_MS;
+
+        tokens.deleteExpired(() -> true);
+
+        assertEquals(1, store.tokens.size());
     }
 
     @Test

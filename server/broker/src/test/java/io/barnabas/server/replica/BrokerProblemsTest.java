@@ -3,6 +3,7 @@ package io.barnabas.server.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.common.ManualLoop;
+import io.barnabas.common.ManualTime;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BrokerProblemsTest {
     private final ReplicaFixture broker = new ReplicaFixture();
+    private final ManualTime time = new ManualTime();
 
     private LogManager logs;
     private UnifiedLog log;
@@ -43,7 +46,9 @@ class BrokerProblemsTest {
         LogManagers.start(logs, topic -> Map.of());
         log = logs.getOrCreateLog(new TopicPartition("orders", 0), Optional.empty(), true);
         log.appendAsLeader(Batches.of("value"), 0);
-        problems = new BrokerProblems(broker.manager, logs, broker.metadataCache, Optional::empty, broker.metrics);
+        time.pass(1, TimeUnit.DAYS);
+        problems =
+                new BrokerProblems(broker.manager, logs, broker.metadataCache, Optional::empty, time, broker.metrics);
     }
 
     @AfterEach
@@ -101,6 +106,16 @@ class BrokerProblemsTest {
         assertEquals(List.of("Stray logs"), titles());
         assertEquals(
                 1, ((Gauge) broker.metrics.get(MetricName.of("kafka.log", "LogManager", "StrayLogCount"))).value());
+    }
+
+    @Test
+    void shouldReportAClockThatIsAhead() {
+        time.setAhead(400, TimeUnit.DAYS);
+
+        assertEquals(List.of("Retention waits for the clock"), titles());
+        assertEquals(
+                "The clock is 400 days ahead of ZooKeeper's.",
+                problems.describe().problems().get(0).examples().get(0).text());
     }
 
     @Test

@@ -100,7 +100,7 @@ public final class BatchCleaner {
     }
 
     private boolean hasReachedHorizon(RecordBatch batch) {
-        return hasHorizon(batch) && batch.baseTimestamp() <= run.nowMs();
+        return hasHorizon(batch) && batch.baseTimestamp() <= run.expiryTimeMs();
     }
 
     /** Whether the batch has a valid delete horizon. Earlier versions wrote negative ones when delete.retention.ms was very large. */

@@ -7,12 +7,14 @@ import io.barnabas.common.Durations;
  *
  * @param endOffset the first offset that this cleaning leaves alone. The batch before it stays, if necessary without records, so
  *     that a replica that copies the log sees the right end offset (KAFKA-17076)
- * @param nowMs the time, in ms
+ * @param nowMs the time from which new delete horizons count, in ms
+ * @param expiryTimeMs the time with which existing delete horizons are compared, in ms
  * @param deleteRetentionMs {@code delete.retention.ms}: how long tombstones and markers stay once they are all that is
  *     left
  * @param keepOldFormatTombstones whether tombstones in batches of magic 0 and 1, which have no delete horizon, stay
  */
-public record CleaningRun(long endOffset, long nowMs, long deleteRetentionMs, boolean keepOldFormatTombstones) {
+public record CleaningRun(
+        long endOffset, long nowMs, long expiryTimeMs, long deleteRetentionMs, boolean keepOldFormatTombstones) {
     /** The delete horizon for tombstones that this cleaning sees first, in ms since the epoch. */
     long deleteHorizonMs() {
         return nowMs + Durations.bounded(deleteRetentionMs);

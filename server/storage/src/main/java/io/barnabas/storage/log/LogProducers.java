@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.Time;
 import io.barnabas.storage.compaction.LastRecord;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import java.util.List;
@@ -46,8 +47,8 @@ final class LogProducers {
     void removeExpired() {
         log.lock.lock();
         try {
-            long nowMs = log.local.context().time().milliseconds();
-            log.producers.manager().removeExpiredProducers(nowMs);
+            Time time = log.local.context().time();
+            log.producers.manager().removeExpiredProducers(time.milliseconds(), time.expiryTimeMs());
         } finally {
             log.lock.unlock();
         }

@@ -86,7 +86,7 @@ final class LogRetention {
         if (retentionMs < 0) {
             return 0;
         }
-        long now = local.context().time().milliseconds();
+        long now = local.context().time().expiryTimeMs();
         String reason =
                 "log retention time " + retentionMs + "ms breach based on the largest record timestamp in the segment";
         return deletion.run(

@@ -102,7 +102,7 @@ final class ProducerState {
                 manager,
                 segments.first().baseOffset(),
                 endOffset,
-                context.time().milliseconds());
+                context.time().expiryTimeMs());
         long from = manager.mapEndOffset();
         if (from >= endOffset) {
             return;

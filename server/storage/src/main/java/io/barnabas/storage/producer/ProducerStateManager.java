@@ -230,18 +230,18 @@ public final class ProducerStateManager {
         transactions.forgetCompletedBelow(highWatermark);
     }
 
-    /** Forgets producers that have been silent too long and have no open transaction. */
-    public void removeExpiredProducers(long nowMs) {
+    /** Forgets producers that have been silent too long at {@code expiryTimeMs}, and have no open transaction. */
+    public void removeExpiredProducers(long nowMs, long expiryTimeMs) {
         List<ProducerStateEntry> entries = producers.all();
         for (ProducerStateEntry entry : entries) {
-            if (isExpired(entry, nowMs)) {
+            if (isExpired(entry, expiryTimeMs)) {
                 expired.add(entry);
             } else if (entry.lastTimestamp() > nowMs + producerIdExpirationMs.getAsInt()) {
                 // Clients choose the timestamps. With Apache, such a producer takes heap for ever.
                 entry.setLastTimestamp(nowMs);
             }
         }
-        if (entries.removeIf(entry -> isExpired(entry, nowMs))) {
+        if (entries.removeIf(entry -> isExpired(entry, expiryTimeMs))) {
             producers.reset(entries);
         }
         verifications.removeOlderThan(producerIdExpirationMs.getAsInt(), nowMs);

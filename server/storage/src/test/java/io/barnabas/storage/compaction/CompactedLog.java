@@ -138,7 +138,7 @@ final class CompactedLog {
         CleanedTransactions transactions = new CleanedTransactions();
         transactions.addAborted(aborted);
         BatchCleaner cleaner = new BatchCleaner(
-                new CleaningRun(limit, nowMs, deleteRetentionMs, false),
+                new CleaningRun(limit, nowMs, nowMs, deleteRetentionMs, false),
                 map,
                 transactions,
                 lastRecords,

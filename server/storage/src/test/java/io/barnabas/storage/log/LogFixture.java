@@ -34,12 +34,19 @@ public final class LogFixture {
 
     final LogDir dir;
     public long now = 1_700_000_000_000L;
+    /** The error of the wall clock, which the broker has noticed. */
+    public long aheadMs;
     /** Passes each time the monotonic clock is read. */
     long tickMs;
 
     public final Time time = new Time() {
         @Override
         public long milliseconds() {
+            return now + aheadMs;
+        }
+
+        @Override
+        public long expiryTimeMs() {
             return now;
         }
 

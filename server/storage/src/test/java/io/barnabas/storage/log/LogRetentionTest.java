@@ -47,6 +47,31 @@ class LogRetentionTest extends FiveSegments {
     }
 
     @Test
+    void shouldDeleteOnlyWhatIsDueWhileTheClockIsAhead() {
+        fixture.aheadMs = 1_000_000_000;
+
+        set("retention.ms", "4999");
+        assertEquals(1, log.deleteOldSegments());
+
+        set("retention.bytes", Integer.toString(2 * SEGMENT_BYTES));
+        assertEquals(2, log.deleteOldSegments());
+    }
+
+    @Test
+    void shouldKeepProducersWhileTheClockIsAhead() throws IOException {
+        // Given
+        log.close();
+        fixture.aheadMs = 1_000_000_000;
+
+        // When
+        log = fixture.loadClean(Map.of(), 5);
+        log.removeExpiredProducers();
+
+        // Then
+        assertEquals(5, log.activeProducers().size());
+    }
+
+    @Test
     void shouldKeepARecordThatADamagedTimeIndexMakesLookOld() throws IOException {
         // Given
         log.close();

@@ -31,7 +31,7 @@ class ExpiredProducersTest {
     @Test
     void shouldAcceptOnlyTheBatchThatFollowsTheLastOne() {
         // When
-        producers.removeExpiredProducers(EXPIRATION_MS);
+        producers.removeExpiredProducers(EXPIRATION_MS, EXPIRATION_MS);
 
         // Then
         assertAccepted(batch(7, 0, 5));
@@ -52,7 +52,7 @@ class ExpiredProducersTest {
     @Test
     void shouldRememberThemThroughEveryRestartOfARoll(@TempDir Path directory) throws IOException {
         // Given
-        producers.removeExpiredProducers(EXPIRATION_MS);
+        producers.removeExpiredProducers(EXPIRATION_MS, EXPIRATION_MS);
 
         for (int end = 2; end < 4; end++) {
             // When
@@ -71,7 +71,7 @@ class ExpiredProducersTest {
     @Test
     void shouldForgetBatchesThatWereTruncated() {
         // When
-        producers.removeExpiredProducers(EXPIRATION_MS);
+        producers.removeExpiredProducers(EXPIRATION_MS, EXPIRATION_MS);
         producers.truncateFullyAndStartAt(0);
 
         // Then
@@ -81,11 +81,11 @@ class ExpiredProducersTest {
     @Test
     void shouldRememberOnlyTheMostRecentProducers() {
         // When
-        producers.removeExpiredProducers(EXPIRATION_MS);
+        producers.removeExpiredProducers(EXPIRATION_MS, EXPIRATION_MS);
         for (int i = 0; i < ExpiredProducers.CAPACITY; i++) {
             producers.replay(batch(100 + i, 0, 0));
         }
-        producers.removeExpiredProducers(EXPIRATION_MS);
+        producers.removeExpiredProducers(EXPIRATION_MS, EXPIRATION_MS);
 
         // Then
         assertWaits(batch(7, 0, 5));

@@ -109,7 +109,7 @@ class ProducerStateCompatibilityTest {
         private boolean step(String where) {
             switch (random.nextInt(30)) {
                 case 0 -> {
-                    ours.removeExpiredProducers(now + EXPIRATION_MS / 2);
+                    ours.removeExpiredProducers(now + EXPIRATION_MS / 2, now + EXPIRATION_MS / 2);
                     theirs.removeExpiredProducers(now + EXPIRATION_MS / 2);
                 }
                 case 1, 2 -> {

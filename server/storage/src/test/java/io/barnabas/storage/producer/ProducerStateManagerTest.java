@@ -136,7 +136,7 @@ class ProducerStateManagerTest {
     void shouldForgetSilentProducersButNotThoseWithATransaction() {
         append(data(1, 0, 1));
         append(builder(7, 1, 0, 1).transactional(true).build().firstBatch());
-        producers.removeExpiredProducers(5 + EXPIRATION_MS);
+        producers.removeExpiredProducers(5 + EXPIRATION_MS, 5 + EXPIRATION_MS);
         assertFalse(producers.lastEntry(PRODUCER).isPresent());
         assertTrue(producers.lastEntry(7).isPresent());
         append(data(1, 555, 1));
@@ -148,12 +148,22 @@ class ProducerStateManagerTest {
         batch.append(Long.MAX_VALUE, null, new byte[1]);
         append(batch.build().firstBatch());
 
-        producers.removeExpiredProducers(5);
-        producers.removeExpiredProducers(4 + EXPIRATION_MS);
+        producers.removeExpiredProducers(5, 5);
+        producers.removeExpiredProducers(4 + EXPIRATION_MS, 4 + EXPIRATION_MS);
         assertTrue(producers.lastEntry(PRODUCER).isPresent());
 
-        producers.removeExpiredProducers(5 + EXPIRATION_MS);
+        producers.removeExpiredProducers(5 + EXPIRATION_MS, 5 + EXPIRATION_MS);
         assertFalse(producers.lastEntry(PRODUCER).isPresent());
+    }
+
+    @Test
+    void shouldNotAgeAProducerWhileTheExpiryTimeIsFarBehind() {
+        append(data(1, 0, 1));
+
+        producers.removeExpiredProducers(5, -2L * EXPIRATION_MS);
+        producers.removeExpiredProducers(6, 6);
+
+        assertTrue(producers.lastEntry(PRODUCER).isPresent());
     }
 
     @Test
@@ -210,7 +220,7 @@ class ProducerStateManagerTest {
         append(data(2, 0, 1));
         assertEquals(110, producers.heapBytes());
 
-        producers.removeExpiredProducers(5 + EXPIRATION_MS);
+        producers.removeExpiredProducers(5 + EXPIRATION_MS, 5 + EXPIRATION_MS);
         assertEquals(0, producers.heapBytes());
     }
 

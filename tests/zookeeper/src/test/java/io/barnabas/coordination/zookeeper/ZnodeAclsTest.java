@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Await;
+import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.security.SecurityProtocol;
@@ -110,7 +111,7 @@ class ZnodeAclsTest {
         ZooKeeperConfig config = config("/preflight", false);
         try (ClusterCoordination cluster = new StoreClusterCoordination(
                         ZooKeeperConnector.connect(config),
-                        SystemEnvironment.create(new NoRegistrationMemory(), new Metrics()),
+                        SystemEnvironment.create(Time.SYSTEM, new NoRegistrationMemory(), new Metrics()),
                         new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}));
                 CuratorFramework other = Acls.connect(config)) {
             String clusterId = cluster.clusterId();
@@ -144,7 +145,7 @@ class ZnodeAclsTest {
         EndPoint endPoint = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "localhost", 9092);
         try (ClusterCoordination cluster = new StoreClusterCoordination(
                 store,
-                SystemEnvironment.create(new NoRegistrationMemory(), new Metrics()),
+                SystemEnvironment.create(Time.SYSTEM, new NoRegistrationMemory(), new Metrics()),
                 new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}))) {
             // When
             cluster.clusterId();

@@ -272,7 +272,7 @@ public final class GroupCoordinator {
     }
 
     private void expireOffsets() {
-        forEachShard(shard -> shard.expireOffsets(nowMs()));
+        forEachShard(shard -> shard.expireOffsets(threads.time().expiryTimeMs()));
     }
 
     private void forEachShard(Function<GroupCoordinatorShard, CoordinatorResult> event) {

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** Deletes expired offsets, offsets of deleted topics, and groups that have nothing left. */
 final class OffsetCleanup {
@@ -44,9 +44,11 @@ final class OffsetCleanup {
     }
 
     void expire(GroupDecision decision) {
-        sweep(decision, "expire", (now, group) -> {
+        // The later turns keep this time. Theirs comes from a clock that may be ahead.
+        long nowMs = decision.nowMs();
+        sweep(decision, "expire", group -> {
             List<TopicPartition> expired =
-                    retention.expired(stored.offsets().of(group.id()), group.retentionBasis(), now.nowMs());
+                    retention.expired(stored.offsets().of(group.id()), group.retentionBasis(), nowMs);
             // A tombstone would also delete the offset that an open transaction is about to commit.
             expired.removeIf(partition -> stored.offsets().isPending(group.id(), partition));
             return expired;
@@ -54,7 +56,7 @@ final class OffsetCleanup {
     }
 
     void dropTopic(GroupDecision decision, String topic) {
-        sweep(decision, "drop " + topic, (now, group) -> {
+        sweep(decision, "drop " + topic, group -> {
             Set<TopicPartition> ofTopic =
                     new LinkedHashSet<>(stored.offsets().of(group.id()).keySet());
             ofTopic.addAll(stored.offsets().pendingOf(group.id()));
@@ -64,11 +66,10 @@ final class OffsetCleanup {
     }
 
     /** Deletes the offsets that the rule selects in every group, and the groups that have nothing left. */
-    private void sweep(
-            GroupDecision decision, String job, BiFunction<GroupDecision, Group, List<TopicPartition>> rule) {
+    private void sweep(GroupDecision decision, String job, Function<Group, List<TopicPartition>> rule) {
         List<CoordinatorRecord> tombstones = new ArrayList<>();
         for (Group group : groups.all()) {
-            List<TopicPartition> gone = rule.apply(decision, group);
+            List<TopicPartition> gone = rule.apply(group);
             int room = MAX_TOMBSTONES_PER_TURN - tombstones.size();
             tombstones.addAll(deletion.drop(group, gone.size() <= room ? gone : gone.subList(0, room)));
             if (tombstones.size() >= MAX_TOMBSTONES_PER_TURN) {
@@ -90,7 +91,7 @@ final class OffsetCleanup {
                 error -> log.warn("Failed to write {} tombstones: {}", tombstones.size(), error.message()));
     }
 
-    private void goOn(String job, BiFunction<GroupDecision, Group, List<TopicPartition>> rule) {
+    private void goOn(String job, Function<Group, List<TopicPartition>> rule) {
         unfinished.add(job);
         timers.scheduleNext(job, decision -> {
             unfinished.remove(job);

@@ -133,7 +133,7 @@ public final class TransactionCoordinator {
     }
 
     private void expire() {
-        forEachShard((partition, shard) -> shard.expire(nowMs()));
+        forEachShard((partition, shard) -> shard.expire(threads.time().expiryTimeMs()));
     }
 
     private interface Job {

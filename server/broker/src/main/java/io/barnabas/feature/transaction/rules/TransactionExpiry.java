@@ -50,7 +50,8 @@ final class TransactionExpiry {
                 tombstones,
                 () -> {
                     log.info("Removed {} expired transactional ids", tombstones.size());
-                    timer.schedule(JOB, 0, this::expire);
+                    // The timer's time comes from a clock that may be ahead.
+                    timer.schedule(JOB, 0, timerMs -> expire(nowMs));
                 },
                 this::onFailed);
     }

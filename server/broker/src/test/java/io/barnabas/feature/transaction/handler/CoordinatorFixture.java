@@ -44,7 +44,8 @@ final class CoordinatorFixture implements ProducerIdAllocator {
     private static final String STATE_TOPIC = "__transaction_state";
 
     final FakeLinks links = new FakeLinks();
-    private final ShardThreads threads = new ShardThreads(new ManualTime(), links.loop, links.loop);
+    final ManualTime time = new ManualTime();
+    private final ShardThreads threads = new ShardThreads(time, links.loop, links.loop);
     private final CoordinatorMemory memory = new CoordinatorMemory(Long.MAX_VALUE);
     final MetadataCache metadata = new MetadataCache();
     final TransactionCoordinator coordinator = new TransactionCoordinator(

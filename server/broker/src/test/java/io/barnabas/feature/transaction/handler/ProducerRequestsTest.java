@@ -14,11 +14,18 @@ import io.barnabas.common.message.EndTxnRequestData;
 import io.barnabas.common.message.EndTxnResponseData;
 import io.barnabas.common.message.InitProducerIdRequestData;
 import io.barnabas.common.message.InitProducerIdResponseData;
+import io.barnabas.common.message.OffsetCommitRequestData;
+import io.barnabas.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
+import io.barnabas.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.feature.group.coordinator.GroupCoordinator;
+import io.barnabas.feature.group.rules.common.GroupRequest;
 import io.barnabas.server.handler.FakeContext;
+import io.barnabas.storage.log.PartitionLog;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +58,30 @@ class ProducerRequestsTest {
         init(initContext(5), "tx", -1, -1);
 
         assertEquals(error + " -1/-1", init(initContext(version), "tx", 100, 0));
+    }
+
+    @Test
+    void shouldKeepIdsAndOffsetsWhileTheClockIsAhead() {
+        // Given a group in partition 0
+        GroupCoordinator groups = fixture.groups();
+        groups.start(fixture.replicas);
+        fixture.lead("__consumer_offsets", 0);
+        var topic = new OffsetCommitRequestTopic().setName("orders");
+        topic.partitions().add(new OffsetCommitRequestPartition());
+        var commit = new OffsetCommitRequestData().setGroupId("2").setTopics(List.of(topic));
+        GroupRequest from = new GroupRequest(groups.nowMs(), (short) 9, "c", "/127.0.0.1");
+        groups.run("2", shard -> shard.commitOffsets(from, commit, response -> {}), error -> {});
+        PartitionLog offsets =
+                fixture.replicas.partition("__consumer_offsets", 0).log();
+
+        // When / Then
+        fixture.time.setAhead(8, TimeUnit.DAYS);
+        fixture.links.loop.periodic.forEach(Runnable::run);
+        assertEquals("Empty 1", fixture.describe("tx") + " " + offsets.logEndOffset());
+
+        fixture.time.pass(8, TimeUnit.DAYS);
+        fixture.links.loop.periodic.forEach(Runnable::run);
+        assertEquals(" 2", fixture.describe("tx") + " " + offsets.logEndOffset());
     }
 
     @Test

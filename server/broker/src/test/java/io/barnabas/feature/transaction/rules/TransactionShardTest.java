@@ -328,6 +328,21 @@ class TransactionShardTest {
     }
 
     @Test
+    void shouldExpireByTheSameTimeInAllBatches() {
+        // Given
+        world.init("old");
+        world.waitMs(TransactionWorld.EXPIRATION_MS);
+        world.init("new");
+        long expiryTimeMs = world.nowMs;
+        // When the shard's clock is ahead
+        world.waitMs(TransactionWorld.EXPIRATION_MS);
+        world.expire(expiryTimeMs);
+        world.waitMs(100);
+        // Then
+        assertEquals(1, world.shard().size());
+    }
+
+    @Test
     void shouldExpireLongIdsInSmallerBatches() {
         // Given
         for (int i = 0; i < 5; i++) {

@@ -262,7 +262,11 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
     }
 
     void expire() {
-        partition.run(each -> each.expire(nowMs), error -> {});
+        expire(nowMs);
+    }
+
+    void expire(long expiryTimeMs) {
+        partition.run(each -> each.expire(expiryTimeMs), error -> {});
     }
 
     /** State and partitions as DescribeTransactions shows them, or the error. */

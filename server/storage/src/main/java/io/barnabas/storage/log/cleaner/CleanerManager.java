@@ -77,8 +77,8 @@ final class CleanerManager {
      * @param onVisit receives each directory before it is accessed, and that of the result last
      */
     Optional<CleanableLog> takeFilthiest(Consumer<LogDir> onVisit) {
-        long now = time.milliseconds();
-        lastRunMs = now;
+        lastRunMs = time.milliseconds();
+        long now = time.expiryTimeMs();
         double dirtiest = 0;
         long maxDelayMs = 0;
         CleanableLog filthiest = null;

@@ -186,6 +186,7 @@ final class Cleaning {
             CleaningRun run = new CleaningRun(
                     cleanable.firstUncleanableOffset(),
                     time.milliseconds(),
+                    time.expiryTimeMs(),
                     log.config().deleteRetentionMs(),
                     retain);
             cleanInto(

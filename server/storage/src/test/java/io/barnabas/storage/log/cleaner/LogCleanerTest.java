@@ -56,9 +56,16 @@ class LogCleanerTest {
     /** The age of a file without records is that of its last write. */
     private long now = System.currentTimeMillis();
 
+    private long aheadMs;
+
     private final Time time = new Time() {
         @Override
         public long milliseconds() {
+            return now + aheadMs;
+        }
+
+        @Override
+        public long expiryTimeMs() {
             return now;
         }
 
@@ -204,6 +211,29 @@ class LogCleanerTest {
         assertFalse(cleanOnce(), "the first segment holds the high watermark");
         log.updateHighWatermark(log.logEndOffset());
         assertTrue(cleanOnce());
+    }
+
+    @Test
+    void shouldKeepTheLagAndTombstonesWhileTheClockIsAhead() throws IOException {
+        // Given
+        overrides.put("facts", with("min.compaction.lag.ms", "60000"));
+        UnifiedLog log = log(TP);
+        RecordBatchBuilder tombstone = new RecordBatchBuilder(Compression.NONE).append(now, new byte[1], null);
+        log.appendAsLeader(tombstone.build(), 0, AppendContext.CLIENT);
+        fill(log, 50);
+        now += 61_000;
+        assertTrue(cleanOnce());
+        fill(log, 50);
+
+        // When
+        aheadMs = 1_000_000_000;
+
+        // Then
+        cleanOnce();
+        assertEquals(100, read(log).stream().filter(each -> each.offset() > 100).count());
+        now += 61_000;
+        assertTrue(cleanOnce());
+        assertEquals(0, read(log).get(0).offset());
     }
 
     @Test

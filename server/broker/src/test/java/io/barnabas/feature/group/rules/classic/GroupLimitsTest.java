@@ -100,6 +100,23 @@ class GroupLimitsTest {
     }
 
     @Test
+    void shouldExpireByTheSameTimeInAllTurns() {
+        // Given
+        commit(2_500);
+        runner.waitMs(DAY_MS);
+        commit(500);
+        long expiryTimeMs = runner.timer.nowMs;
+
+        // When the shard's clock is ahead
+        runner.waitMs(DAY_MS);
+        runner.run(shard -> shard.expireOffsets(expiryTimeMs));
+        runner.waitMs(0);
+
+        // Then only the 2,000 older offsets have tombstones
+        assertEquals(3_000 + 2_000, runner.log.size());
+    }
+
+    @Test
     void shouldNotGoOnWhenTombstonesCannotBeWritten() {
         commit(2_500);
         runner.nextAppendError = Errors.NOT_ENOUGH_REPLICAS;
