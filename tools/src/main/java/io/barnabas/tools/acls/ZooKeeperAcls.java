@@ -6,6 +6,7 @@ import io.barnabas.common.acl.AclBindingFilter;
 import io.barnabas.coordination.AclStore;
 import io.barnabas.coordination.acl.StoreAclStore;
 import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.coordination.zookeeper.ZnodeAclMigration;
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
 import io.barnabas.coordination.zookeeper.ZooKeeperConnector;
 import io.barnabas.tools.Tool;
@@ -57,7 +58,7 @@ final class ZooKeeperAcls implements AclService {
         }
     }
 
-    private static ZooKeeperConfig config(Map<String, String> settings) {
+    static ZooKeeperConfig config(Map<String, String> settings) {
         String connect = settings.getOrDefault("authorizer.zookeeper.url", settings.get("zookeeper.connect"));
         if (connect == null) {
             throw new ToolException(
@@ -71,8 +72,11 @@ final class ZooKeeperAcls implements AclService {
                 security.put(name, value);
             }
         });
-        return new ZooKeeperConfig(
-                connect, TIMEOUT_MS, TIMEOUT_MS, Boolean.parseBoolean(settings.get(SET_ACL)), security);
+        // As with kafka-configs.sh, new znodes belong to the client if ZooKeeper knows who it is.
+        boolean setAcl = settings.containsKey(SET_ACL)
+                ? Boolean.parseBoolean(settings.get(SET_ACL).trim())
+                : ZnodeAclMigration.isIdentified(new ZooKeeperConfig(connect, TIMEOUT_MS, TIMEOUT_MS, false, security));
+        return new ZooKeeperConfig(connect, TIMEOUT_MS, TIMEOUT_MS, setAcl, security);
     }
 
     @Override
