@@ -9,6 +9,7 @@ import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStore.WriteResult;
+import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.BrokerSequenceIdZNode;
@@ -33,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 
@@ -74,6 +76,9 @@ public final class ClusterZnodes implements AutoCloseable {
     /** The znodes that change all the time, and that need not fit any other. They are read once. */
     private static final Pattern BUSY =
             Pattern.compile("/brokers/topics/[^/]+/partitions|/consumers|/barnabas/balancer|/latest_producer_id_block");
+
+    /** The folder that is open on purpose, and the znodes of partitions, which are too many for a quick check. */
+    private static final Pattern UNCHECKED = Pattern.compile("/consumers|/brokers/topics/[^/]+/partitions/.*");
 
     private static final int MAX_WALKS = 5;
 
@@ -138,6 +143,48 @@ public final class ClusterZnodes implements AutoCloseable {
         return await(StoreFutures.optional(store.describe(ClusterIdZNode.PATH)))
                 .filter(znode -> !znode.acl().equals(Ids.OPEN_ACL_UNSAFE))
                 .isPresent();
+    }
+
+    /**
+     * Finds the znodes that every client may change, although others are protected. It does not see below a znode that this client may not
+     * read.
+     *
+     * @return their paths in order; none if no znode is protected
+     */
+    public List<String> gapsInProtection() {
+        List<String> open = new ArrayList<>();
+        boolean isAnyProtected = false;
+        Queue<String> todo = new ArrayDeque<>(ROOTS);
+        while (!todo.isEmpty()) {
+            List<CompletableFuture<Optional<Access>>> reads = new ArrayList<>();
+            while (!todo.isEmpty() && reads.size() < BATCH) {
+                String path = todo.remove();
+                if (!UNCHECKED.matcher(path).matches()) {
+                    reads.add(StoreFutures.optional(access(path)));
+                }
+            }
+            for (Access znode :
+                    reads.stream().flatMap(read -> await(read).stream()).toList()) {
+                if (znode.isOpen()) {
+                    open.add(znode.path());
+                } else {
+                    isAnyProtected = true;
+                }
+                znode.children().forEach(name -> todo.add(znode.path() + "/" + name));
+            }
+        }
+        return isAnyProtected ? open.stream().sorted().toList() : List.of();
+    }
+
+    private record Access(String path, boolean isOpen, List<String> children) {}
+
+    private CompletableFuture<Access> access(String path) {
+        CompletableFuture<Access> read = store.describe(path).thenCombine(store.children(path), (znode, children) -> {
+            boolean isOpen = znode.acl().stream()
+                    .anyMatch(each -> each.getId().equals(Ids.ANYONE_ID_UNSAFE) && each.getPerms() != Perms.READ);
+            return new Access(path, isOpen, children);
+        });
+        return StoreFutures.orElse(read, Code.NO_AUTH, new Access(path, false, List.of()));
     }
 
     /**

@@ -213,7 +213,8 @@ public final class DoctorCommand extends Tool {
         }
         if (zooKeeper != null) {
             String withoutChroot = zooKeeper.split("/", 2)[0];
-            steps.add(new ZooKeeperStep(servers(List.of(withoutChroot.split(",")), "zookeeper", USUAL_ZOOKEEPER_PORT)));
+            steps.add(new ZooKeeperStep(
+                    servers(List.of(withoutChroot.split(",")), "zookeeper", USUAL_ZOOKEEPER_PORT), zooKeeper));
         }
         steps.add(new BrokersStep(commandConfig));
         steps.add(new LeadersStep(topic));

@@ -74,11 +74,11 @@ final class Preflight {
                 true,
                 "are valid, and need nothing that is missing",
                 found -> settings(file, overrides, found));
-        check(
-                "zookeeper",
-                config != null,
-                "can be read and written with these settings",
-                found -> cluster = ClusterSnapshot.read(config.zooKeeper()));
+        String usable = "can be read and written with these settings";
+        check("zookeeper", config != null, usable, found -> {
+            cluster = ClusterSnapshot.read(config.zooKeeper());
+            found.add(ZooKeeperStep.protection(config.zooKeeper(), usable));
+        });
         check("identity", config != null, "meta.properties fits the settings", this::identity);
         boolean known = cluster != null && brokerId != null;
         check("stored", known, "the settings in ZooKeeper can be used", this::storedSettings);

@@ -1,21 +1,29 @@
 package io.barnabas.tools.doctor;
 
+import io.barnabas.coordination.CoordinationException;
+import io.barnabas.coordination.zookeeper.ClusterZnodes;
+import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
-/** Checks whether ZooKeeper answers and its ensemble has a leader. */
+/** Checks whether ZooKeeper answers, its ensemble has a leader, and its znodes are protected alike. */
 final class ZooKeeperStep implements Step {
     private static final String MODE = "Mode: ";
     private static final String VERSION = "Zookeeper version: ";
+    private static final int PATHS_SHOWN = 3;
 
     private final List<Server> servers;
+    private final String connect;
 
-    ZooKeeperStep(List<Server> servers) {
+    /** @param connect the same servers, with the chroot */
+    ZooKeeperStep(List<Server> servers, String connect) {
         this.servers = List.copyOf(servers);
+        this.connect = connect;
     }
 
     @Override
@@ -42,12 +50,39 @@ final class ZooKeeperStep implements Step {
         }
         String text = String.join("; ", seen);
         if (advice.isEmpty()) {
-            return Finding.ok(text);
+            int timeoutMs = examination.timeoutMs();
+            return protection(new ZooKeeperConfig(connect, timeoutMs, timeoutMs, false, Map.of()), text);
         }
         boolean majority = 2 * advice.size() < servers.size();
         return majority
                 ? Finding.warn(text, advice.toArray(String[]::new))
                 : Finding.fail(text, advice.toArray(String[]::new));
+    }
+
+    /**
+     * Warns about open znodes among protected ones.
+     *
+     * @param text the result of the other checks of ZooKeeper, which have passed
+     */
+    static Finding protection(ZooKeeperConfig config, String text) {
+        List<String> open;
+        try (ClusterZnodes znodes = new ClusterZnodes(config)) {
+            open = znodes.gapsInProtection();
+        } catch (CoordinationException e) {
+            return new Finding(
+                    Finding.Verdict.OK, text, List.of("The ACLs of the znodes were not checked: " + e.getMessage()));
+        }
+        if (open.isEmpty()) {
+            return Finding.ok(text);
+        }
+        int shown = Math.min(open.size(), PATHS_SHOWN);
+        return Finding.warn(
+                text,
+                "Some znodes are protected, but every client of ZooKeeper can change "
+                        + String.join(", ", open.subList(0, shown))
+                        + (open.size() > shown ? " and " + (open.size() - shown) + " more." : "."),
+                "Once all brokers have zookeeper.set.acl=true, run zookeeper-security-migration.sh"
+                        + " --zookeeper.acl=secure with their login. Then check the ACLs and users for changes.");
     }
 
     private static void probe(Server server, int timeoutMs, List<String> seen, List<String> advice) {
