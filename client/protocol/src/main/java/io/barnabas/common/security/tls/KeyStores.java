@@ -1,10 +1,12 @@
 package io.barnabas.common.security.tls;
 
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.config.SettingFiles;
+import java.io.ByteArrayInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -56,14 +58,12 @@ final class KeyStores {
     private static String text(StoreConfig config) throws IOException {
         return config.certificates() != null
                 ? config.certificates().value()
-                : Files.readString(Path.of(config.location()));
+                : new String(SettingFiles.read(Path.of(config.location())), StandardCharsets.UTF_8);
     }
 
     private static KeyStore fromFile(StoreConfig config) throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance(config.type());
-        try (InputStream file = Files.newInputStream(Path.of(config.location()))) {
-            store.load(file, config.passwordChars());
-        }
+        store.load(new ByteArrayInputStream(SettingFiles.read(Path.of(config.location()))), config.passwordChars());
         return store;
     }
 
@@ -87,12 +87,14 @@ final class KeyStores {
             return config.isPem() ? fromPem.load() : fromFile(config);
         } catch (FileNotFoundException | NoSuchFileException e) {
             throw new ConfigException(name + " does not exist");
+        } catch (FileSystemException e) {
+            throw new ConfigException(name + " cannot be read: " + e);
         } catch (IOException e) {
+            // The JDK's message has the first bytes of a file that is no store.
             throw new ConfigException(
                     e.getCause() instanceof UnrecoverableKeyException
                             ? prefix + ".password is wrong for " + config.location()
-                            : name + " cannot be read as " + config.type() + ": " + e.getMessage() + ". Check " + prefix
-                                    + ".type.");
+                            : name + " cannot be read as " + config.type() + ". Check " + prefix + ".type.");
         } catch (GeneralSecurityException e) {
             throw new ConfigException(name + " cannot be used: " + e.getMessage());
         }

@@ -130,7 +130,7 @@ class TlsContextTest {
                 "encrypts it with AES | ssl.keystore.type=PEM ssl.keystore.certificate.chain=<certificate.pem"
                         + " ssl.keystore.key=<key-des3.pem ssl.key.password=secret",
                 "does not exist | ssl.keystore.location=none.p12 ssl.keystore.password=x",
-                "Check ssl.truststore.type | ssl.truststore.location=certificate.pem",
+                "cannot be read as JKS. Check ssl.truststore.type | ssl.truststore.location=certificate.pem",
                 "it has no certificate in PEM | ssl.truststore.type=PEM ssl.truststore.location=key.pem",
                 "TLSv9 | ssl.enabled.protocols=TLSv9",
                 "TLS_NONE | ssl.cipher.suites=TLS_NONE",
@@ -144,7 +144,8 @@ class TlsContextTest {
         ConfigException failure = assertThrows(ConfigException.class, () -> TlsContext.forClient(config));
 
         assertTrue(failure.getMessage().contains(message), failure.getMessage());
-        assertFalse(failure.getMessage().contains("secret"), failure.getMessage());
+        String withoutFolder = failure.getMessage().replace(file("").toString(), "");
+        assertFalse(withoutFolder.contains("secret"), withoutFolder);
     }
 
     /**

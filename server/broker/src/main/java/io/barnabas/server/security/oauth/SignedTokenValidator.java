@@ -3,10 +3,11 @@ package io.barnabas.server.security.oauth;
 import io.barnabas.common.LogLimit;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.config.SettingFiles;
 import io.barnabas.common.security.oauthbearer.IdentityProvider;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
@@ -87,10 +88,12 @@ public final class SignedTokenValidator implements TokenValidator {
         }
         if ("file".equals(uri.getScheme())) {
             try {
-                String json = Files.readString(Path.of(uri));
+                String json = new String(SettingFiles.read(Path.of(uri)), StandardCharsets.UTF_8);
                 return new JwksVerificationKeyResolver(new JsonWebKeySet(json).getJsonWebKeys());
-            } catch (IOException | JoseException e) {
-                throw ConfigException.invalidValue(URL_KEY, url, "the file has no JSON Web Key Set: " + e.getMessage());
+            } catch (IOException e) {
+                throw ConfigException.invalidValue(URL_KEY, url, "the file cannot be read: " + e);
+            } catch (JoseException e) {
+                throw ConfigException.invalidValue(URL_KEY, url, "the file has no JSON Web Key Set");
             }
         }
         return new ProviderKeys(

@@ -195,6 +195,17 @@ class LoginsTest {
     }
 
     @Test
+    void shouldNotQuoteAFileThatHasNoKeys() throws Exception {
+        Path file = Files.writeString(folder.resolve("master.key"), "hunter2");
+        String setting = "sasl.oauthbearer.jwks.endpoint.url=" + file.toUri();
+
+        String message = assertThrows(ConfigException.class, () -> server("OAUTHBEARER", OAUTH, setting))
+                .getMessage();
+
+        assertTrue(message.endsWith(": the file has no JSON Web Key Set"), message);
+    }
+
+    @Test
     void shouldAcceptOnlyTheExpectedIssuer() throws Exception {
         // Given
         Path file = Files.writeString(folder.resolve("keys.json"), new JsonWebKeySet(key).toJson());
