@@ -41,18 +41,18 @@ final class SettingChanges {
     private SettingChanges() {}
 
     static void replace(AlterConfigsRequestData request, AlterConfigsResponseData response, Changes changes) {
-        for (int i = 0; !request.validateOnly() && i < request.resources().size(); i++) {
+        for (int i = 0; i < request.resources().size(); i++) {
             var resource = request.resources().get(i);
             Short error = Changes.errorAt(response.responses(), i, result -> result.errorCode());
             Settings settings = new Settings(resource.resourceType(), changes.result(error));
             resource.configs().forEach(config -> settings.set(config.name(), config.value()));
-            changes.add(settings.resourceType(), resource.resourceName(), error, settings.details());
+            add(changes, resource.resourceName(), error, settings, request.validateOnly());
         }
     }
 
     static void alter(
             IncrementalAlterConfigsRequestData request, IncrementalAlterConfigsResponseData response, Changes changes) {
-        for (int i = 0; !request.validateOnly() && i < request.resources().size(); i++) {
+        for (int i = 0; i < request.resources().size(); i++) {
             var resource = request.resources().get(i);
             Short error = Changes.errorAt(response.responses(), i, result -> result.errorCode());
             Settings settings = new Settings(resource.resourceType(), changes.result(error));
@@ -62,7 +62,19 @@ final class SettingChanges {
                         .orElse("unknown");
                 settings.put(operation.toLowerCase(Locale.ROOT), config.name(), config.value());
             }
-            changes.add(settings.resourceType(), resource.resourceName(), error, settings.details());
+            add(changes, resource.resourceName(), error, settings, request.validateOnly());
+        }
+    }
+
+    /** Adds a change. A validation counts only if it is refused, because a client can probe the broker's files with it. */
+    private static void add(
+            Changes changes, String name, @Nullable Short error, Settings settings, boolean validateOnly) {
+        if (!validateOnly) {
+            changes.add(settings.resourceType(), name, error, settings.details());
+        } else if (!Entry.mayHaveChanged(changes.result(error))) {
+            var details = details("validateOnly", true);
+            details.putAll(settings.details());
+            changes.add(settings.resourceType(), name, error, details);
         }
     }
 

@@ -80,6 +80,10 @@ class BrokerAuditorTest {
     }
 
     private void alter(byte type, Errors error, List<AlterableConfig> configs) {
+        alter(type, error, configs, false);
+    }
+
+    private void alter(byte type, Errors error, List<AlterableConfig> configs, boolean validateOnly) {
         var resource = new AlterConfigsResource()
                 .setResourceType(type)
                 .setResourceName("1")
@@ -88,7 +92,9 @@ class BrokerAuditorTest {
                 new AlterConfigsResourceResponse().setErrorCode(error.code()).setErrorMessage("Invalid value hunter2");
         log.serve(
                 "alice",
-                new IncrementalAlterConfigsRequestData().setResources(List.of(resource)),
+                new IncrementalAlterConfigsRequestData()
+                        .setResources(List.of(resource))
+                        .setValidateOnly(validateOnly),
                 new IncrementalAlterConfigsResponseData().setResponses(List.of(result)));
     }
 
@@ -125,6 +131,18 @@ class BrokerAuditorTest {
         String text = log.text(CHANGES);
         assertTrue(text.contains("\"retention.ms\",\"value\":\"1\"") && text.contains("\"truncated\":true"));
         assertTrue(text.length() < 6 * Entry.MAX_DETAIL_CHARS + 4_000);
+    }
+
+    @Test
+    void shouldLogAValidationOfSettingsOnlyIfItIsRefused() throws IOException {
+        var configs = List.of(new AlterableConfig().setName("listeners").setValue("${dir:/keys:master.key}"));
+
+        alter(BROKER, Errors.NONE, configs, true);
+        alter(BROKER, Errors.INVALID_REQUEST, configs, true);
+
+        assertEquals(List.of(), log.entries(CHANGES, "resource", "result"));
+        assertEquals(List.of("1 INVALID_REQUEST"), log.entries(REFUSALS, "resource", "result"));
+        assertTrue(log.text(REFUSALS).contains("{\"validateOnly\":true,\"configs\":[{"));
     }
 
     @Test
