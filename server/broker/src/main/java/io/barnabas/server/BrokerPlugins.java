@@ -49,8 +49,8 @@ public record BrokerPlugins(
                     name.isEmpty() ? before.withDefaultOverrides(overrides) : before.withBrokerOverrides(overrides);
             return host.validate(before.effective(), after.effective())
                     .exceptionally(failure -> {
-                        throw new ApiException(
-                                Errors.INVALID_REQUEST, Futures.cause(failure).getMessage());
+                        String reason = Futures.cause(failure).getMessage();
+                        throw new ApiException(Errors.INVALID_REQUEST, before.withoutResolvedValues(reason, after));
                     })
                     .thenCompose(valid -> configPolicy == null
                             ? CompletableFuture.completedFuture(null)

@@ -31,10 +31,12 @@ public final class ConfigProviders {
     private static final String FILE = PACKAGE + "FileConfigProvider";
     private static final String DIRECTORY = PACKAGE + "DirectoryConfigProvider";
     private static final Set<String> BUILT_IN = Set.of(ENVIRONMENT, FILE, DIRECTORY);
+    private static final String ALLOWED_PATHS = "allowed.paths";
+    private static final String ALLOWED_NAMES = "allowlist.pattern";
     /** The system property with which Apache Kafka restricts the classes of providers. */
     private static final String ALLOWED_CLASSES = "org.apache.kafka.automatic.config.providers";
     /** {@code ${provider:path:key}} or {@code ${provider:key}}. */
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}:]*):(?:([^}]*?):)?([^}]*?)}");
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}:]*+):(?:([^}:]*+):)?([^}]*+)}");
 
     /** A source of configuration values outside the file. */
     @FunctionalInterface
@@ -150,6 +152,43 @@ public final class ConfigProviders {
         return resolved;
     }
 
+    /**
+     * Checks a dynamic setting that a client wants to add or change. The client must not choose what the broker reads, so it cannot
+     * configure providers, and its variables must be within the limits that the file sets. This reads nothing.
+     *
+     * @param isPassword whether the value may look like a variable by chance
+     * @param file the settings of the broker's file
+     * @param inEffect those with the stored settings, which can have further providers
+     * @throws ConfigException if the setting is refused; the message has no part of the value
+     */
+    public static void throwIfNotAllowed(
+            String key, String value, boolean isPassword, Map<String, String> file, Map<String, String> inEffect) {
+        // With a prefix, the key would configure the providers of a plugin.
+        if (key.contains(PREFIX) && !value.equals(file.get(key))) {
+            throw new ConfigException(key + " can only be set in server.properties.");
+        }
+        for (MatchResult variable : VARIABLE.matcher(value).results().toList()) {
+            String name = variable.group(1);
+            boolean isText = isPassword && !inEffect.containsKey(classSetting(name));
+            if (!isText && !isWithinLimits(variable, file)) {
+                throw new ConfigException(key + " has a variable that server.properties does not allow. It needs a"
+                        + " built-in provider there, whose " + ALLOWED_PATHS + " or " + ALLOWED_NAMES + " covers it.");
+            }
+        }
+    }
+
+    private static boolean isWithinLimits(MatchResult variable, Map<String, String> file) {
+        Map<String, String> parameters = parameters(file, variable.group(1));
+        List<Path> allowed = allowedPaths(parameters.get(ALLOWED_PATHS));
+        String names = parameters.get(ALLOWED_NAMES);
+        return switch (classes(file).getOrDefault(variable.group(1), "")) {
+            case ENVIRONMENT -> names != null && variable.group(3).matches(names);
+            case FILE, DIRECTORY ->
+                !allowed.isEmpty() && isAllowed(Objects.requireNonNullElse(variable.group(2), ""), allowed);
+            default -> false;
+        };
+    }
+
     /** The class names by the names of the providers. */
     private static Map<String, String> classes(Map<String, String> settings) {
         Map<String, String> classes = new LinkedHashMap<>();
@@ -173,6 +212,20 @@ public final class ConfigProviders {
         if (!List.of(allowedClasses.trim().split("\\s*,\\s*")).contains(className)) {
             throw ConfigException.invalidValue(setting, className, "-D" + ALLOWED_CLASSES + " does not list it");
         }
+        Map<String, String> parameters = parameters(settings, name);
+        List<Path> allowed = allowedPaths(parameters.get(ALLOWED_PATHS));
+        return switch (className) {
+            case ENVIRONMENT -> {
+                Pattern names = Pattern.compile(parameters.getOrDefault(ALLOWED_NAMES, ".*"));
+                yield byKey((path, key) -> names.matcher(key).matches() ? environment.apply(key) : null);
+            }
+            case FILE -> byKey((path, key) -> isAllowed(path, allowed) ? property(path, key) : null);
+            case DIRECTORY -> byKey((path, key) -> isAllowed(path, allowed) ? content(normalized(path), key) : null);
+            default -> PluginAdapters.find(Loader.class, setting, className).load(setting, className, parameters);
+        };
+    }
+
+    private static Map<String, String> parameters(Map<String, String> settings, String name) {
         String prefix = PREFIX + "." + name + ".param.";
         Map<String, String> parameters = new HashMap<>();
         settings.forEach((key, value) -> {
@@ -180,16 +233,7 @@ public final class ConfigProviders {
                 parameters.put(key.substring(prefix.length()), value);
             }
         });
-        List<Path> allowed = allowedPaths(parameters.get("allowed.paths"));
-        return switch (className) {
-            case ENVIRONMENT -> {
-                Pattern names = Pattern.compile(parameters.getOrDefault("allowlist.pattern", ".*"));
-                yield byKey((path, key) -> names.matcher(key).matches() ? environment.apply(key) : null);
-            }
-            case FILE -> byKey((path, key) -> isAllowed(path, allowed) ? property(path, key) : null);
-            case DIRECTORY -> byKey((path, key) -> isAllowed(path, allowed) ? content(Path.of(path), key) : null);
-            default -> PluginAdapters.find(Loader.class, setting, className).load(setting, className, parameters);
-        };
+        return parameters;
     }
 
     private static Provider byKey(BinaryOperator<String> valueOfPathAndKey) {
@@ -204,20 +248,24 @@ public final class ConfigProviders {
         List<Path> allowed = new ArrayList<>();
         if (text != null && !text.isBlank()) {
             for (String path : text.split(",")) {
-                allowed.add(Path.of(path.trim()).toAbsolutePath().normalize());
+                allowed.add(normalized(path.trim()));
             }
         }
         return allowed;
     }
 
     private static boolean isAllowed(String path, List<Path> allowed) {
-        Path asked = Path.of(path).toAbsolutePath().normalize();
-        return !path.isEmpty() && (allowed.isEmpty() || allowed.stream().anyMatch(asked::startsWith));
+        return !path.isEmpty() && (allowed.isEmpty() || allowed.stream().anyMatch(normalized(path)::startsWith));
+    }
+
+    /** The path that is both checked and read. The file system would follow {@code link/..} out of an allowed directory. */
+    private static Path normalized(String path) {
+        return Path.of(path).toAbsolutePath().normalize();
     }
 
     private static String property(String file, String key) {
         Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(Path.of(file))) {
+        try (Reader reader = Files.newBufferedReader(normalized(file))) {
             properties.load(reader);
         } catch (IOException e) {
             throw new ConfigException("Could not read properties from file " + file);
@@ -227,7 +275,7 @@ public final class ConfigProviders {
 
     private static String content(Path directory, String name) {
         Path file = directory.resolve(name).normalize();
-        if (!file.startsWith(directory.normalize()) || !Files.isRegularFile(file)) {
+        if (!file.startsWith(directory) || !Files.isRegularFile(file)) {
             return null;
         }
         try {

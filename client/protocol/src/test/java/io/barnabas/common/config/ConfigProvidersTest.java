@@ -80,4 +80,14 @@ class ConfigProvidersTest {
         settings.put("config.providers.file.class", "org.acme.VaultProvider");
         assertThrows(ConfigException.class, () -> resolve("x"));
     }
+
+    @Test
+    void shouldNotLeaveTheAllowedPathsThroughTheParentOfALink() throws IOException {
+        Path allowed = Files.createDirectory(dir.resolve("allowed"));
+        Files.createSymbolicLink(allowed.resolve("link"), Files.createDirectory(dir.resolve("other")));
+        Files.writeString(allowed.resolve("secrets.properties"), "user=bob");
+        settings.put("config.providers.file.param.allowed.paths", allowed.toString());
+
+        assertEquals("bob", resolve("${file:" + allowed + "/link/../secrets.properties:user}"));
+    }
 }

@@ -2,6 +2,7 @@ package io.barnabas.server.config;
 
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
+import io.barnabas.common.config.ConfigProviders;
 import io.barnabas.common.config.DynamicMode;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -47,12 +49,29 @@ final class BrokerChangeRules {
         // Apache's brokers store our keys like those of a plugin. Such an ignored key must not block other changes.
         Map<String, String> usable = new HashMap<>(overrides);
         usable.keySet().removeIf(name -> BrokerConfigs.isReadOnly(name) && !touched.contains(name));
+        Map<String, String> added = new TreeMap<>(usable);
+        added.keySet().retainAll(touched);
+        added.entrySet().removeAll((perBroker ? brokers.brokerOverrides() : brokers.defaultOverrides()).entrySet());
+        // A stored variable in place of a number could not be parsed.
+        Map<String, String> checked = new HashMap<>(usable);
+        checked.entrySet().removeIf(each -> each.getValue().contains("${") && !added.containsKey(each.getKey()));
+        BrokerConfigs changed;
         try {
-            throwIfNotDynamic(usable, perBroker);
+            throwIfNotDynamic(checked, perBroker);
             throwIfClass(touched);
-            KafkaConfig before = brokers.effective();
-            KafkaConfig after = (perBroker ? brokers.withBrokerOverrides(usable) : brokers.withDefaultOverrides(usable))
-                    .effective();
+            added.forEach((name, value) -> ConfigProviders.throwIfNotAllowed(
+                    name,
+                    value,
+                    BrokerSecrets.isSecret(name),
+                    brokers.fileConfig().originals(),
+                    brokers.effective().originals()));
+            changed = perBroker ? brokers.withBrokerOverrides(usable) : brokers.withDefaultOverrides(usable);
+        } catch (ConfigException e) {
+            throw new ApiException(Errors.INVALID_REQUEST, e.getMessage());
+        }
+        KafkaConfig before = brokers.effective();
+        KafkaConfig after = changed.effective();
+        try {
             after.throwIfRefused();
             ListenerChangeRules.throwIfInvalid(before, after);
             TlsChangeRules.throwIfInvalid(before, after);
@@ -60,7 +79,7 @@ final class BrokerChangeRules {
             throwIfNoConnections(after, touched);
             TierRules.throwIfLocalExceedsTotal(after);
         } catch (ConfigException e) {
-            throw new ApiException(Errors.INVALID_REQUEST, e.getMessage());
+            throw new ApiException(Errors.INVALID_REQUEST, brokers.withoutResolvedValues(e.getMessage(), changed));
         }
     }
 
@@ -112,9 +131,9 @@ final class BrokerChangeRules {
                 || name.equals("ssl.key.password");
     }
 
+    /** A listener's setting in the defaults would be checked by only one broker, whose own override could conceal it. */
     private static boolean isPerBrokerOnly(String name) {
         return ConfigSynonyms.isListenerKey(name)
-                        && ConfigSynonyms.definition(name).isPresent()
                 || BrokerConfigDef.DEF
                         .key(name)
                         .map(ConfigKey::dynamicMode)

@@ -38,12 +38,15 @@ public final class BrokerConfigs {
     private final Map<String, String> brokerOverrides;
     private final KafkaConfig effective;
 
+    /** The overrides in effect whose variables a provider has replaced, as they are stored. Clients must not learn their values. */
+    private final Map<String, String> withVariables = new TreeMap<>();
+
     private BrokerConfigs(
             KafkaConfig fileConfig, Map<String, String> defaultOverrides, Map<String, String> brokerOverrides) {
         this.fileConfig = fileConfig;
         this.defaultOverrides = Map.copyOf(defaultOverrides);
         this.brokerOverrides = Map.copyOf(brokerOverrides);
-        this.effective = effective(fileConfig, defaultOverrides, brokerOverrides);
+        this.effective = resolve();
     }
 
     /** Returns the file's configuration without dynamic overrides. */
@@ -120,27 +123,51 @@ public final class BrokerConfigs {
         return loaded;
     }
 
-    private static KafkaConfig effective(
-            KafkaConfig fileConfig, Map<String, String> defaultOverrides, Map<String, String> brokerOverrides) {
+    private KafkaConfig resolve() {
         if (defaultOverrides.isEmpty() && brokerOverrides.isEmpty()) {
             return fileConfig;
         }
         Map<String, String> settings = new HashMap<>(fileConfig.originals());
-        override(settings, ConfigProviders.resolveDynamic(defaultOverrides, settings));
-        override(settings, ConfigProviders.resolveDynamic(brokerOverrides, settings));
-        return KafkaConfig.ofResolved(settings);
+        override(settings, defaultOverrides);
+        override(settings, brokerOverrides);
+        try {
+            return KafkaConfig.ofResolved(settings);
+        } catch (ConfigException e) {
+            throw mayBeQuoted().isEmpty() ? e : new ConfigException(withoutResolvedValues(e.getMessage(), this));
+        }
+    }
+
+    /**
+     * Returns the reason why a change from these settings to others is refused, unless it could contain the value of a variable. Searching
+     * it for the values would not be enough, because parsers quote parts of them, and in another case.
+     */
+    public String withoutResolvedValues(String reason, BrokerConfigs after) {
+        Set<String> names = mayBeQuoted();
+        names.addAll(after.mayBeQuoted());
+        return names.isEmpty()
+                ? reason
+                : "The settings are invalid. The reason is not shown, because it could contain the value of a variable"
+                        + " in " + String.join(", ", names) + ".";
+    }
+
+    /** The settings with variables, except for the passwords of keys and stores, which no message quotes. */
+    private Set<String> mayBeQuoted() {
+        Set<String> names = new TreeSet<>(withVariables.keySet());
+        names.removeIf(name -> BrokerSecrets.isSecret(name) && name.endsWith(".password"));
+        return names;
     }
 
     /**
      * Puts overrides into the settings. An override of a duration replaces its synonyms in other units. Otherwise a synonym in the file
      * could still apply.
      */
-    private static void override(Map<String, String> settings, Map<String, String> overrides) {
-        overrides.forEach((name, value) -> {
+    private void override(Map<String, String> settings, Map<String, String> overrides) {
+        ConfigProviders.resolveDynamic(overrides, settings).forEach((name, value) -> {
             if (!ConfigSynonyms.isListenerKey(name)) {
                 ConfigSynonyms.of(name).forEach(settings::remove);
             }
             settings.put(name, value);
+            withVariables.compute(name, (key, weaker) -> value.equals(overrides.get(key)) ? null : overrides.get(key));
         });
     }
 
@@ -171,7 +198,7 @@ public final class BrokerConfigs {
             }
         }
         return names.stream()
-                .map(name -> describe(name, effectiveText(name), synonyms(name)))
+                .map(name -> describe(name, withVariables.getOrDefault(name, effectiveText(name)), synonyms(name)))
                 .toList();
     }
 
