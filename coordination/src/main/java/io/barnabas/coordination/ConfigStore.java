@@ -2,6 +2,7 @@ package io.barnabas.coordination;
 
 import io.barnabas.metadata.ConfigEntity;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
@@ -37,6 +38,11 @@ public interface ConfigStore {
 
     /** The entity's overrides; empty when it has none. */
     CompletableFuture<Map<String, String>> read(ConfigEntity entity);
+
+    /** The time (ms) at which one of our brokers has last switched a topic's tiered storage off; empty if none has. */
+    default CompletableFuture<OptionalLong> tierLeftMs(String topic) {
+        return CompletableFuture.completedFuture(OptionalLong.empty());
+    }
 
     /**
      * All entities of a type that have overrides written down.

@@ -14,11 +14,13 @@ import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.ConfigChangeZNode;
 import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.Tiering;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -44,6 +46,7 @@ public final class StoreConfigStore implements ConfigStore {
     private final ExtraTopicConfigs extras;
     private final GroupConfigWrites groups;
     private final ChangeQueues queues;
+    private final Time time;
 
     /** Creates a store for commands, which add no listener. The timer then never starts its thread. */
     public StoreConfigStore(MetadataStore store, Time time) {
@@ -62,6 +65,7 @@ public final class StoreConfigStore implements ConfigStore {
         this.extras = new ExtraTopicConfigs(store);
         this.groups = new GroupConfigWrites(store);
         this.queues = new ChangeQueues(time);
+        this.time = time;
     }
 
     /**
@@ -84,6 +88,7 @@ public final class StoreConfigStore implements ConfigStore {
             }
             Map<String, String> all = new HashMap<>(configs);
             all.putAll(extras.configs());
+            all.remove(Tiering.LEFT_MS);
             return all;
         }
     }
@@ -91,6 +96,14 @@ public final class StoreConfigStore implements ConfigStore {
     @Override
     public CompletableFuture<Map<String, String>> read(ConfigEntity entity) {
         return stored(entity, hasExtras(entity)).thenApply(Stored::configs);
+    }
+
+    @Override
+    public CompletableFuture<OptionalLong> tierLeftMs(String topic) {
+        return extras.read(topic).thenApply(stored -> {
+            String leftMs = stored.configs().get(Tiering.LEFT_MS);
+            return leftMs == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(leftMs));
+        });
     }
 
     @Override
@@ -231,12 +244,18 @@ public final class StoreConfigStore implements ConfigStore {
         if (!hasExtras(entity)) {
             return CompletableFuture.completedFuture(writes(entity, stored.node(), after));
         }
-        return extras.change(entity.name(), stored.extras(), ExtraTopicConfigs.select(entity.name(), after, true))
-                .thenApply(further -> {
-                    List<Write> writes = new ArrayList<>(further);
-                    writes.addAll(writes(entity, stored.node(), ExtraTopicConfigs.select(entity.name(), after, false)));
-                    return writes;
-                });
+        Map<String, String> ours = ExtraTopicConfigs.select(entity.name(), after, true);
+        String leftMs = Tiering.isOn(stored.configs()) && !Tiering.isOn(after)
+                ? Long.toString(time.milliseconds())
+                : stored.extras().configs().get(Tiering.LEFT_MS);
+        if (leftMs != null && entity.type().equals(ConfigEntity.TOPICS)) {
+            ours.put(Tiering.LEFT_MS, leftMs);
+        }
+        return extras.change(entity.name(), stored.extras(), ours).thenApply(further -> {
+            List<Write> writes = new ArrayList<>(further);
+            writes.addAll(writes(entity, stored.node(), ExtraTopicConfigs.select(entity.name(), after, false)));
+            return writes;
+        });
     }
 
     private static List<Write> writes(ConfigEntity entity, @Nullable Node node, Map<String, String> configs) {
