@@ -46,4 +46,11 @@ public interface TierRegistry {
      * @return fails with INVALID_CONFIG if one of our brokers has the built-in store, and one does not reach the cluster's
      */
     CompletableFuture<Void> checkBrokers();
+
+    /**
+     * Checks whether a topic may use the settings that switch tiering off.
+     *
+     * @return fails with INVALID_CONFIG if one of Apache's brokers is registered
+     */
+    CompletableFuture<Void> checkOnlyOurs();
 }

@@ -15,6 +15,7 @@ import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.BrokerProfileZNode;
 import io.barnabas.coordination.znode.TierStoreZNode;
+import io.barnabas.metadata.Tiering;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,27 +82,46 @@ public final class StoreTierRegistry implements TierRegistry {
     @Override
     public CompletableFuture<Void> checkBrokers() {
         return read().thenCompose(entry -> offers().thenAccept(
-                        offers -> check(offers, entry.map(Entry::brokers).orElse(List.of()))));
+                        offers -> check(offers.ours(), entry.map(Entry::brokers).orElse(List.of()))));
     }
 
-    /** For each of our registered brokers, whether it has the built-in store. */
-    private CompletableFuture<Map<Integer, Boolean>> offers() {
+    @Override
+    public CompletableFuture<Void> checkOnlyOurs() {
+        return store.sync().thenCompose(nothing -> offers()).thenAccept(offers -> {
+            if (!offers.apache().isEmpty()) {
+                throw Errors.INVALID_CONFIG.exception("Tiered storage cannot be turned off, and neither "
+                        + Tiering.COPY_DISABLE + " nor " + Tiering.DELETE_ON_DISABLE + " can be set, while broker "
+                        + offers.apache().get(0) + " runs Apache Kafka.");
+            }
+        });
+    }
+
+    /**
+     * The registered brokers.
+     *
+     * @param ours for each, whether it has the built-in store
+     */
+    private record Offers(Map<Integer, Boolean> ours, List<Integer> apache) {}
+
+    private CompletableFuture<Offers> offers() {
         return store.children(BrokerIdZNode.PARENT).thenCompose(names -> {
             List<Integer> ids = List.copyOf(ClusterView.brokerIds(names));
             // In this order, a profile is never older than the registration that was written with it.
             return store.getAll(ids.stream().map(BrokerIdZNode::path).toList()).thenCompose(brokers -> store.getAll(
                             ids.stream().map(BrokerProfileZNode::path).toList())
                     .thenApply(profiles -> {
-                        Map<Integer, Boolean> offers = new TreeMap<>();
+                        var offers = new Offers(new TreeMap<>(), new ArrayList<>());
                         for (int i = 0; i < ids.size(); i++) {
                             int id = ids.get(i);
                             Optional<Node> profile = profiles.get(i);
-                            brokers.get(i)
-                                    .filter(registration -> FeatureObstacles.isOurs(registration, profile))
-                                    .ifPresent(ours -> offers.put(
-                                            id,
-                                            FeatureObstacles.features(id, profile)
-                                                    .contains(FEATURE)));
+                            List<String> features = FeatureObstacles.features(id, profile);
+                            brokers.get(i).ifPresent(registration -> {
+                                if (FeatureObstacles.isOurs(registration, profile)) {
+                                    offers.ours().put(id, features.contains(FEATURE));
+                                } else {
+                                    offers.apache().add(id);
+                                }
+                            });
                         }
                         return offers;
                     }));

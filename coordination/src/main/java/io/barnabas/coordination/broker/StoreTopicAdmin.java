@@ -85,11 +85,16 @@ final class StoreTopicAdmin implements TopicAdmin {
         CompletableFuture<Void> tierCheck = topics.stream().anyMatch(topic -> Tiering.isOn(topic.configs()))
                 ? new StoreTierRegistry(store).checkBrokers()
                 : CompletableFuture.completedFuture(null);
-        CompletableFuture<Facts> known = Futures.allSettled(List.of(tierCheck)).thenCompose(nothing -> facts);
+        CompletableFuture<Void> onlyOurs = topics.stream().anyMatch(StoreTopicAdmin::needsOurBrokers)
+                ? new StoreTierRegistry(store).checkOnlyOurs()
+                : CompletableFuture.completedFuture(null);
+        CompletableFuture<Facts> known =
+                Futures.allSettled(List.of(tierCheck, onlyOurs)).thenCompose(nothing -> facts);
         for (NewTopic topic : topics) {
+            CompletableFuture<Facts> allowed = needsOurBrokers(topic) ? onlyOurs.thenCompose(nothing -> known) : known;
             outcomes.put(
                     topic.name(),
-                    unwrapped(known.thenCompose(read -> createTopic(topic, read, tierCheck, taken, validateOnly))));
+                    unwrapped(allowed.thenCompose(read -> createTopic(topic, read, tierCheck, taken, validateOnly))));
         }
         return outcomes;
     }
@@ -101,6 +106,10 @@ final class StoreTopicAdmin implements TopicAdmin {
      * @param encryptsByDefault read only if a topic is tiered
      */
     private record Facts(ClusterView cluster, Limits limits, List<String> obstacles, boolean encryptsByDefault) {}
+
+    private static boolean needsOurBrokers(NewTopic topic) {
+        return !Tiering.switchSettings(topic.configs()).isEmpty();
+    }
 
     private static boolean turnsEncryptionOn(NewTopic topic) {
         return StoreEncryptionRules.isOn(topic.configs(), false);

@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -233,6 +234,26 @@ class StoreConfigStoreTest {
         assertEquals(withoutValidation, configs.read(topic).join());
         assertFalse(exists("/barnabas/topic_config/t"));
         assertEquals(List.of(VALIDATED, withoutValidation), news);
+    }
+
+    @Test
+    void shouldRememberThatATopicHasLeftTheTierWhateverItsLaterSettingsAre() {
+        // Given
+        createTopic(new Uuid(1, 1));
+        ConfigEntity topic = ConfigEntity.topic("t");
+        Map<String, String> on = Map.of("remote.storage.enable", "true");
+        alter(topic, on);
+        assertEquals(OptionalLong.empty(), configs.tierLeftMs("t").join());
+
+        // When
+        alter(topic, Map.of());
+        long leftMs = configs.tierLeftMs("t").join().orElseThrow();
+        alter(topic, VALIDATED);
+        alter(topic, on);
+
+        // Then
+        assertEquals(OptionalLong.of(leftMs), configs.tierLeftMs("t").join());
+        assertEquals(on, configs.read(topic).join());
     }
 
     @Test

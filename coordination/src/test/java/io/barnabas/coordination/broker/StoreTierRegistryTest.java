@@ -52,6 +52,19 @@ class StoreTierRegistryTest {
         registry.checkBrokers().join();
     }
 
+    @Test
+    void shouldAllowSwitchingOffOnlyWithoutApacheBrokers() {
+        join(1);
+        registry.checkOnlyOurs().join();
+
+        joinAsApache(2);
+
+        Throwable error = assertThrows(CompletionException.class, registry.checkOnlyOurs()::join)
+                .getCause();
+        assertEquals(Errors.INVALID_CONFIG, Errors.forException(error));
+        assertTrue(error.getMessage().endsWith("while broker 2 runs Apache Kafka."), error.getMessage());
+    }
+
     private void assertRefused(String reason) {
         Throwable error = assertThrows(CompletionException.class, registry.checkBrokers()::join)
                 .getCause();

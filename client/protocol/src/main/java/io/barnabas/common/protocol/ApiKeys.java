@@ -108,7 +108,8 @@ public enum ApiKeys {
     DESCRIBE_RESTARTS(ApiMessageType.DESCRIBE_RESTARTS),
     ALTER_ROLL(ApiMessageType.ALTER_ROLL),
     DESCRIBE_AUDIT_LOG(ApiMessageType.DESCRIBE_AUDIT_LOG),
-    DESCRIBE_TIER(ApiMessageType.DESCRIBE_TIER);
+    DESCRIBE_TIER(ApiMessageType.DESCRIBE_TIER),
+    LEAVE_TIER(ApiMessageType.LEAVE_TIER, true);
 
     /** The name by which our own clients introduce themselves in ApiVersions (KIP-511). */
     public static final String OWN_CLIENT_SOFTWARE = "barnabas-java";

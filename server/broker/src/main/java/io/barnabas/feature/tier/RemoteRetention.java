@@ -10,6 +10,7 @@ import io.barnabas.feature.tier.rules.TierView;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.tier.RemoteSegment;
+import io.barnabas.storage.tier.RemoteSegment.State;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -22,16 +23,25 @@ import org.slf4j.LoggerFactory;
  */
 final class RemoteRetention {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteRetention.class);
+    private static final int POLLS_AT_A_TIME = 10;
 
     private final TierContext context;
     private final RemoteDeleter deleter;
+    private final ReplicaPoll poll;
+    private final Turns polls;
     private final RetentionClock clock;
     private final Consumer<TieredReplica> repairListener;
 
     RemoteRetention(
-            TierContext context, RemoteDeleter deleter, RetentionClock clock, Consumer<TieredReplica> repairListener) {
+            TierContext context,
+            RemoteDeleter deleter,
+            ReplicaPoll poll,
+            RetentionClock clock,
+            Consumer<TieredReplica> repairListener) {
         this.context = context;
         this.deleter = deleter;
+        this.poll = poll;
+        this.polls = new Turns(context.loop(), POLLS_AT_A_TIME);
         this.clock = clock;
         this.repairListener = repairListener;
     }
@@ -39,6 +49,11 @@ final class RemoteRetention {
     /** Surveys a replica, and starts what is due. A failure is retried by the next call. */
     void check(TieredReplica replica) {
         TierView view = replica.view();
+        if (view != null && replica.isPurging()) {
+            replica.survey(view);
+            purge(replica, view);
+            return;
+        }
         boolean isDue = view == null
                 ? replica.log().logStartOffset() < replica.log().tier().localStartOffset()
                 : isDue(replica, view, replica.survey(view));
@@ -54,6 +69,31 @@ final class RemoteRetention {
             replica.moving.isRunning = false;
             replica.moving.onResult(failure);
         });
+    }
+
+    /** Deletes all segments of a topic that has left the tier, once every replica has confirmed that it will never rely on them. */
+    private void purge(TieredReplica replica, TierView view) {
+        List<RemoteSegment> due = view.segments().all().stream()
+                .filter(each ->
+                        each.state() != State.COPY_STARTED || Expiry.hasFailed(each, context.copyMs(), clock.nowMs()))
+                .toList();
+        if (!replica.leads() || replica.deleting.isRunning || due.isEmpty()) {
+            return;
+        }
+        CompletableFuture<Void> purged = polls.run(
+                        () -> poll.read(replica.topicId(), List.of(replica.topicPartition())))
+                .thenCompose(replies -> {
+                    for (ReplicaPoll.Reply reply : replies) {
+                        if (reply.state().isEnabled()) {
+                            return completedFuture(null);
+                        } else if (reply.needsTier()) {
+                            throw new IllegalStateException(
+                                    reply.name() + " has records only in the tier. Set remote.storage.enable=true");
+                        }
+                    }
+                    return deleter.delete(due, () -> replica.isCurrent() && replica.isPurging());
+                });
+        track(replica, purged);
     }
 
     private boolean isDue(TieredReplica replica, TierView view, Inventory inventory) {
@@ -137,8 +177,12 @@ final class RemoteRetention {
         if (replica.deleting.isRunning || replica.log().logStartOffset() < logStartOffset) {
             return;
         }
+        track(replica, deleter.delete(segments, replica::isCurrent));
+    }
+
+    private void track(TieredReplica replica, CompletableFuture<Void> deletion) {
         replica.deleting.isRunning = true;
-        context.finish(deleter.delete(segments, replica::isCurrent), (nothing, failure) -> {
+        context.finish(deletion, (nothing, failure) -> {
             replica.deleting.isRunning = false;
             replica.deleting.onResult(failure);
             replica.survey();

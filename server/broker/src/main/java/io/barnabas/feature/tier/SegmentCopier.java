@@ -75,9 +75,7 @@ final class SegmentCopier {
 
     private static boolean hasBacklog(TieredReplica replica) {
         LogTier tier = replica.log().tier();
-        return replica.isCurrent()
-                && tier.isEnabled()
-                && tier.segmentsFrom(Math.max(tier.copiedEnd(), tier.localStartOffset())) > 0;
+        return replica.isCurrent() && tier.segmentsFrom(Math.max(tier.copiedEnd(), tier.localStartOffset())) > 0;
     }
 
     /**
@@ -187,7 +185,7 @@ final class SegmentCopier {
         }
 
         private boolean mayContinue(SegmentCopy copy) {
-            return replica.isCurrent() && tier.isIntact(copy);
+            return replica.isCurrent() && tier.isCopying() && tier.isIntact(copy);
         }
 
         private CompletableFuture<Boolean> begin(SegmentCopy copy) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * Decides whether a broker's built-in store is the cluster's, by comparing its markers with the {@link TierRegistry}. All methods block.
  *
- * <p>The metadata of segments can be read only after the start. So a tiered topic counts as segments: tiering cannot be turned off.
+ * <p>The metadata of segments can be read only after the start. So a tiered topic counts as segments. No other topic needs any.
  *
  * @param timeoutMs for each request to ZooKeeper
  */

@@ -7,6 +7,7 @@ import io.barnabas.feature.Feature;
 import io.barnabas.feature.FeatureContext;
 import io.barnabas.feature.tier.rules.PartitionSegments;
 import io.barnabas.server.handler.ApiServices;
+import io.barnabas.server.handler.ConfigCheck;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.storage.log.FetchDataInfo;
@@ -34,16 +35,19 @@ public final class TierFeature implements Feature, RemoteTier {
     private final RemoteReader reader;
     private final BrokerClient leaders;
     private final FollowerStart followerStart;
+    private final TierContext context;
+    private final ReplicaPoll poll;
 
     public TierFeature(FeatureContext broker, StoreCalls store, LogManager logs) {
         this.loop = new Loop(broker.executors().tier(), broker.time());
         this.store = store;
         this.metadata = new TierMetadata(broker, loop);
         var metrics = new TierMetrics(broker.metrics());
-        var context = new TierContext(broker, loop, logs, store, metadata, metrics);
+        this.context = new TierContext(broker, loop, logs, store, metadata, metrics);
         var deleter = new RemoteDeleter(context);
         this.deletedTopics = new DeletedTopics(context, deleter);
-        this.replicas = new TieredReplicas(context, deleter, deletedTopics);
+        this.poll = new ReplicaPoll(context, broker.brokerClient("tier-leave-" + broker.brokerId()));
+        this.replicas = new TieredReplicas(context, deleter, deletedTopics, poll);
         this.reader = new RemoteReader(
                 broker.currentConfig(),
                 loop,
@@ -68,7 +72,12 @@ public final class TierFeature implements Feature, RemoteTier {
 
     @Override
     public List<RequestHandler<?>> handlers(ApiServices services) {
-        return List.of(DescribeTierHandler.of(this::status, this::testStore));
+        return List.of(DescribeTierHandler.of(this::status, this::testStore), new LeaveTierHandler(context).handler());
+    }
+
+    @Override
+    public List<ConfigCheck> configChecks() {
+        return List.of(new TierSwitch(context, poll));
     }
 
     private CompletableFuture<List<String>> testStore(int timeoutMs) {
@@ -94,6 +103,7 @@ public final class TierFeature implements Feature, RemoteTier {
         loop.close();
         metadata.stop();
         leaders.close();
+        poll.client().close();
         reader.stop();
     }
 

@@ -159,6 +159,12 @@ public final class TierMetadata implements SegmentSource {
         return onLoop(() -> commit(record)).thenAccept(source -> {});
     }
 
+    /** Returns the first sign that records about a partition may be lost; null if there is none. */
+    @Nullable
+    String damage(Uuid topicId, int partition) {
+        return reader.partitions().get(indexOf(topicId, partition)).damage();
+    }
+
     /** Returns what keeps the metadata from working, or endangers it, as sentences for the operator. */
     public Optional<String> problem() {
         String damage = reader.partitions().stream()

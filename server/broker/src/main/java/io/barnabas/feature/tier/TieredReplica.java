@@ -2,11 +2,13 @@ package io.barnabas.feature.tier;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.feature.tier.rules.Inventory;
 import io.barnabas.feature.tier.rules.Lineage;
 import io.barnabas.feature.tier.rules.PartitionSegments;
 import io.barnabas.feature.tier.rules.StartRepair;
 import io.barnabas.feature.tier.rules.TierView;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.partition.Follower;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.Partition;
@@ -88,7 +90,23 @@ final class TieredReplica {
     private boolean isRetired;
     private volatile Survey survey = new Survey(0, 0, 0, null);
 
-    TieredReplica(TierContext context, Partition partition, UnifiedLog log, Uuid topicId) {
+    /** Returns null unless the broker leads or follows the partition, with a log that has the topic's id. */
+    static @Nullable TieredReplica of(TierContext context, TopicPartition name) {
+        UnifiedLog log = context.logs().getLog(name).orElse(null);
+        Uuid topicId = log == null ? null : log.topicId().orElse(null);
+        if (log == null || topicId == null) {
+            return null;
+        }
+        try {
+            Partition partition = context.broker().replicaManager().partition(name.topic(), name.partition());
+            var replica = new TieredReplica(context, partition, log, topicId);
+            return replica.isCurrent() ? replica : null;
+        } catch (ApiException notHosted) {
+            return null;
+        }
+    }
+
+    private TieredReplica(TierContext context, Partition partition, UnifiedLog log, Uuid topicId) {
         this.context = context;
         this.partition = partition;
         this.log = log;
@@ -114,6 +132,11 @@ final class TieredReplica {
 
     boolean leads() {
         return role instanceof Leader;
+    }
+
+    /** Whether the topic has given up its remote segments, and this log needs none of them. */
+    boolean isPurging() {
+        return Tiering.isPurging(log.config().overrides()) && !log.tier().isTiered();
     }
 
     /** The leader epoch that the broker has now. */
@@ -190,7 +213,7 @@ final class TieredReplica {
         long beganNs = context.broker().time().nanoseconds();
         Inventory inventory = Inventory.of(view);
         // A follower does not know the epochs beyond its end yet.
-        int foreign = leads() && !view.lacksEpochs() ? inventory.foreign().size() : 0;
+        int foreign = leads() && !view.lacksEpochs() && !isPurging() ? inventory.foreign().size() : 0;
         report(new Survey(Inventory.bytes(inventory.own()), inventory.own().size(), foreign, problem(view, inventory)));
         if (leads()) {
             context.metrics()
@@ -227,6 +250,7 @@ final class TieredReplica {
     private @Nullable String problem(TierView view, Inventory inventory) {
         if (leads()
                 && !view.isEnabled()
+                && !isPurging()
                 && inventory.foreign().stream().anyMatch(each -> each.endOffset() < view.logStartOffset())) {
             return "It has remote segments below its log start, and tiered storage is switched off. A leader may have taken"
                     + " the topic for a local one. They are kept until retention.ms has passed. Set remote.storage.enable=true.";
@@ -253,13 +277,13 @@ final class TieredReplica {
     TierStatus.Partition status(@Nullable String readProblem) {
         LogTier tier = log.tier();
         Survey last = survey;
-        Failure stall = copying.failure;
+        Failure stall = tier.isCopying() ? copying.failure : null;
         long copiedEnd = tier.copiedEnd();
         long uncopied = Math.max(copiedEnd, tier.localStartOffset());
         String problem = Stream.of(
                         tier.copyCheck().problem(),
                         last.problem(),
-                        copying.problem(),
+                        stall == null ? null : copying.problem(),
                         moving.problem(),
                         deleting.problem(),
                         readProblem)

@@ -4,10 +4,8 @@ import static io.barnabas.server.config.keys.RemoteLogConfigs.REMOTE_LOG_MANAGER
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
-import io.barnabas.common.protocol.ApiException;
 import io.barnabas.feature.tier.rules.PartitionSegments;
 import io.barnabas.metadata.MetadataDelta;
-import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.UnifiedLog;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -31,11 +29,11 @@ final class TieredReplicas {
     private final Map<TopicPartition, TieredReplica> replicas = new ConcurrentHashMap<>();
     private volatile List<String> problems = List.of();
 
-    TieredReplicas(TierContext context, RemoteDeleter deleter, DeletedTopics deletedTopics) {
+    TieredReplicas(TierContext context, RemoteDeleter deleter, DeletedTopics deletedTopics, ReplicaPoll poll) {
         this.context = context;
         this.copier = new SegmentCopier(context, deleter);
         this.clock = new RetentionClock(context.broker().time());
-        this.retention = new RemoteRetention(context, deleter, clock, repaired -> {
+        this.retention = new RemoteRetention(context, deleter, poll, clock, repaired -> {
             repaired.survey();
             copier.check(repaired);
         });
@@ -140,17 +138,10 @@ final class TieredReplicas {
         if (log == null || topicId == null || !usesTier(log, topicId)) {
             return null;
         }
-        Partition partition;
-        try {
-            partition = context.broker().replicaManager().partition(name.topic(), name.partition());
-        } catch (ApiException notHosted) {
-            return null;
+        TieredReplica replica = TieredReplica.of(context, name);
+        if (replica != null) {
+            replicas.put(name, replica);
         }
-        var replica = new TieredReplica(context, partition, log, topicId);
-        if (!replica.isCurrent()) {
-            return null;
-        }
-        replicas.put(name, replica);
         return replica;
     }
 

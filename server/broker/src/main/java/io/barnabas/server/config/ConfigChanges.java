@@ -42,7 +42,7 @@ public final class ConfigChanges {
         return withPrefixedErrors("TOPIC", topic, () -> {
             Map<String, String> changed = apply(TopicConfigDef.DEF, current, ops);
             TopicConfigs.throwIfInvalid(config, changed);
-            TierRules.throwIfTurnedOff(topic, current, changed);
+            TierRules.throwIfTurnedOff(config, topic, current, changed);
             Map<String, String> added = new HashMap<>(changed);
             added.entrySet().removeAll(current.entrySet());
             TopicConfigs.throwIfWithoutRegistry(config, added);
@@ -63,7 +63,7 @@ public final class ConfigChanges {
         replacement.forEach((name, value) -> TopicConfigs.throwIfEndsEncryption(config, name, value));
         return withPrefixedErrors("TOPIC", topic, () -> {
             TopicConfigs.throwIfInvalid(config, replacement);
-            TierRules.throwIfTurnedOff(topic, current, replacement);
+            TierRules.throwIfTurnedOff(config, topic, current, replacement);
             TopicConfigs.throwIfWithoutRegistry(config, replacement);
             return Map.copyOf(replacement);
         });

@@ -80,11 +80,13 @@ final class TierRules {
      * Checks the settings of a topic.
      *
      * @param values the parsed value of each key, with the broker's defaults
-     * @throws ApiException INVALID_CONFIG for a setting that needs KRaft
+     * @throws ApiException INVALID_CONFIG for a setting of KIP-950 that does not fit
      * @throws ConfigException for values that do not fit each other or the broker
      */
     static void throwIfInvalid(ConfigValues config, Map<String, Object> values) {
-        if ((Boolean) values.get("remote.log.delete.on.disable") || (Boolean) values.get("remote.log.copy.disable")) {
+        boolean stopsCopies = (Boolean) values.get(Tiering.COPY_DISABLE);
+        if ((stopsCopies || (Boolean) values.get(Tiering.DELETE_ON_DISABLE))
+                && !config.get(REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
             throw new ApiException(
                     Errors.INVALID_CONFIG,
                     "It is invalid to set `remote.log.delete.on.disable` or `remote.log.copy.disable` under"
@@ -103,23 +105,29 @@ final class TierRules {
         for (String total : List.of("retention.bytes", "retention.ms")) {
             String local = "local." + total;
             throwIfExceeds(local, (Long) values.get(local), total, (Long) values.get(total));
+            if (stopsCopies
+                    && (Long) values.get(local) != AS_TOTAL
+                    && !values.get(local).equals(values.get(total))) {
+                throw new ApiException(
+                        Errors.INVALID_CONFIG,
+                        "With " + Tiering.COPY_DISABLE + "=true, the brokers' disks keep records for the total"
+                                + " retention. Make sure that they have the room, and set " + local + "=-2.");
+            }
         }
     }
 
     /**
-     * Refuses a change of a topic's overrides that ends its tiering. Apache Kafka stores it, and then only logs that it is invalid.
+     * Refuses a change of a topic's overrides that ends its tiering, if this broker has no store and so cannot check it.
      *
      * @throws ApiException INVALID_CONFIG for such a change
      */
-    static void throwIfTurnedOff(String topic, Map<String, String> before, Map<String, String> after) {
-        if (Tiering.isOn(before) && !Tiering.isOn(after)) {
+    static void throwIfTurnedOff(
+            ConfigValues config, String topic, Map<String, String> before, Map<String, String> after) {
+        if (Tiering.isOn(before) && !Tiering.isOn(after) && !config.get(REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
             throw new ApiException(
                     Errors.INVALID_CONFIG,
                     "Tiered storage cannot be turned off for the topic " + topic
-                            + ", because its old records may be only in the"
-                            + " remote store. Keep " + REMOTE_STORAGE_ENABLE
-                            + "=true. To keep new records on the brokers"
-                            + " too, set local.retention.ms and local.retention.bytes to -2.");
+                            + ": this broker has no remote store. Give all brokers the store first.");
         }
     }
 

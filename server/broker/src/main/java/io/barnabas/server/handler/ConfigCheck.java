@@ -16,4 +16,10 @@ public interface ConfigCheck {
      * @return fails with the error for the client
      */
     CompletableFuture<Void> check(ConfigEntity entity, Map<String, String> before, Map<String, String> after);
+
+    /** Does what must precede the change, after all checks have passed. A request that only validates skips it. It must not block. */
+    default CompletableFuture<Void> prepare(
+            ConfigEntity entity, Map<String, String> before, Map<String, String> after) {
+        return CompletableFuture.completedFuture(null);
+    }
 }

@@ -201,6 +201,11 @@ class GuardedStoreCallsTest {
             public CompletableFuture<Void> checkBrokers() {
                 return registry.checkBrokers();
             }
+
+            @Override
+            public CompletableFuture<Void> checkOnlyOurs() {
+                return registry.checkOnlyOurs();
+            }
         };
         StoreClaim second = new StoreClaim(slow, topics, 2, 60_000);
 

@@ -8,6 +8,7 @@ import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.ApiVersionsResponseData;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchResponseData;
+import io.barnabas.common.message.LeaveTierRequestData;
 import io.barnabas.common.message.ListOffsetsRequestData;
 import io.barnabas.common.message.ListOffsetsResponseData;
 import io.barnabas.common.message.ProduceRequestData;
@@ -43,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 
 /** The leaders of {@code __remote_log_metadata}, played on one thread. Only partition 0 has records, and fetches wait for them for ever. */
 final class MetadataCluster {
@@ -61,6 +63,9 @@ final class MetadataCluster {
     int lostResponses;
     /** The records by which the high watermark of a new leader lags. */
     int lag;
+
+    /** Plays the brokers that get LeaveTier. It returns null until the response is ready. */
+    BiFunction<Integer, LeaveTierRequestData, ApiMessage> leaveTier = (broker, request) -> null;
 
     int logStart;
     int requests;
@@ -220,6 +225,8 @@ final class MetadataCluster {
             return listOffsets(offsets.topics().get(0).partitions().get(0), error);
         } else if (request instanceof ProduceRequestData produce) {
             return produce(produce, error);
+        } else if (request instanceof LeaveTierRequestData leave) {
+            return leaveTier.apply(broker, leave);
         }
         return new ApiVersionsResponseData();
     }

@@ -20,6 +20,7 @@ import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordination.ClusterCoordination;
+import io.barnabas.coordination.TierRegistry;
 import io.barnabas.feature.FeatureContext;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.LeaderAndIsr;
@@ -70,6 +71,9 @@ final class TierBroker implements AutoCloseable {
 
     /** ZooKeeper responds when this is complete. */
     CompletableFuture<Void> zooKeeperDelay = CompletableFuture.completedFuture(null);
+
+    /** Fails if a broker runs Apache Kafka. */
+    CompletableFuture<Void> onlyOurs = CompletableFuture.completedFuture(null);
 
     /** The id that the controller sends. */
     Uuid topicId = TOPIC_ID;
@@ -134,7 +138,9 @@ final class TierBroker implements AutoCloseable {
                 replicas,
                 fake(
                         ClusterCoordination.class,
-                        (proxy, method, args) -> zooKeeperDelay.thenApply(nothing -> Map.copyOf(stored))),
+                        (proxy, method, args) -> method.getName().equals("tierRegistry")
+                                ? fake(TierRegistry.class, (registry, check, none) -> onlyOurs)
+                                : zooKeeperDelay.thenApply(nothing -> Map.copyOf(stored))),
                 cluster.links,
                 id -> id > 0 ? new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "localhost", id) : null,
                 executors,

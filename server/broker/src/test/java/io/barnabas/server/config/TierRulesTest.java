@@ -11,6 +11,7 @@ import io.barnabas.common.protocol.Errors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,18 +36,41 @@ class TierRulesTest {
     }
 
     @Test
-    void shouldRefuseEachWayToTurnTieringOff() {
+    void shouldRefuseEachWayToTurnTieringOffOnABrokerWithoutAStore() {
+        KafkaConfig plain = config("");
         for (Executable change : List.<Executable>of(
-                () -> alter(ON, ConfigOp.Type.SET, KEY, "false"),
-                () -> alter(ON, ConfigOp.Type.DELETE, KEY, null),
-                () -> ConfigChanges.replaceTopic(CONFIG, "t", ON, Map.of(KEY, "false")),
-                () -> ConfigChanges.replaceTopic(CONFIG, "t", ON, Map.of("retention.ms", "5")),
-                () -> ConfigChanges.replaceTopic(config(""), "t", ON, Map.of()))) {
+                () -> ConfigChanges.alterTopic(plain, "t", ON, List.of(new ConfigOp(KEY, ConfigOp.Type.SET, "false"))),
+                () -> ConfigChanges.alterTopic(plain, "t", ON, List.of(new ConfigOp(KEY, ConfigOp.Type.DELETE, null))),
+                () -> ConfigChanges.replaceTopic(plain, "t", ON, Map.of(KEY, "false")),
+                () -> ConfigChanges.replaceTopic(plain, "t", ON, Map.of("retention.ms", "5")),
+                () -> ConfigChanges.replaceTopic(plain, "t", ON, Map.of()))) {
             ApiException refusal = assertThrows(ApiException.class, change);
 
             assertEquals(Errors.INVALID_CONFIG, refusal.error());
             assertTrue(refusal.getMessage().startsWith("Tiered storage cannot be turned off"), refusal.getMessage());
         }
+    }
+
+    @Test
+    void shouldLeaveSwitchingOffToTheTierOnABrokerWithAStore() {
+        assertEquals(Map.of(), alter(ON, ConfigOp.Type.DELETE, KEY, null));
+        assertEquals(Map.of(), ConfigChanges.replaceTopic(CONFIG, "t", ON, Map.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retention.ms", "retention.bytes"})
+    void shouldDisableCopiesOnlyIfTheLocalRetentionIsTheTotal(String total) {
+        Function<String, Map<String, String>> disable = local -> alter(
+                Map.of(KEY, "true", total, "500", "local." + total, local),
+                ConfigOp.Type.SET,
+                "remote.log.copy.disable",
+                "true");
+
+        assertEquals(4, disable.apply("-2").size());
+        assertEquals(4, disable.apply("500").size());
+        assertEquals(
+                Errors.INVALID_CONFIG,
+                assertThrows(ApiException.class, () -> disable.apply("499")).error());
     }
 
     @Test

@@ -31,6 +31,7 @@ public final class LogConfig {
     private final long retentionMs;
     private final boolean brokerHasTier;
     private final boolean tiered;
+    private final boolean remoteCopyDisabled;
     private final int maxMessageBytes;
     private final long fileDeleteDelayMs;
     private final boolean compact;
@@ -72,6 +73,7 @@ public final class LogConfig {
         delete = policies.contains("delete");
         brokerHasTier = Boolean.parseBoolean(defaults.get(LogConfigKeys.REMOTE_STORAGE_SYSTEM_ENABLE));
         tiered = brokerHasTier && !compact && booleanValue(LogConfigKeys.REMOTE_STORAGE_ENABLE, false);
+        remoteCopyDisabled = booleanValue(LogConfigKeys.REMOTE_COPY_DISABLE, false);
         minCleanableDirtyRatio = doubleValue(LogConfigKeys.MIN_CLEANABLE_DIRTY_RATIO, 0.5);
         minCompactionLagMs = longValue(LogConfigKeys.MIN_COMPACTION_LAG_MS, 0L);
         maxCompactionLagMs = longValue(LogConfigKeys.MAX_COMPACTION_LAG_MS, Long.MAX_VALUE);
@@ -182,6 +184,10 @@ public final class LogConfig {
     /** Whether the broker has tiered storage, and {@code remote.storage.enable} asks for it. A compacted topic is never tiered. */
     public boolean tiered() {
         return tiered;
+    }
+
+    boolean remoteCopyDisabled() {
+        return remoteCopyDisabled;
     }
 
     public boolean brokerHasTier() {

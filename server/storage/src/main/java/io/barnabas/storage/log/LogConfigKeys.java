@@ -34,6 +34,7 @@ public final class LogConfigKeys {
     public static final String MIN_IN_SYNC_REPLICAS = "min.insync.replicas";
     public static final String PREALLOCATE = "preallocate";
     public static final String REMOTE_STORAGE_ENABLE = "remote.storage.enable";
+    static final String REMOTE_COPY_DISABLE = "remote.log.copy.disable";
 
     /** The setting that says that the broker has tiered storage. Only the broker's defaults can have it. */
     public static final String REMOTE_STORAGE_SYSTEM_ENABLE = "remote.log.storage.system.enable";

@@ -177,7 +177,7 @@ final class LogRetention {
     }
 
     private boolean isCopied(LogSegment segment) {
-        return segment != local.segments().last() && local.endOf(segment) <= tier.copiedEnd();
+        return tier.isCopying() && segment != local.segments().last() && local.endOf(segment) <= tier.copiedEnd();
     }
 
     /** Deletes segments from the oldest on, until the predicate keeps one. */

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,6 +49,7 @@ public final class LogTier {
     private final CopyCheck copyCheck;
 
     private volatile Copied copied = new Copied(0, 0);
+    private volatile @Nullable Long pausedUntilNs;
 
     /** An end of the copied records. It counts until the next truncation, after which the log may have other records there. */
     private record Copied(long end, int truncations) {}
@@ -78,9 +80,47 @@ public final class LogTier {
         this.copyCheck = new CopyCheck(log);
     }
 
-    /** Whether the log's segments should be copied. Those of internal topics never are. */
+    /** Whether the topic's settings ask for tiered storage. Internal topics never have it. */
     public boolean isEnabled() {
         return log.isTierEnabled();
+    }
+
+    /** Whether segments should move to the tier now. Otherwise none is copied, and local retention deletes none. */
+    public boolean isCopying() {
+        Long untilNs = pausedUntilNs;
+        return isEnabled()
+                && !local.config().remoteCopyDisabled()
+                && (untilNs == null || local.context().time().nanoseconds() - untilNs >= 0);
+    }
+
+    /** Stops {@link #isCopying copying} for a time. It waits for a local deletion that has begun. */
+    public void pause(long durationMs) {
+        log.lock.lock();
+        try {
+            pausedUntilNs = local.context().time().nanoseconds() + TimeUnit.MILLISECONDS.toNanos(durationMs);
+        } finally {
+            log.lock.unlock();
+        }
+    }
+
+    /**
+     * Makes the files of a log without remote records those of a local log. Otherwise its next load could find the epochs of the tier, and
+     * take the log start back. It waits for the disk.
+     */
+    public void forgetRemotePast() {
+        log.lock.lock();
+        try {
+            log.throwIfClosed();
+            if (!log.hasRemoteRecords()) {
+                log.epochs.flush();
+                TierEpochs.delete(log);
+                PlatformFiles.flushDirectory(local.directory());
+            }
+        } catch (IOException e) {
+            throw log.failed("Error while writing leader epochs of " + log.topicPartition(), e);
+        } finally {
+            log.lock.unlock();
+        }
     }
 
     /** Whether it is enabled, or has records that are only in the tier although its setting is off. */
@@ -352,18 +392,18 @@ public final class LogTier {
                 offset, epochs(), ByteBuffer.wrap(isValidSnapshot(file) ? Files.readAllBytes(file) : new byte[0]));
     }
 
-    /** The bytes of the rolled segments that end above an offset. */
+    /** The bytes of the rolled segments that end above an offset, and wait for their copy. */
     public long bytesFrom(long offset) {
         return rolledFrom(offset).mapToLong(LogSegment::size).sum();
     }
 
-    /** The number of rolled segments that end above an offset. */
+    /** The number of rolled segments that end above an offset, and wait for their copy. */
     public int segmentsFrom(long offset) {
         return (int) rolledFrom(offset).count();
     }
 
     private Stream<LogSegment> rolledFrom(long offset) {
-        List<LogSegment> all = local.segments().between(offset, Long.MAX_VALUE);
+        List<LogSegment> all = isCopying() ? local.segments().between(offset, Long.MAX_VALUE) : List.of();
         return all.stream().limit(Math.max(0, all.size() - 1));
     }
 

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  * lists or validates settings does not count.
  */
 final class SettingReaders {
-    private static final Pattern BROKER =
-            Pattern.compile("io\\.barnabas\\.(common|coordination|storage|server|feature|tier|plugins|console)\\..*");
+    private static final Pattern BROKER = Pattern.compile(
+            "io\\.barnabas\\.(common|coordination|metadata|storage|server|feature|tier|plugins|console)\\..*");
     private static final Pattern ONLY_CHECKS = Pattern.compile(
             ".*\\.(config\\.keys\\..*|ConfigAdvice.*|BrokerChangeRules.*|(Broker|Group|Tier)Rules\\.(throwIf|addRefusals).*)");
     /** These classes name settings in messages and lists. */

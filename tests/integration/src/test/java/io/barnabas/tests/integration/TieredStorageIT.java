@@ -10,12 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -216,12 +219,15 @@ class TieredStorageIT {
     void shouldFindMistakesInTheSettings() throws Exception {
         try (TieredCluster cluster = new TieredCluster(work, 1)) {
             ClusterBroker broker = startOne(cluster);
+            write(cluster, 0, EVENTS);
+            cluster.awaitOnlyRemote(PARTITION, EVENTS / 2);
             String topic = "--bootstrap-server " + broker.address() + " --topic " + TOPIC + " --alter ";
             assertSays(
                     1,
                     "cannot be turned off",
                     Installation.run(
                             work, "kafka-configs.sh", (topic + "--delete-config remote.storage.enable").split(" ")));
+            switchesOff(cluster);
             followsDynamicSettings(cluster);
             cluster.admin.delete(List.of(TOPIC));
 
@@ -242,6 +248,26 @@ class TieredStorageIT {
             broker.launch(Product.BARNABAS, "remote.log.storage.manager.class.path=" + work);
             assertSays(1, "which was not found in remote.log.storage.manager.class.path", broker.process());
         }
+    }
+
+    private static void switchesOff(TieredCluster cluster) {
+        Map<ConfigResource, Collection<AlterConfigOp>> off = Map.of(
+                new ConfigResource(ConfigResource.Type.TOPIC, TOPIC),
+                List.of(
+                        new AlterConfigOp(new ConfigEntry("remote.storage.enable", "false"), AlterConfigOp.OpType.SET),
+                        new AlterConfigOp(
+                                new ConfigEntry("remote.log.delete.on.disable", "true"), AlterConfigOp.OpType.SET)));
+        Admin admin = cluster.admin.admin();
+        get(admin.incrementalAlterConfigs(off, new AlterConfigsOptions().validateOnly(true))
+                .all());
+        assertEquals(0, cluster.offset(PARTITION, OffsetSpec.earliest()));
+
+        get(admin.incrementalAlterConfigs(off).all());
+
+        assertEquals(
+                cluster.offset(PARTITION, OffsetSpec.earliestLocal()),
+                cluster.offset(PARTITION, OffsetSpec.earliest()));
+        cluster.await("the store is empty", () -> cluster.segments(PARTITION).isEmpty());
     }
 
     private static void followsDynamicSettings(TieredCluster cluster) {

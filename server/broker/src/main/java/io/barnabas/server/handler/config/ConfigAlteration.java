@@ -204,9 +204,13 @@ public final class ConfigAlteration {
                             for (ConfigCheck check : featureChecks(entity, wanted)) {
                                 accepted = accepted.thenCompose(none -> check.check(entity, clear, changed));
                             }
-                            return validateOnly
-                                    ? accepted
-                                    : accepted.thenCompose(none -> write(entity, wanted, stored, encrypted, attempts));
+                            if (validateOnly) {
+                                return accepted;
+                            }
+                            for (ConfigCheck check : featureChecks(entity, wanted)) {
+                                accepted = accepted.thenCompose(none -> check.prepare(entity, clear, changed));
+                            }
+                            return accepted.thenCompose(none -> write(entity, wanted, stored, encrypted, attempts));
                         },
                         slowTasks);
     }

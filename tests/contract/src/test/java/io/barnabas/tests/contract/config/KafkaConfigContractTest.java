@@ -268,9 +268,7 @@ class KafkaConfigContractTest {
                 "cleanup.policy=compact",
                 "cleanup.policy=delete,compact",
                 "cleanup.policy=compact;retention.ms=1;local.retention.ms=2",
-                "retention.ms=1;local.retention.ms=2;retention.bytes=1;local.retention.bytes=2",
-                "remote.log.copy.disable=true",
-                "remote.log.delete.on.disable=true"));
+                "retention.ms=1;local.retention.ms=2;retention.bytes=1;local.retention.bytes=2"));
         for (String key : List.of("retention.ms=", "retention.bytes=")) {
             for (String total : limits) {
                 topics.add(key + total);
