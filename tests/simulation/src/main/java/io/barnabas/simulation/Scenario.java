@@ -336,7 +336,7 @@ public final class Scenario {
 
     private void addTieredTopics() {
         List<TopicPartition> written = new ArrayList<>();
-        for (TieredTopic topic : List.of(TierCast.AGING, TierCast.CAPPED, TierCast.TRIMMED)) {
+        for (TieredTopic topic : List.of(TierCast.AGING, TierCast.CAPPED, TierCast.TRIMMED, TierCast.SWITCHED)) {
             topic(topic.name(), topic.partitionCount());
             written.addAll(topic.partitions());
         }

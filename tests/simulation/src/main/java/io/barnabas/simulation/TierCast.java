@@ -1,11 +1,16 @@
 package io.barnabas.simulation;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.coordination.store.MetadataStore.Node;
+import io.barnabas.coordination.znode.ConfigZNode;
+import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.simulation.broker.Hooks;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.client.SimAdmin;
 import io.barnabas.simulation.client.SimHistorian;
 import io.barnabas.simulation.client.SimProducer;
+import io.barnabas.simulation.client.SimTierSwitcher;
 import io.barnabas.simulation.invariant.InvariantViolation;
 import io.barnabas.simulation.invariant.TierLiveness;
 import io.barnabas.simulation.invariant.TierRules;
@@ -35,6 +40,9 @@ final class TierCast {
     /** Is deleted while it is written. */
     static final TieredTopic DOOMED = new TieredTopic("doomed", 1, 512, -1, -1, -1);
 
+    /** Leaves the tier and returns, through requests. */
+    static final TieredTopic SWITCHED = new TieredTopic("switched", 1, 1_024, -1, -1, -1);
+
     /** Becomes tiered during the faults. */
     private static final TieredTopic EVENTS = new TieredTopic("events", 1, 1_024, -1, -1, -1);
 
@@ -46,6 +54,7 @@ final class TierCast {
             AGING,
             CAPPED,
             TRIMMED,
+            SWITCHED,
             DOOMED);
 
     private static final int METADATA_PARTITIONS = 2;
@@ -62,6 +71,11 @@ final class TierCast {
     private final TierLiveness liveness;
     private final List<SimHistorian> historians = new ArrayList<>();
     private SimProducer doomedProducer;
+    private SimTierSwitcher switcher;
+
+    /** The settings of {@link #SWITCHED} in ZooKeeper. */
+    private Map<String, String> switches = Map.of();
+
     private Faults faults;
     private boolean stopped;
     private boolean readsAll;
@@ -85,7 +99,8 @@ final class TierCast {
                 Map<String, String> settings =
                         new TreeMap<>(hooks.tieredTopic(topic).settings());
                 settings.put(LogConfigKeys.SEGMENT_BYTES, Integer.toString(1_024 + 256 * random.nextInt(4)));
-                settings.put(LogConfigKeys.REMOTE_STORAGE_ENABLE, Boolean.toString(topic != EVENTS));
+                settings.put(
+                        LogConfigKeys.REMOTE_STORAGE_ENABLE, Boolean.toString(topic != EVENTS && topic != SWITCHED));
                 broker.setTopicSettings(topic.name(), settings);
                 broker.disk().expectTiering(topic.name());
             }
@@ -120,7 +135,40 @@ final class TierCast {
             }
         }
         historians.forEach(SimHistorian::next);
+        switcher = new SimTierSwitcher(
+                cluster.network(), node, ids, SWITCHED.partitions().get(0), rules.witness());
+        switchLater(0);
+        followSwitches();
         admin.move(MetadataRecords.TOPIC, METADATA_PARTITIONS);
+    }
+
+    private void switchLater(long delayMs) {
+        queue.afterMs(delayMs, "tiering is switched", () -> {
+            if (faults != null && !stopped) {
+                switcher.change(Tiering.isOn(switches));
+            } else if (!isSwitchedOn()) {
+                switcher.switchOn();
+            }
+            switchLater(random.nextInt(2_500));
+        });
+    }
+
+    private boolean isSwitchedOn() {
+        return Tiering.isOn(switches) && Tiering.switchSettings(switches).isEmpty();
+    }
+
+    /** Passes the stored settings on. Simulated brokers do not read those of topics from ZooKeeper. */
+    private void followSwitches() {
+        ConfigEntity entity = ConfigEntity.topic(SWITCHED.name());
+        Node stored = cluster.zooKeeper().server().peek(ConfigZNode.path(entity));
+        Map<String, String> now = stored == null ? switches : ConfigZNode.decode(entity, stored.data());
+        if (!now.equals(switches)) {
+            queue.note("topic " + SWITCHED.name() + " has " + new TreeMap<>(now));
+            rules.onSwitched(SWITCHED.partitions().get(0), switches, now);
+            brokers.forEach(broker -> broker.setTopicSettings(SWITCHED.name(), now));
+            switches = now;
+        }
+        queue.afterMs(100, "stored settings", this::followSwitches);
     }
 
     void start(Faults newFaults) {
@@ -218,6 +266,9 @@ final class TierCast {
         List<String> missing = liveness.unfinishedLogs();
         if (cluster.histories().topics().containsKey(DOOMED.name())) {
             missing.add("topic " + DOOMED.name() + " is not deleted");
+        }
+        if (!isSwitchedOn()) {
+            missing.add("topic " + SWITCHED.name() + " is not tiered again");
         }
         for (SimHistorian historian : readsAll ? historians : List.<SimHistorian>of()) {
             if (historian.position() < liveness.end(historian.partition())) {

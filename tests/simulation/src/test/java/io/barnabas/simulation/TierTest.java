@@ -31,6 +31,8 @@ class TierTest {
             "log starts by request",
             "log starts by size",
             "log starts by time",
+            "switches off",
+            "switches on again",
             "late copies of former leaders",
             "late copies of killed brokers",
             "faults: BROKEN_OFF",

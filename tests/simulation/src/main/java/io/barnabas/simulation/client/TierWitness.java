@@ -21,4 +21,7 @@ public interface TierWitness {
 
     /** The client has read a batch after the cluster had recovered. */
     void onReadAtRest(TopicPartition partition, RecordBatch batch);
+
+    /** A client gives up the records that any replica has only in the tier. It runs the result when it has the response. */
+    Runnable onGivingUpTier(TopicPartition partition);
 }

@@ -67,6 +67,14 @@ public final class PartitionHistory {
     /** The highest offset of any DeleteRecords request. */
     long deletableBelow;
 
+    /** The requests without a response that give up the records in the tier. */
+    int requestsToLeaveTier;
+
+    boolean isTierOff;
+
+    /** Whether a replica has had records only in the tier since it was switched off. */
+    boolean hasNeededTierWhileOff;
+
     /** Whether the deletion of its topic was requested. */
     boolean isDeleted;
 

@@ -37,6 +37,16 @@ final class TierResponses implements TierWitness {
     }
 
     @Override
+    public Runnable onGivingUpTier(TopicPartition partition) {
+        PartitionHistory history = histories.of(partition);
+        history.requestsToLeaveTier++;
+        return () -> {
+            history.requestsToLeaveTier--;
+            onDeleting(partition, history.highestLocalStart);
+        };
+    }
+
+    @Override
     public void onListed(TopicPartition partition, long timestamp, long offset, long knownEnd) {
         PartitionHistory history = promised(partition);
         if (history == null) {

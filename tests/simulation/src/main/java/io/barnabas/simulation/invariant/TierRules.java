@@ -1,7 +1,9 @@
 package io.barnabas.simulation.invariant;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.record.Record;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.partition.PartitionState;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.client.TierWitness;
@@ -56,6 +58,30 @@ public final class TierRules extends Invariant {
     /** How often each case has occurred. */
     public Map<String, Integer> counts() {
         return ledger.counts();
+    }
+
+    /** ZooKeeper has new settings of tiered storage for a topic. No broker knows them yet. */
+    public void onSwitched(TopicPartition partition, Map<String, String> before, Map<String, String> after) {
+        PartitionHistory history = histories.of(partition);
+        boolean isPromised = !history.forgiven && !ledger.isForgiven();
+        if (Tiering.isOn(before) && !Tiering.isOn(after)) {
+            ledger.count("switches off");
+            if (isPromised && history.highestLocalStart > history.highestStart) {
+                fail(
+                        "OffMeansLocal",
+                        history + " starts at " + history.highestStart + " without tiering, but a replica has no"
+                                + " local records below offset " + history.highestLocalStart);
+            }
+        } else if (Tiering.isPurging(before) && Tiering.isOn(after)) {
+            ledger.count("switches on again");
+            if (isPromised
+                    && !history.hasNeededTierWhileOff
+                    && !ledger.finished(history).isEmpty()) {
+                fail("OldCopiesStayAway", history + " is tiered again, and still has its old remote segments");
+            }
+        }
+        history.isTierOff = !Tiering.isOn(after);
+        history.hasNeededTierWhileOff = false;
     }
 
     private void fail(String rule, String message) {
@@ -148,6 +174,8 @@ public final class TierRules extends Invariant {
     private void onChange(Replica replica, Seen before, Seen now) {
         PartitionHistory history = replica.history();
         queue.note("the " + replica + " starts at " + now.start + ", and locally at " + now.localStart);
+        // A crash can take a log start back.
+        history.hasNeededTierWhileOff |= history.isTierOff && now.start < now.localStart;
         boolean isRebuilt = before == null || before.truncations != now.truncations;
         if (before != null && now.localStart > Math.max(now.start, before.localStart)) {
             ledger.count(isRebuilt ? "followers that start from the tier" : "local deletions");
@@ -191,6 +219,9 @@ public final class TierRules extends Invariant {
     private void checkRetention(Replica replica, long start) {
         PartitionHistory history = replica.history();
         TieredTopic topic = topics.get(history.partition.topic());
+        if (history.requestsToLeaveTier > 0) {
+            history.deletableBelow = Math.max(history.deletableBelow, history.highestLocalStart);
+        }
         long keptBytes = 0;
         StoredBatch young = null;
         for (StoredBatch batch : history.committed) {
