@@ -197,8 +197,9 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} refuses writes to {{ $labels.logDirectory }}"
           description: >-
-            The disk is full or has failed. When there is free space again, the broker accepts writes by itself. To delete
-            the records of a large topic after one day, read or not: bin/kafka-configs.sh --bootstrap-server HOST:9092
+            The disk is full or has failed. When there is free space again, the broker accepts writes by itself. For a tiered
+            topic, lower local.retention.ms, which loses no records. To delete the records of a large topic after one day,
+            read or not, also in the tier: bin/kafka-configs.sh --bootstrap-server HOST:9092
             --entity-type topics --entity-name TOPIC --alter --add-config retention.ms=86400000
 
       - alert: KafkaDiskAlmostFull

@@ -148,7 +148,8 @@ public final class BrokerProblems {
         DescribedProblem problem = problem(
                 "Full log directories",
                 "Their leaders refuse writes, and their followers pause, until there is free space. Enlarge the volume,"
-                        + " or delete records. This deletes those of a topic after one day, read or not:",
+                        + " or delete records. For a tiered topic, lower local.retention.ms, which loses none. This"
+                        + " deletes those of a topic after one day, read or not, also in the tier:",
                 "bin/kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type topics --entity-name TOPIC"
                         + " --add-config retention.ms=86400000");
         List<LogDir> full = logs.logDirs().stream()

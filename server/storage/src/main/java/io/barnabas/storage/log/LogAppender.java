@@ -133,7 +133,7 @@ final class LogAppender {
                     log.producers.manager().throwIfBeginningIsMissing(valid.batch());
                 }
             }
-            throwIfFull(group.sizeInBytes() + valid.records().sizeInBytes(), !fromClient);
+            throwIfFull(group.sizeInBytes() + valid.records().sizeInBytes(), !fromClient || log.isTierMetadata());
         } catch (RuntimeException | Error e) {
             append.refuse(Failures.triage(e));
             return;
@@ -197,10 +197,10 @@ final class LogAppender {
                 validBytes += batch.sizeInBytes();
             }
             if (validBytes > local.config().segmentBytes()) {
-                throwIfFull(validBytes, log.isInternal());
+                throwIfFull(validBytes, log.mayUseReserve());
                 appendOneByOne(records);
             } else if (validBytes > 0) {
-                throwIfFull(validBytes, log.isInternal());
+                throwIfFull(validBytes, log.mayUseReserve());
                 MemoryRecords whole = validBytes == records.sizeInBytes()
                         ? records
                         : new MemoryRecords(records.buffer().slice(0, validBytes));

@@ -56,9 +56,18 @@ final class LogState {
         return local.context().logDir();
     }
 
-    /** Whether coordinators keep their state here. Their records may use the last room on a volume. */
+    /** Whether coordinators keep their state here. */
     boolean isInternal() {
         return InternalTopics.contains(topicPartition().topic());
+    }
+
+    /** Whether its records may use the reserve of a full volume. Without the tier's metadata, no segment could leave that volume. */
+    boolean mayUseReserve() {
+        return isInternal() || isTierMetadata();
+    }
+
+    boolean isTierMetadata() {
+        return topicPartition().topic().equals(REMOTE_LOG_METADATA);
     }
 
     long logStartOffset() {

@@ -88,7 +88,7 @@ public final class UnifiedLog implements PartitionLog {
 
     @Override
     public boolean isFull() {
-        return state.isInternal()
+        return state.mayUseReserve()
                 ? logDir().space().isExhausted()
                 : logDir().space().isFull();
     }

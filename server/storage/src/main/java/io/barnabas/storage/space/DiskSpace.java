@@ -8,8 +8,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The free space of a log directory. Producers' records stop at the reserve ({@code barnabas.log.dir.reserved.bytes},
- * at most a tenth of the volume). Coordinators' records and checkpoints may use the reserve down to a quarter, indexes
- * and new logs all of it. More space is needed to resume than to stop.
+ * at most a tenth of the volume). Coordinators' records, the tier's metadata and checkpoints may use the reserve down
+ * to a quarter, indexes and new logs all of it. More space is needed to resume than to stop.
  *
  * <p>Appends are cheap. Each check of the volume grants a number of bytes, and the next check follows when they are
  * used. {@link #look} also checks once a second, because other programs use the volume too. Thread-safe.

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.metrics.Timer;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -110,6 +111,28 @@ class DiskFullLogTest {
         assertThrows(
                 DiskFullException.class, () -> log.appendAsLeader(fixture.batch(1, 10), 0, AppendContext.COORDINATOR));
         assertEquals(2L, log.logEndOffset());
+    }
+
+    @Test
+    void shouldLetTheMetadataOfTheTierUseTheReserveOnLeadersAndFollowers() throws IOException {
+        // Given
+        var partition = new TopicPartition("__remote_log_metadata", 0);
+        var context = new LogContext(partition, dir, fixture.scheduler, fixture.time, () -> 86_400_000, new Timer());
+        Path folder = Files.createDirectory(root.resolve(partition.toString()));
+        UnifiedLog metadata = new LogLoader(context, folder, LogConfig.of(Map.of()), LogLoader.Checkpoint.NEW).load();
+        room(60 * MIB);
+
+        // When
+        metadata.appendAsFollower(fixture.batch(1, 10));
+        metadata.appendAsLeader(fixture.batch(1, 10), 0, AppendContext.CLIENT);
+
+        // Then
+        assertEquals(2L, metadata.logEndOffset());
+        assertFalse(metadata.isFull());
+        room(10 * MIB);
+        assertTrue(metadata.isFull());
+        assertThrows(
+                DiskFullException.class, () -> metadata.appendAsLeader(fixture.batch(1, 10), 0, AppendContext.CLIENT));
     }
 
     @Test
