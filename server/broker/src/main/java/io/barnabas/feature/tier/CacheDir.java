@@ -2,6 +2,9 @@ package io.barnabas.feature.tier;
 
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.space.DiskSpace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.Executor;
 
 /** The share of one log directory in the {@link ChunkCache}, whose lock guards it. */
@@ -23,6 +26,21 @@ final class CacheDir {
     CacheDir(LogDir dir, Executor disk) {
         this.dir = dir;
         this.disk = disk;
+    }
+
+    /**
+     * Returns the file for a download: the usual one, or a temporary one if the volume has no space at all. That is in memory where the
+     * system offers it. A full directory has only one chunk at a time. It blocks, and needs no lock.
+     */
+    Path placeFor(Path usual, int bytes) throws IOException {
+        long usableBytes = dir.space().lastRoom().usableBytes();
+        if (!dir.space().isExhausted() && (usableBytes < 0 || usableBytes >= bytes)) {
+            return usual;
+        }
+        Path memory = usual.getFileSystem().getPath("/dev/shm");
+        return Files.isWritable(memory)
+                ? Files.createTempFile(memory, "tier-cache", null)
+                : Files.createTempFile("tier-cache", null);
     }
 
     /**

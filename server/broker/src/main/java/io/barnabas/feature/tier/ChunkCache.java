@@ -243,10 +243,7 @@ final class ChunkCache {
         downloads++;
         quota.take(range.sizeBytes());
         store.submit(range.segment(), range.sizeBytes(), remote -> {
-                    if (entry.dir.dir.space().isExhausted()) {
-                        throw new IOException("Log directory " + entry.dir.dir + " has no space for the download");
-                    }
-                    Chunk chunk = ChunkDownload.run(remote, range, entry.path);
+                    Chunk chunk = ChunkDownload.run(remote, range, entry.dir.placeFor(entry.path, range.sizeBytes()));
                     if (!entry.download.complete(chunk)) {
                         close(chunk);
                     }

@@ -221,6 +221,20 @@ class ChunkCacheTest {
     }
 
     @Test
+    void shouldReadOneChunkAtATimeIfTheVolumeHasNoSpaceAtAll() {
+        // Given
+        tierChunks(2);
+        tier.usableBytes = 0;
+        tier.dir.space().onNoSpace();
+
+        // When / Then
+        assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 5L), offsets(tier.read(0, 10_000)));
+        tier.pass(1_000);
+        assertEquals(List.of(6L, 7L, 8L, 9L, 10L, 11L), offsets(tier.read(6, 10_000)));
+        assertEquals(1020, tier.reader.cacheBytes());
+    }
+
+    @Test
     void shouldFollowAChangeOfTheQuota() {
         // Given
         tier.set("remote.log.manager.fetch.max.bytes.per.second", 10);
