@@ -65,12 +65,12 @@ final class LogRetention {
         // Only the share coordinator knows which of its records are obsolete, whatever log.retention.bytes says.
         if (config.delete()
                 && !InternalTopics.SHARE_GROUP_STATE.equals(log.topicPartition().topic())) {
-            deleted += deleteByTime(config.retentionMs(), this::deleteUnlessRemoteIsOlder);
+            deleted += deleteByTime(config.retentionMs(), false, this::deleteUnlessRemoteIsOlder);
             deleted += deleteBySize(config.retentionBytes(), this::deleteUnlessRemoteIsOlder);
         }
         if (log.isTierEnabled()) {
             Deletion locally = (goes, reason) -> deleteCopied(goes, "local " + reason);
-            deleted += deleteByTime(config.localRetentionMs(), locally);
+            deleted += deleteByTime(config.localRetentionMs(), true, locally);
             deleted += deleteBySize(config.localRetentionBytes(), locally);
             if (log.hasRemoteRecords()) {
                 // The disk may have been full, or the setting off.
@@ -82,7 +82,8 @@ final class LogRetention {
         return deleted;
     }
 
-    private int deleteByTime(long retentionMs, Deletion deletion) throws IOException {
+    /** @param isLocal whether the tier keeps the records. Then a timestamp in the future does not keep a segment (KAFKA-20609) */
+    private int deleteByTime(long retentionMs, boolean isLocal, Deletion deletion) throws IOException {
         if (retentionMs < 0) {
             return 0;
         }
@@ -90,8 +91,9 @@ final class LogRetention {
         String reason =
                 "log retention time " + retentionMs + "ms breach based on the largest record timestamp in the segment";
         return deletion.run(
-                segment ->
-                        now - segment.largestTimestamp() > retentionMs && !hasRecordSince(segment, now - retentionMs),
+                segment -> isLocal && segment.largestTimestamp() > now
+                        ? now - segment.lastModified() > retentionMs
+                        : now - segment.largestTimestamp() > retentionMs && !hasRecordSince(segment, now - retentionMs),
                 reason);
     }
 

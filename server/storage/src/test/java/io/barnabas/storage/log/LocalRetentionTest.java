@@ -44,6 +44,28 @@ class LocalRetentionTest extends FiveSegments {
         assertTrue(log.tier().wasTiered());
     }
 
+    /** KAFKA-20609. The first segment is due by its timestamp, and the others have one in the future. */
+    @ParameterizedTest
+    @CsvSource({"-1, 500, 0, 1", "-1, 501, 0, 3", "500, 501, 1, 3"})
+    void shouldDeleteCopiedSegmentsFromTheFutureByTheAgeOfTheirFiles(
+            String totalMs, long ageMs, long logStart, long localStart) throws IOException {
+        // Given
+        set("local.retention.bytes", "-1");
+        set("local.retention.ms", "500");
+        set("retention.ms", totalMs);
+        fixture.now = firstMs + 501;
+        for (var segment : log.logSegments()) {
+            segment.setLastModified(fixture.now - ageMs);
+        }
+
+        // When
+        log.deleteOldSegments();
+
+        // Then
+        assertEquals(localStart, log.localStartOffset());
+        assertEquals(logStart, log.logStartOffset());
+    }
+
     @Test
     void shouldKeepTheEpochsBeforeItDeletesTheFirstFile() throws IOException {
         block(file(0, ".log.deleted"));
