@@ -371,7 +371,7 @@ public final class Partition {
         return visible;
     }
 
-    /** The record with the largest time stamp, if a reader of that isolation may see it. */
+    /** The local record with the largest time stamp, if a reader of that isolation may see it. */
     public TimestampAndOffset offsetOfMaxTimestamp(
             FetchIsolation isolation, int currentLeaderEpoch, boolean leaderOnly) {
         PartitionLog current = readableLog(currentLeaderEpoch, leaderOnly);

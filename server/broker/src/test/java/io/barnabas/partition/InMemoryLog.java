@@ -383,6 +383,9 @@ public final class InMemoryLog extends FakePartitionLog {
 
     @Override
     public TimestampAndOffset offsetForTimestamp(long timestamp) {
+        if (timestamp == OffsetQuery.MAX_TIMESTAMP) {
+            return maxTimestamp();
+        }
         if (timestamp == OffsetQuery.EARLIEST) {
             return new TimestampAndOffset(-1, logStartOffset(), epochForOffset(logStartOffset()));
         }

@@ -71,6 +71,16 @@ final class RemoteLog {
         return isLoading;
     }
 
+    /** The largest timestamp that the metadata has for the segments that begin below an offset; -1 without one. */
+    long maxTimestampBelow(long offset) {
+        return segments.all().stream()
+                .filter(each -> each.startOffset() < offset
+                        && each.state() == RemoteSegment.State.COPY_FINISHED
+                        && lineage.contains(each))
+                .mapToLong(RemoteSegment::maxTimestampMs)
+                .reduce(-1, Math::max);
+    }
+
     /** Finds the chunk with the first batch at or after an offset. */
     @Nullable
     Place locate(long offset, Need need) {

@@ -1,6 +1,7 @@
 package io.barnabas.feature.tier;
 
 import static io.barnabas.server.config.keys.RemoteLogConfigs.REMOTE_FETCH_MAX_WAIT_MS;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -143,6 +145,32 @@ final class RemoteReader {
     /** See {@link RemoteTier#search}. */
     CompletableFuture<TimestampAndOffset> search(UnifiedLog log, long timestamp, long endOffset) {
         return new RemoteSearch(services, loop, log, timestamp, endOffset).start();
+    }
+
+    /** See {@link RemoteTier#searchMax}. */
+    CompletableFuture<TimestampAndOffset> searchMax(UnifiedLog log, long minTimestamp, long endOffset) {
+        long limit = new RemoteLog(services, log).maxTimestampBelow(endOffset);
+        LongFunction<CompletableFuture<TimestampAndOffset>> search = timestamp -> search(log, timestamp, endOffset);
+        if (limit < minTimestamp) {
+            return completedFuture(TimestampAndOffset.NOT_FOUND);
+        }
+        // The record with the metadata's timestamp may lie below the log start.
+        return search.apply(limit)
+                .thenCompose(last -> last.offset() >= 0
+                        ? completedFuture(last)
+                        : search.apply(minTimestamp).thenCompose(first -> bisect(search, first, limit - 1)));
+    }
+
+    /** Improves the result of a search until no record up to the limit has a larger timestamp. */
+    private static CompletableFuture<TimestampAndOffset> bisect(
+            LongFunction<CompletableFuture<TimestampAndOffset>> search, TimestampAndOffset best, long limit) {
+        if (best.offset() < 0 || best.timestamp() >= limit) {
+            return completedFuture(best);
+        }
+        long middle = limit - (limit - best.timestamp()) / 2;
+        return search.apply(middle)
+                .thenCompose(
+                        found -> found.offset() < 0 ? bisect(search, best, middle - 1) : bisect(search, found, limit));
     }
 
     /** See {@link StoreReads#problems}. */

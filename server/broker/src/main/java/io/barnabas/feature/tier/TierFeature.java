@@ -142,6 +142,11 @@ public final class TierFeature implements Feature, RemoteTier {
     }
 
     @Override
+    public CompletableFuture<TimestampAndOffset> searchMax(PartitionLog log, long minTimestamp, long endOffset) {
+        return reader.searchMax((UnifiedLog) log, minTimestamp, endOffset);
+    }
+
+    @Override
     public CompletableFuture<TierStart> findStart(PartitionLog log, int leaderId, int leaderEpoch) {
         return followerStart.find((UnifiedLog) log, leaderId, leaderEpoch);
     }

@@ -15,6 +15,7 @@ import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.LegacyBatchBuilder;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.common.record.TimestampType;
 import io.barnabas.feature.tier.rules.MetadataReplay;
 import io.barnabas.storage.log.FetchDataInfo;
@@ -394,9 +395,32 @@ class RemoteReaderTest {
         assertTrue(found.isCompletedExceptionally());
     }
 
+    @Test
+    void shouldFindTheLargestTimestampFromTheLogStartOnKafka17552() {
+        // Given
+        for (long timestamp : List.of(5_000L, 9_000L, 6_000L, 7_000L, 7_000L, 6_999L)) {
+            tier.append(new RecordBatchBuilder(Compression.NONE)
+                    .baseOffset(tier.log.logEndOffset())
+                    .partitionLeaderEpoch(0)
+                    .append(timestamp, (byte[]) null, new byte[100])
+                    .build());
+        }
+        tier.roll().append(2).tier();
+
+        // When / Then
+        assertEquals(TimestampAndOffset.NOT_FOUND, await(tier.reader.searchMax(tier.log, 9_001, 8)));
+        assertEquals(List.of(), tier.reads);
+        assertEquals(new TimestampAndOffset(9_000, 1, 0), await(tier.reader.searchMax(tier.log, 9_000, 8)));
+        tier.log.maybeIncrementLogStartOffset(2);
+        assertEquals(new TimestampAndOffset(7_000, 3, 0), await(tier.reader.searchMax(tier.log, 0, 8)));
+        assertEquals(TimestampAndOffset.NOT_FOUND, await(tier.reader.searchMax(tier.log, 7_001, 8)));
+    }
+
     private TimestampAndOffset search(long timestamp) {
-        CompletableFuture<TimestampAndOffset> found =
-                tier.reader.search(tier.log, timestamp, tier.log.localStartOffset());
+        return await(tier.reader.search(tier.log, timestamp, tier.log.localStartOffset()));
+    }
+
+    private TimestampAndOffset await(CompletableFuture<TimestampAndOffset> found) {
         while (!found.isDone()) {
             tier.settle();
             tier.pass(10);

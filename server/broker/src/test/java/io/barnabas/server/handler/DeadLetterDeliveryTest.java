@@ -157,6 +157,11 @@ class DeadLetterDeliveryTest extends ShareDeliveryFixture {
         }
 
         @Override
+        public CompletableFuture<TimestampAndOffset> searchMax(PartitionLog log, long minTimestamp, long endOffset) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public CompletableFuture<TierStart> findStart(PartitionLog log, int leaderId, int leaderEpoch) {
             throw new UnsupportedOperationException();
         }

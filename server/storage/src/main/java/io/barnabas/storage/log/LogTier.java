@@ -426,10 +426,13 @@ public final class LogTier {
 
     /** Continues a search by time. The disk comes first, so that this covers what local retention has deleted meanwhile. */
     CompletableFuture<TimestampAndOffset> search(PartitionLog of, long timestamp, TimestampAndOffset onDisk) {
-        return log.hasRemoteRecords()
-                ? remote().search(of, timestamp, localStartOffset())
-                        .thenApply(found -> found.offset() < 0 ? onDisk : found)
-                : CompletableFuture.completedFuture(onDisk);
+        if (!log.hasRemoteRecords()) {
+            return CompletableFuture.completedFuture(onDisk);
+        }
+        CompletableFuture<TimestampAndOffset> inTier = timestamp == OffsetQuery.MAX_TIMESTAMP
+                ? remote().searchMax(of, Math.max(0, onDisk.timestamp()), localStartOffset())
+                : remote().search(of, timestamp, localStartOffset());
+        return inTier.thenApply(found -> found.offset() < 0 ? onDisk : found);
     }
 
     RemoteTier remote() {

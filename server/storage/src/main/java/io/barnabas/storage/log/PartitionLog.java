@@ -154,7 +154,7 @@ public interface PartitionLog {
      */
     TimestampAndOffset offsetForTimestamp(long timestamp);
 
-    /** Like {@link #offsetForTimestamp} for a time stamp, but also in tiered storage. It waits for the disk, but not for the tier. */
+    /** Like {@link #offsetForTimestamp} for a time stamp or the largest one, but also in the tier. It waits only for the disk. */
     CompletableFuture<TimestampAndOffset> search(long timestamp);
 
     /**
@@ -164,7 +164,7 @@ public interface PartitionLog {
      */
     List<Long> boundariesBefore(long timestamp);
 
-    /** The record with the largest time stamp, {@link TimestampAndOffset#NOT_FOUND} in an empty log. */
+    /** The local record with the largest time stamp, {@link TimestampAndOffset#NOT_FOUND} in an empty log. */
     TimestampAndOffset maxTimestamp();
 
     /** The leader epoch in which the record at this offset was written, -1 when unknown. */

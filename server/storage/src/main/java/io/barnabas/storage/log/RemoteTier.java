@@ -32,6 +32,9 @@ public interface RemoteTier {
      */
     CompletableFuture<TimestampAndOffset> search(PartitionLog log, long timestamp, long endOffset);
 
+    /** Like {@link #search}, for the first record with the largest timestamp, if that is at least {@code minTimestamp}. */
+    CompletableFuture<TimestampAndOffset> searchMax(PartitionLog log, long minTimestamp, long endOffset);
+
     /** Finds where a follower can start whose next records the leader has only in the tier. */
     CompletableFuture<TierStart> findStart(PartitionLog log, int leaderId, int leaderEpoch);
 

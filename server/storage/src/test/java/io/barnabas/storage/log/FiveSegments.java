@@ -145,6 +145,11 @@ abstract class FiveSegments {
         }
 
         @Override
+        public CompletableFuture<TimestampAndOffset> searchMax(PartitionLog of, long minTimestamp, long endOffset) {
+            return search.thenApply(found -> found.timestamp() < minTimestamp ? TimestampAndOffset.NOT_FOUND : found);
+        }
+
+        @Override
         public CompletableFuture<TierStart> findStart(PartitionLog of, int leaderId, int leaderEpoch) {
             throw new UnsupportedOperationException();
         }

@@ -101,6 +101,16 @@ class TieredLogTest extends FiveSegments {
         assertEquals(4, found.join().offset());
     }
 
+    /** KAFKA-17552. */
+    @ParameterizedTest
+    @CsvSource({"3999, 4", "4000, 1"})
+    void shouldFindTheLargestTimestampInTheTierOrOnTheDisk(long remoteMs, long offset) {
+        deleteLocallyBelow(3);
+        search.complete(new TimestampAndOffset(firstMs + remoteMs, 1, 1));
+
+        assertEquals(offset, log.search(OffsetQuery.MAX_TIMESTAMP).join().offset());
+    }
+
     @Test
     void shouldApplyTheTotalRetentionOnlyWhileNothingOlderIsInTheTier() {
         // Given

@@ -220,7 +220,9 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
             }
             Partition partition = replicaManager.partition(topic, asked.partitionIndex());
             boolean leaderOnly = request.replicaId() != DEBUGGING_CONSUMER_ID;
-            if (asked.timestamp() < 0) {
+            // A damaged replica asks the others for their largest timestamp to test their disks, which must not need
+            // the tier.
+            if (asked.timestamp() < 0 && !(asked.timestamp() == OffsetQuery.MAX_TIMESTAMP && leaderOnly)) {
                 return fill(response, find(partition, asked, isolationOf(request), leaderOnly), version);
             }
             searches.add(partition
