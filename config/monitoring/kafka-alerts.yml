@@ -146,6 +146,16 @@ groups:
             Local retention deletes only copied segments, so the disks fill up. To see the partitions and the reason:
             bin/kafka-doctor.sh --bootstrap-server HOST:9092
 
+      - alert: KafkaTierReadsFail
+        expr: rate(kafka_server_brokertopicmetrics_remotefetcherrors_total{topic!=""}[2m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot read remote segments of {{ $labels.topic }}"
+          description: >-
+            Consumers of these records wait, and may show no error. The store fails, or objects are missing or damaged. To see
+            the segments and the reason: bin/kafka-tier.sh --bootstrap-server HOST:9092 --status
+
       - alert: KafkaLogDirectoryFailed
         expr: kafka_log_logmanager_offlinelogdirectorycount > 0
         labels: {severity: critical}

@@ -17,6 +17,7 @@ tests:
       - {series: 'kafka_server_storedstate_agems{job="kafka",instance="b2",state="acls"}', values: 0+60000x60}
       - {series: 'kafka_server_balancer_maxstalledms{job="kafka",instance="b2"}', values: 0+60000x60}
       - {series: 'kafka_server_tier_maxcopystalledms{job="kafka",instance="b2"}', values: 0+60000x60}
+      - {series: 'kafka_server_brokertopicmetrics_remotefetcherrors_total{job="kafka",instance="b2",topic="t"}', values: 0+60x60}
       - {series: 'kafka_server_encryption_postponedlogs{job="kafka",instance="b2"}', values: 2+0x60}
       - {series: 'kafka_server_encryption_keycheckfailed{job="kafka",instance="b2"}', values: 1+0x60}
       - {series: 'kafka_server_encryption_exposedreplicas{job="kafka",instance="b2"}', values: 3+0x60}
@@ -64,6 +65,7 @@ tests:
           - {labels: '{alertname="KafkaEncryptedTopicExposed"}', value: 1}
           - {labels: '{alertname="KafkaErasureOpen"}', value: 1}
           - {labels: '{alertname="KafkaTierCopyStalled"}', value: 1}
+          - {labels: '{alertname="KafkaTierReadsFail"}', value: 1}
           - {labels: '{alertname="KafkaLogDirectoryFailed"}', value: 1}
           - {labels: '{alertname="KafkaLogDirectoryHangs"}', value: 1}
           - {labels: '{alertname="KafkaStrayLogs"}', value: 1}
@@ -97,6 +99,7 @@ tests:
       - {series: 'kafka_server_storedstate_agems{job="kafka",instance="b2",state="acls"}', values: 20+0x60}
       - {series: 'kafka_server_balancer_maxstalledms{job="kafka",instance="b2"}', values: 120000+0x60}
       - {series: 'kafka_server_tier_maxcopystalledms{job="kafka",instance="b2"}', values: 120000+0x60}
+      - {series: 'kafka_server_brokertopicmetrics_remotefetcherrors_total{job="kafka",instance="b2",topic="t"}', values: 3+0x60}
       - {series: 'kafka_server_encryption_postponedlogs{job="kafka",instance="b2"}', values: 0+0x60}
       - {series: 'kafka_server_encryption_keycheckfailed{job="kafka",instance="b2"}', values: 0+0x60}
       - {series: 'kafka_server_encryption_exposedreplicas{job="kafka",instance="b2"}', values: 0+0x60}
