@@ -62,7 +62,8 @@ public record StoreClaim(TierRegistry registry, ConfigStore configs, int brokerI
         if (isKnown(settings, entry) && (markers.isEmpty() || topic.isPresent())) {
             throw new IOException(settings.url() + " lacks the marker of this cluster's store. "
                     + (settings.folder().isPresent() ? "Mount the folder, which all brokers must share. " : "")
-                    + "If the store was emptied on purpose, create the empty file " + marker + " in it.");
+                    + "If the store was emptied on purpose, or has lost only its marker, create the empty file "
+                    + marker + " in it.");
         }
         if (topic.isPresent()) {
             throw new ConfigException(

@@ -18,6 +18,9 @@ final class StoreGeneration {
     /** A broker only watches until this round. A running original raises the generation meanwhile, so it is the clone that stops. */
     static final int FIRST_ACTIVE_ROUND = 2;
 
+    /** Ten minutes by default. The shortest lifecycle rule takes a day. */
+    private static final int GENERATIONS_PER_MARKER = 20;
+
     /** The store's generation, compared with ZooKeeper's. */
     enum State {
         MATCHING(""),
@@ -94,6 +97,9 @@ final class StoreGeneration {
             // The last one stays, because a listing that runs now may miss the new one.
             for (long old : stored.headSet(previous)) {
                 store.deleteGeneration(old);
+            }
+            if ((previous + 1) % GENERATIONS_PER_MARKER == 0) {
+                store.renewMarker(marker);
             }
         }
     }

@@ -298,6 +298,13 @@ public final class BuiltInStore implements RemoteStore, Closeable {
         objects.put(markerKey(id), 0, InputStream::nullInputStream);
     }
 
+    /** Writes a bucket's marker again, so that no lifecycle rule takes it. Never a folder's, whose mount may have just gone. */
+    public void renewMarker(String id) throws IOException {
+        if (!objects.isMounted()) {
+            putMarker(id);
+        }
+    }
+
     public void deleteMarker(String id) throws IOException {
         objects.delete(markerKey(id));
     }
