@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** {@code --verify}: checks that the store has every finished segment, and that the segments have every offset. */
 final class Verification implements Survey.Action {
@@ -46,9 +47,17 @@ final class Verification implements Survey.Action {
             // It may also have expired meanwhile.
             partition.recorded().catchUp();
         }
+        Function<RemoteSegment, String> states = each -> stateOf(partition, each, inspections.get(store.keyOf(each)));
+        var readable = new Coverage(
+                partition.finished().filter(each -> states.apply(each).equals("intact")));
         for (RemoteSegment segment : finished) {
             if (partition.recorded().stateOf(segment.id()) == State.COPY_FINISHED) {
-                check(partition, segment, inspections.get(store.keyOf(segment)));
+                String state = states.apply(segment);
+                // Brokers copy a lost segment again, and keep its metadata until it expires.
+                boolean isReplaced = state.equals("missing")
+                        && partition.log().contains(segment)
+                        && readable.includes(segment, partition.log().start());
+                add(partition, segment, isReplaced ? "replaced" : state);
             }
         }
         List<String> gaps = partition.gaps(partition.finished());
@@ -59,9 +68,8 @@ final class Verification implements Survey.Action {
     }
 
     /** @param inspection null if the listing is proof enough */
-    private void check(SurveyedPartition partition, RemoteSegment segment, Inspection inspection) {
-        ObjectKey key = store.keyOf(segment);
-        long listedBytes = partition.objectsOf(key).logBytes();
+    private String stateOf(SurveyedPartition partition, RemoteSegment segment, Inspection inspection) {
+        long listedBytes = partition.objectsOf(store.keyOf(segment)).logBytes();
         String state = "intact";
         if (inspection != null && inspection.segment() == null) {
             state = inspection.isDamaged() ? "damaged" : "missing";
@@ -69,10 +77,15 @@ final class Verification implements Survey.Action {
                 || (inspection != null && !agree(segment, inspection.segment()))) {
             state = "damaged";
         }
+        return state;
+    }
+
+    private void add(SurveyedPartition partition, RemoteSegment segment, String state) {
+        ObjectKey key = store.keyOf(segment);
         report.add(partition, key, segment.sizeBytes(), state);
         if (state.equals("intact")) {
             intact++;
-        } else {
+        } else if (!state.equals("replaced")) {
             faulty++;
             report.problem("Offsets " + segment.startOffset() + " to " + segment.endOffset() + " of "
                     + segment.partition() + " are " + state + ": " + key + ".*");

@@ -33,6 +33,20 @@ class VerificationTest extends TierFixture {
     }
 
     @Test
+    void shouldAcceptAMissingSegmentOnceAllItsOffsetsAreCopiedAgain() throws Exception {
+        Files.delete(logOf(finish(copy(0, 9))));
+        finish(copy(0, 8));
+        verify(false);
+        assertSaid("Offsets 0 to 9 of orders-0 are missing");
+
+        finish(copy(9, 12));
+        verify(false);
+
+        assertFalse(hasProblems, output);
+        assertSaid("replaced");
+    }
+
+    @Test
     void shouldFindChangedBytesWithChecksums() throws Exception {
         flipLastByte(logOf(finish(copy(0, 9))));
         flipLastByte(indexesOf(finish(copy(10, 19))));

@@ -6,6 +6,7 @@ import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.feature.tier.StoreGeneration.State;
 import io.barnabas.storage.tier.BuiltInStore;
+import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.StoreSettings;
 import java.io.IOException;
 import java.util.Objects;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Keeps copies and deletions from the built-in store until it is known to be the cluster's, and copies also until it has passed a test.
  * It retries both in the background, and keeps checking the {@link StoreGeneration}. Reads need none of this: an object proves which segment it is. Thread-safe.
  */
-public final class GuardedStoreCalls implements StoreCalls {
+public final class GuardedStoreCalls implements StoreCalls, StoreCalls.Watch {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedStoreCalls.class);
     private static final Backoff BACKOFF = new Backoff(1_000, 30_000);
     private static final long START_WAIT_MS = 15_000;
@@ -91,7 +92,10 @@ public final class GuardedStoreCalls implements StoreCalls {
             if (number >= StoreGeneration.FIRST_ACTIVE_ROUND) {
                 watched.complete(null);
             }
-            if (!hasMatched || generation.state() != State.MATCHING) {
+            if (thrown != null) {
+                generation.doubt();
+            }
+            if (!hasMatched || generation.state() != State.MATCHING || period() == IN_DOUBT) {
                 retest();
             }
         });
@@ -104,7 +108,7 @@ public final class GuardedStoreCalls implements StoreCalls {
                 generation.round(claimed);
             }
         } catch (IOException e) {
-            // Copies and deletions report a store that is away.
+            // The test that follows reports a store that is away.
             LOG.debug("Could not check the generation of {}", settings.location(), e);
         }
         return true;
@@ -197,6 +201,22 @@ public final class GuardedStoreCalls implements StoreCalls {
                     : problem().orElse("The broker is still watching whether another cluster uses the store.");
         }
         return why == null ? calls.submit(kind, bytes, call) : CompletableFuture.failedFuture(new IOException(why));
+    }
+
+    @Override
+    public Optional<Watch> watch() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public long period() {
+        return generation.period();
+    }
+
+    @Override
+    public CompletableFuture<Boolean> has(RemoteSegment segment) {
+        // Neither behind long copies, nor in the way of consumers.
+        return calls.submit(Kind.DELETE, 0, unused -> store.has(segment));
     }
 
     @Override

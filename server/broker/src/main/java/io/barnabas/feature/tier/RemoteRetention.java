@@ -162,7 +162,7 @@ final class RemoteRetention {
             return completedFuture(null);
         }
         UnifiedLog log = replica.log();
-        Expiry expiry = expiry(log, view, Inventory.of(view));
+        Expiry expiry = expiry(log, view, replica.inventory(view));
         replica.updateCopiedEnd(view);
         Runnable move = () -> {
             if (log.tier().copyCheck().passesBelow(expiry.logStartOffset())) {

@@ -1,5 +1,6 @@
 package io.barnabas.feature.tier;
 
+import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteStore;
 import java.io.IOException;
 import java.util.Optional;
@@ -23,6 +24,18 @@ public interface StoreCalls {
         T run(RemoteStore store) throws IOException;
     }
 
+    /** Tells whether a store still has what was copied to it. No method blocks. */
+    interface Watch {
+        /** The {@link #period} while the store is away, lacks its marker, or is a backup. */
+        long IN_DOUBT = -1;
+
+        /** A number that changes whenever the store may have been replaced. */
+        long period();
+
+        /** Whether the store has the objects of a segment. The result completes on any thread. */
+        CompletableFuture<Boolean> has(RemoteSegment segment);
+    }
+
     /**
      * Queues a call. Never blocks or throws.
      *
@@ -35,6 +48,11 @@ public interface StoreCalls {
     /** Writes, reads and deletes a test object, if the store is the built-in one. {@link #problem} then has the result. Never blocks. */
     default CompletableFuture<?> test() {
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** Empty for a plugin, whose interface cannot tell a backup from the original. */
+    default Optional<Watch> watch() {
+        return Optional.empty();
     }
 
     /** Says in whole sentences why copies or deletions fail without reaching the store, if they do. */

@@ -1,11 +1,13 @@
 package io.barnabas.feature.tier;
 
+import io.barnabas.feature.tier.StoreCalls.Watch;
 import io.barnabas.metadata.TierProblems;
 import io.barnabas.storage.tier.BuiltInStore;
 import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Tells whether the built-in store and ZooKeeper have the same past. A clone of the cluster and a backup of the store have the cluster's
@@ -28,9 +30,9 @@ final class StoreGeneration {
                 + " The store is newer than ZooKeeper's data. If this cluster is a clone,"
                 + " give it a copy of the store. If ZooKeeper was restored, and no other cluster with this id uses the"
                 + " store, delete the znode " + StoreClaim.ZNODE + "."),
-        BEHIND(
-                "The store is older than ZooKeeper's data, so it is a backup. Mount the original. If that is lost, delete"
-                        + " the znode " + StoreClaim.ZNODE + ", and run kafka-tier.sh --verify.");
+        BEHIND("The store is older than ZooKeeper's data, so it is a backup. Local retention waits. Mount the"
+                + " original. If that is lost, delete the znode " + StoreClaim.ZNODE
+                + ", and run kafka-tier.sh --verify.");
 
         final String problem;
 
@@ -50,6 +52,12 @@ final class StoreGeneration {
     /** The store's generation at the last comparison: 0 for none, and -1 before the first. */
     private volatile long seen = -1;
 
+    /** The store's generation at the last listing or write, also while ZooKeeper has no entry. */
+    private volatile long listed;
+
+    private final AtomicLong doubts = new AtomicLong();
+    private volatile boolean isInDoubt = true;
+
     StoreGeneration(BuiltInStore store, StoreClaim claim) {
         this.store = store;
         this.claim = claim;
@@ -64,12 +72,37 @@ final class StoreGeneration {
         return state == State.MATCHING && (seen == 0 || rounds.get() >= FIRST_ACTIVE_ROUND);
     }
 
+    /** See {@link Watch#period}. */
+    long period() {
+        return isInDoubt ? Watch.IN_DOUBT : doubts.get();
+    }
+
+    /** Ends the {@link #period}. The next comparison that finds no backup begins another. */
+    void doubt() {
+        isInDoubt = true;
+        doubts.incrementAndGet();
+    }
+
+    private SortedSet<Long> list() throws IOException {
+        try {
+            return store.generations();
+        } catch (IOException e) {
+            doubt();
+            throw e;
+        }
+    }
+
     /** Updates the state, unless ZooKeeper has no entry for this marker. Returns the store's generations. */
     SortedSet<Long> compare(String marker) throws IOException {
         // Other brokers go on meanwhile. So each side is read before the one that it must not exceed.
         OptionalLong before = claim.generation(marker);
-        SortedSet<Long> stored = store.generations();
+        SortedSet<Long> stored = list();
         long newest = stored.isEmpty() ? 0 : stored.last();
+        if (newest < listed) {
+            // The operator may have confirmed the backup before this broker has noticed it.
+            doubt();
+        }
+        listed = newest;
         // A new entry accepts the store as it is. That is how an operator confirms it.
         OptionalLong after = before.equals(OptionalLong.of(0)) ? claim.raise(marker, newest) : claim.generation(marker);
         if (before.isPresent() && after.isPresent()) {
@@ -80,6 +113,11 @@ final class StoreGeneration {
         }
         if (state != State.MATCHING) {
             rounds.set(0);
+        }
+        if (state == State.BEHIND) {
+            doubt();
+        } else {
+            isInDoubt = false;
         }
         return stored;
     }
@@ -94,6 +132,7 @@ final class StoreGeneration {
         if (claim.raise(marker, previous + 1).isPresent()) {
             store.putGeneration(previous + 1);
             seen = previous + 1;
+            listed = previous + 1;
             // The last one stays, because a listing that runs now may miss the new one.
             for (long old : stored.headSet(previous)) {
                 store.deleteGeneration(old);

@@ -19,14 +19,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The parts that the background work of tiered storage shares. All of that work runs on the loop. */
+/**
+ * The parts that the background work of tiered storage shares. All of that work runs on the loop.
+ *
+ * @param lookups limits the checks for objects in the store
+ */
 record TierContext(
         FeatureContext broker,
         Loop loop,
         LogManager logs,
         StoreCalls store,
         TierMetadata metadata,
-        TierMetrics metrics) {
+        TierMetrics metrics,
+        Turns lookups) {
     private static final int COPY_ROUNDS = 20;
     private static final long MIN_COPY_MS = 15_000;
 

@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 
 /** Tiered storage (KIP-405). A broker has this feature only if it has a remote store. */
 public final class TierFeature implements Feature, RemoteTier {
+    private static final int LOOKUPS_AT_A_TIME = 4;
+
     private final Loop loop;
     private final StoreCalls store;
     private final TierMetadata metadata;
@@ -43,7 +45,7 @@ public final class TierFeature implements Feature, RemoteTier {
         this.store = store;
         this.metadata = new TierMetadata(broker, loop);
         var metrics = new TierMetrics(broker.metrics());
-        this.context = new TierContext(broker, loop, logs, store, metadata, metrics);
+        this.context = new TierContext(broker, loop, logs, store, metadata, metrics, new Turns(loop, LOOKUPS_AT_A_TIME));
         var deleter = new RemoteDeleter(context);
         this.deletedTopics = new DeletedTopics(context, deleter);
         this.poll = new ReplicaPoll(context, broker.brokerClient("tier-leave-" + broker.brokerId()));

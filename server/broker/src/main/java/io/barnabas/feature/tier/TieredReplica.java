@@ -16,6 +16,7 @@ import io.barnabas.partition.PartitionState;
 import io.barnabas.storage.log.LogTier;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.epoch.EpochEntry;
+import io.barnabas.storage.tier.RemoteSegment;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -81,12 +82,14 @@ final class TieredReplica {
     final Work copying = new Work("copy a segment");
     final Work moving = new Work("update the log start offset");
     final Work deleting = new Work("delete a remote segment");
+    private final Work looking = new Work("check a remote segment");
 
     private final TierContext context;
     private final Partition partition;
     private final UnifiedLog log;
     private final Uuid topicId;
     private final PartitionState role;
+    private final SeenCopies copies;
     private boolean isRetired;
     private volatile Survey survey = new Survey(0, 0, 0, null);
 
@@ -112,6 +115,7 @@ final class TieredReplica {
         this.log = log;
         this.topicId = topicId;
         this.role = partition.state();
+        this.copies = new SeenCopies(context.store(), context.lookups());
     }
 
     UnifiedLog log() {
@@ -194,7 +198,8 @@ final class TieredReplica {
 
     /** Lets local retention delete the copied segments. Returns the first offset that is not copied. */
     long updateCopiedEnd(TierView view) {
-        long end = view.copiedEnd();
+        long end = view.copiedEnd(copies::mayExist);
+        log.tier().copyCheck().setSeenEnd(copies.seenEnd(view));
         log.tier().copyCheck().setLimits(view::timestampLimit);
         log.tier().setCopiedEnd(end > view.logStartOffset() ? end : 0, view.truncations());
         return end;
@@ -211,7 +216,8 @@ final class TieredReplica {
     Inventory survey(TierView view) {
         long copiedEnd = updateCopiedEnd(view);
         long beganNs = context.broker().time().nanoseconds();
-        Inventory inventory = Inventory.of(view);
+        Inventory inventory = inventory(view);
+        lookFor(copies.unseen(view, inventory.own()));
         // A follower does not know the epochs beyond its end yet.
         int foreign = leads() && !view.lacksEpochs() && !isPurging() ? inventory.foreign().size() : 0;
         report(new Survey(Inventory.bytes(inventory.own()), inventory.own().size(), foreign, problem(view, inventory)));
@@ -233,6 +239,34 @@ final class TieredReplica {
         return inventory;
     }
 
+    /** Returns the remote segments, without the unfinished copies that may replace a lost one. Those must not be deleted. */
+    Inventory inventory(TierView view) {
+        Inventory inventory = Inventory.of(view);
+        for (RemoteSegment lost : copies.lost(view, inventory.own())) {
+            inventory
+                    .unfinished()
+                    .removeIf(each -> each.startOffset() <= lost.endOffset() && each.endOffset() >= lost.startOffset());
+        }
+        return inventory;
+    }
+
+    private void lookFor(List<RemoteSegment> unseen) {
+        if (looking.isRunning) {
+            return;
+        }
+        if (unseen.isEmpty()) {
+            looking.onResult(null);
+            return;
+        }
+        looking.isRunning = true;
+        context.finish(copies.lookFor(unseen, this::isCurrent), (nothing, failure) -> {
+            looking.onResult(failure);
+            // First, so that it does not look again before the next round.
+            survey();
+            looking.isRunning = false;
+        });
+    }
+
     private void report(Survey next) {
         if (next.problem() != null && !next.problem().equals(survey.problem())) {
             LOG.warn("Tiered storage of {}: {}", topicPartition(), next.problem());
@@ -248,6 +282,10 @@ final class TieredReplica {
     }
 
     private @Nullable String problem(TierView view, Inventory inventory) {
+        String lost = copies.problem(view, inventory.own());
+        if (lost != null) {
+            return lost;
+        }
         if (leads()
                 && !view.isEnabled()
                 && !isPurging()
@@ -286,6 +324,7 @@ final class TieredReplica {
                         stall == null ? null : copying.problem(),
                         moving.problem(),
                         deleting.problem(),
+                        looking.problem(),
                         readProblem)
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining(" "));

@@ -141,6 +141,7 @@ final class UnifiedLogMove implements LogMove {
         future.updateHighWatermark(present.highWatermark());
         future.maybeIncrementLogStartOffset(present.logStartOffset());
         future.tier().copyCheck().setLimits(present.tier().copyCheck().limits());
+        future.tier().copyCheck().setSeenEnd(present.tier().copyCheck().seenEnd());
         future.tier().setCopiedEnd(present.tier().copiedEnd(), future.truncations());
         present.repair().passMarkTo(future.repair());
         // The original may have been on the device for months. A power failure must not take that back.

@@ -1,5 +1,6 @@
 package io.barnabas.feature.tier;
 
+import static io.barnabas.feature.tier.StoreCalls.Watch.IN_DOUBT;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -356,6 +357,7 @@ class GuardedStoreCallsTest {
         assertSuspended(started, "is a backup");
         rounds(3);
         assertSuspended(running, "is a backup");
+        assertEquals(List.of(IN_DOUBT, IN_DOUBT), List.of(period(running), period(started)));
         if (isOriginalLost) {
             registry.update(deleted -> Optional.empty()).join();
         } else {
@@ -365,6 +367,49 @@ class GuardedStoreCallsTest {
         rounds(4);
         assertWorks(running);
         assertWorks(started);
+    }
+
+    @Test
+    void shouldDoubtAndReportAStoreWhileItLacksItsMarker() throws IOException {
+        // Given
+        StoreCalls calls = start(1, mount);
+        long before = period(calls);
+        rounds(25);
+        assertEquals(before, period(calls));
+
+        // When
+        Path marker = mount.resolve("cluster/markers/" + entry().marker());
+        Files.delete(marker);
+        rounds(25);
+
+        // Then
+        assertEquals(IN_DOUBT, period(calls));
+        assertTrue(calls.problem().orElseThrow().contains("lacks cluster/markers/"));
+        Files.createFile(marker);
+        rounds(1);
+        assertTrue(period(calls) > before);
+    }
+
+    @Test
+    void shouldNoticeABackupThatIsConfirmedBeforeTheNextRound() throws IOException {
+        // Given
+        StoreCalls calls = start(1, mount);
+        rounds(5);
+        long before = period(calls);
+
+        // When
+        Path backup = copyOfStore();
+        Files.move(mount, temp.resolve("lost"));
+        Files.move(backup, mount);
+        registry.update(deleted -> Optional.empty()).join();
+        rounds(3);
+
+        // Then
+        assertEquals(before + 1, period(calls));
+    }
+
+    private static long period(StoreCalls calls) {
+        return calls.watch().orElseThrow().period();
     }
 
     @Test

@@ -12,12 +12,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** A store for copies and deletions, whose calls run on the test's thread. */
-final class PlayedStore implements StoreCalls, RemoteStore {
+final class PlayedStore implements StoreCalls, StoreCalls.Watch, RemoteStore {
     /** A copy that waits for the test. */
     record Held(Runnable call, CompletableFuture<?> result) {}
 
@@ -28,6 +29,12 @@ final class PlayedStore implements StoreCalls, RemoteStore {
     boolean holdsCopies;
     /** Whether copies take effect, but are reported as failed. */
     boolean losesResponses;
+
+    /** Whether it plays the built-in store, and not a plugin. Set it before the first election. */
+    boolean isWatched;
+
+    long period;
+    int lookups;
 
     int customBytes = 8;
     Consumer<RemoteSegment> deletionListener = segment -> {};
@@ -56,6 +63,25 @@ final class PlayedStore implements StoreCalls, RemoteStore {
             run.run();
         }
         return result;
+    }
+
+    @Override
+    public Optional<Watch> watch() {
+        return isWatched ? Optional.of(this) : Optional.empty();
+    }
+
+    @Override
+    public long period() {
+        return period;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> has(RemoteSegment segment) {
+        lookups++;
+        return submit(Kind.DELETE, 0, store -> {
+            throwIf(isDown);
+            return objects.containsKey(segment.id());
+        });
     }
 
     @Override

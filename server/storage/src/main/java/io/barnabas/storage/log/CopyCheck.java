@@ -5,6 +5,7 @@ import io.barnabas.common.record.FileBatchCursor;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
+import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,6 +20,7 @@ public final class CopyCheck {
 
     private final LogState log;
     private volatile LongUnaryOperator limits = offset -> Long.MAX_VALUE;
+    private volatile LongSupplier seenEnd = () -> Long.MAX_VALUE;
     private volatile long conflictOffset = -1;
 
     CopyCheck(LogState log) {
@@ -33,6 +35,16 @@ public final class CopyCheck {
     /** Sets the {@link #limits}. Any thread may call the function. */
     public void setLimits(LongUnaryOperator limits) {
         this.limits = limits;
+    }
+
+    /** The offset below which the broker has seen the copies in the store. A restored store lacks some that the metadata lists. */
+    public LongSupplier seenEnd() {
+        return seenEnd;
+    }
+
+    /** Sets the {@link #seenEnd}. Any thread may call the function, which must not block. */
+    public void setSeenEnd(LongSupplier seenEnd) {
+        this.seenEnd = seenEnd;
     }
 
     /** Whether the tier may decide about the local records below an offset. It waits for the disk. */

@@ -179,7 +179,8 @@ final class LogRetention {
     }
 
     private boolean isCopied(LogSegment segment) {
-        return tier.isCopying() && segment != local.segments().last() && local.endOf(segment) <= tier.copiedEnd();
+        long end = Math.min(tier.copiedEnd(), tier.copyCheck().seenEnd().getAsLong());
+        return tier.isCopying() && segment != local.segments().last() && local.endOf(segment) <= end;
     }
 
     /** Deletes segments from the oldest on, until the predicate keeps one. */

@@ -150,6 +150,21 @@ public final class BuiltInStore implements RemoteStore, Closeable {
         }
     }
 
+    /** Whether the store has both objects of a segment now. It reads the manifest and the last byte of the records. */
+    public boolean has(RemoteSegment segment) throws IOException {
+        ObjectKey key = keyOf(segment);
+        int size = segment.sizeBytes();
+        try {
+            Manifest.read(objects, key, size);
+            try (InputStream last = objects.get(key.log(), Math.max(0, size - 1), 1)) {
+                return size == 0 || last.read() >= 0;
+            }
+        } catch (NoSuchFileException | DamagedObjectException e) {
+            requireMarker();
+            return false;
+        }
+    }
+
     private NoSuchFileException explain(NoSuchFileException missing) throws IOException {
         requireMarker();
         return new NoSuchFileException(missing.getFile(), null, "the object is missing in " + url);

@@ -4,6 +4,7 @@ import static io.barnabas.storage.tier.Checksums.BLOCK_BYTES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -82,6 +83,22 @@ class BuiltInStoreTest {
 
         assertEquals(segment, store.verify(key));
         assertEquals(List.of(key.indexes(), key.log()), listed());
+    }
+
+    @Test
+    void shouldHaveASegmentOnlyWithBothObjectsAndAllRecords() throws IOException {
+        store.copy(segment, files);
+        assertTrue(store.has(segment));
+
+        Files.write(root.resolve(key.log()), new byte[SIZE - 1]);
+        assertFalse(store.has(segment));
+        for (String lost : List.of(key.log(), key.indexes())) {
+            store.copy(segment, files);
+            Files.delete(root.resolve(lost));
+            assertFalse(store.has(segment), lost);
+        }
+        store.deleteMarker("one");
+        assertNotMounted(assertThrows(IOException.class, () -> store.has(segment)));
     }
 
     @Test

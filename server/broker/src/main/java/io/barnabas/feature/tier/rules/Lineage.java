@@ -2,8 +2,10 @@ package io.barnabas.feature.tier.rules;
 
 import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.tier.RemoteSegment;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,10 @@ import org.jspecify.annotations.Nullable;
 public record Lineage(List<EpochEntry> epochs, long logStartOffset, long logEndOffset) {
     private static final int NO_EPOCH = -1;
 
+    /** The later of two equal copies may replace one that the store has lost. */
+    private static final Comparator<RemoteSegment> PREFERENCE =
+            Comparator.comparingLong(RemoteSegment::endOffset).thenComparingLong(RemoteSegment::eventTimestampMs);
+
     /**
      * Whether the segment has this log's records, whatever its state. It is false if the log cannot tell: for a segment that ends below the
      * log start or the first known epoch, or that reaches beyond the log end. So false is no reason to delete it.
@@ -29,9 +35,13 @@ public record Lineage(List<EpochEntry> epochs, long logStartOffset, long logEndO
 
     /** Returns the finished segment of this log that includes the offset and reaches furthest; null if there is none. */
     public @Nullable RemoteSegment find(PartitionSegments segments, long offset) {
+        return find(segments, offset, any -> true);
+    }
+
+    private @Nullable RemoteSegment find(PartitionSegments segments, long offset, Predicate<RemoteSegment> counts) {
         RemoteSegment best = null;
         for (RemoteSegment segment : segments.finishedAt(offset)) {
-            if (contains(segment) && (best == null || segment.endOffset() > best.endOffset())) {
+            if (contains(segment) && counts.test(segment) && (best == null || PREFERENCE.compare(segment, best) > 0)) {
                 best = segment;
             }
         }
@@ -40,8 +50,13 @@ public record Lineage(List<EpochEntry> epochs, long logStartOffset, long logEndO
 
     /** Returns the first offset from {@code fromOffset} on that no finished segment of this log includes. */
     public long copiedEnd(PartitionSegments segments, long fromOffset) {
+        return copiedEnd(segments, fromOffset, any -> true);
+    }
+
+    /** Like {@link #copiedEnd(PartitionSegments, long)}, with only some of the segments. */
+    public long copiedEnd(PartitionSegments segments, long fromOffset, Predicate<RemoteSegment> counts) {
         long end = fromOffset;
-        for (RemoteSegment next = find(segments, end); next != null; next = find(segments, end)) {
+        for (RemoteSegment next = find(segments, end, counts); next != null; next = find(segments, end, counts)) {
             end = next.endOffset() + 1;
         }
         return end;

@@ -2,6 +2,7 @@ package io.barnabas.feature.tier.rules;
 
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
+import java.util.function.Predicate;
 
 /**
  * A log and the remote segments of its partition at one moment.
@@ -32,9 +33,9 @@ public record TierView(
                 && (lineage.epochs().isEmpty() || lineage.epochs().get(0).startOffset() > logStartOffset());
     }
 
-    /** The first local offset that is not copied. */
-    public long copiedEnd() {
-        return lineage.copiedEnd(segments, localStartOffset);
+    /** The first local offset that is not copied, if only these segments count. */
+    public long copiedEnd(Predicate<RemoteSegment> counts) {
+        return lineage.copiedEnd(segments, localStartOffset, counts);
     }
 
     /**

@@ -18,7 +18,7 @@ class TierViewTest {
 
     @Test
     void shouldCountTheCopiedEndFromTheLocalStart() {
-        assertEquals(80, PlayedTier.view("0@0", 0, 60, true, "0@0-9; 0@60-79").copiedEnd());
+        assertEquals(80, PlayedTier.view("0@0", 0, 60, true, "0@0-9; 0@60-79").copiedEnd(any -> true));
     }
 
     @Test
