@@ -498,6 +498,13 @@ class GuardedStoreCallsTest {
         }
 
         assertTrue(entry().generation() > 30, entry().toString());
+
+        // A lifecycle rule takes the marker, and the brokers put it back.
+        keys.remove("cluster/markers/" + marker);
+        for (int i = 0; i < 600; i++) {
+            others.run();
+        }
+        assertTrue(keys.contains("cluster/markers/" + marker));
     }
 
     private void rounds(int count) {
