@@ -131,6 +131,16 @@ final class StoreGeneration {
         }
         if (claim.raise(marker, previous + 1).isPresent()) {
             store.putGeneration(previous + 1);
+            SortedSet<Long> now = list();
+            if (previous > 0
+                    && !now.contains(previous)
+                    && now.tailSet(previous + 2).isEmpty()) {
+                // A backup has replaced the store since the comparison. With this generation, it would pass for the
+                // original.
+                doubt();
+                store.deleteGeneration(previous + 1);
+                return;
+            }
             seen = previous + 1;
             listed = previous + 1;
             // The last one stays, because a listing that runs now may miss the new one.

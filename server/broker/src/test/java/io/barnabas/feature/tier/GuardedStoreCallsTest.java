@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -406,6 +407,48 @@ class GuardedStoreCallsTest {
 
         // Then
         assertEquals(before + 1, period(calls));
+    }
+
+    @Test
+    void shouldNoticeABackupThatReplacesTheStoreInTheMiddleOfARound() throws IOException {
+        // Given
+        Path backup = temp.resolve("copy");
+        AtomicBoolean swaps = new AtomicBoolean();
+        TierRegistry swapping = new TierRegistry() {
+            @Override
+            public CompletableFuture<Optional<Entry>> read() {
+                return registry.read();
+            }
+
+            @Override
+            public CompletableFuture<Optional<Entry>> update(UnaryOperator<Optional<Entry>> change) {
+                if (swaps.getAndSet(false)) {
+                    assertDoesNotThrow(() -> Files.move(mount, temp.resolve("lost")));
+                    assertDoesNotThrow(() -> Files.move(backup, mount));
+                }
+                return registry.update(change);
+            }
+
+            @Override
+            public CompletableFuture<Void> checkBrokers() {
+                return registry.checkBrokers();
+            }
+
+            @Override
+            public CompletableFuture<Void> checkOnlyOurs() {
+                return registry.checkOnlyOurs();
+            }
+        };
+        StoreCalls calls = start(new StoreClaim(swapping, topics, 1, 60_000), mount);
+        assertEquals(backup, copyOfStore());
+        rounds(5);
+
+        // When
+        swaps.set(true);
+        rounds(3);
+
+        // Then
+        assertSuspended(calls, "is a backup");
     }
 
     private static long period(StoreCalls calls) {
