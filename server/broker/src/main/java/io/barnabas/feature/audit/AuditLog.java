@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>{@code changes.log} has the changes that may have taken effect.
  *   <li>{@code overflow.log} has those beyond a daily quota for each user and operation. Some changes need no permission or have no
- *       effect, so any user could otherwise rotate all earlier changes away.
+ *       effect, so any user could otherwise rotate all earlier changes away. {@code changes.log} keeps their {@link Summaries}.
  *   <li>{@code refusals.log} has denials, failed logins and failed changes.
  * </ul>
  */
@@ -54,13 +54,14 @@ final class AuditLog {
     private final AuditFile overflow;
     private final AuditFile refusals;
     private final List<AuditFile> files;
-    private final Repeats repeatedCommits = new Repeats(this::addChange);
+    private final Repeats repeatedChanges = new Repeats(this::addChange);
     private final Repeats repeatedRefusals;
     private final AtomicBoolean isWriteScheduled = new AtomicBoolean();
     private final long quotaBytes;
 
     // Guarded by this.
     private final Map<String, Long> usedBytes = new HashMap<>();
+    private final Summaries summaries;
     private long quotaPeriodStartNs;
 
     private AuditLog(Settings settings, FileChannel lock, ScheduledExecutorService writer, Time time, Metrics metrics)
@@ -74,6 +75,7 @@ final class AuditLog {
         this.files = List.of(changes, overflow, refusals);
         this.repeatedRefusals = new Repeats(refusals::add);
         this.quotaBytes = settings.maxBytes() / QUOTAS_PER_FILE;
+        this.summaries = new Summaries(changes, quotaBytes / 4);
         this.quotaPeriodStartNs = time.nanoseconds();
     }
 
@@ -118,17 +120,14 @@ final class AuditLog {
         }
     }
 
+    /** Adds an entry, which is folded with the equal ones of this minute. */
     void add(Entry entry) {
-        if (Entry.mayHaveChanged(entry.result())) {
-            addChange(entry, time.milliseconds(), 1);
-        } else {
-            repeatedRefusals.add(entry, Map.of(), time.milliseconds());
-        }
+        addCommit(entry, Map.of());
     }
 
     /** Adds a commit of offsets, which is folded with the group's other commits of this minute. */
     void addCommit(Entry entry, Map<String, Long> offsets) {
-        (Entry.mayHaveChanged(entry.result()) ? repeatedCommits : repeatedRefusals)
+        (Entry.mayHaveChanged(entry.result()) ? repeatedChanges : repeatedRefusals)
                 .add(entry, offsets, time.milliseconds());
     }
 
@@ -138,16 +137,14 @@ final class AuditLog {
     }
 
     private synchronized void addChange(Entry entry, long timeMs, long count) {
-        if (time.nanoseconds() - quotaPeriodStartNs >= QUOTA_PERIOD_NS) {
-            quotaPeriodStartNs = time.nanoseconds();
-            usedBytes.clear();
-        }
+        renewQuotasIfDue();
         String operation = entry.subject().operation();
         String own = operation + " " + entry.actor().user();
         // Further users share one quota for each operation.
         String key = usedBytes.size() < MAX_QUOTAS || usedBytes.containsKey(own) ? own : operation;
         if (usedBytes.getOrDefault(key, 0L) >= quotaBytes) {
             overflow.add(entry, timeMs, count);
+            summaries.add(key, entry, timeMs, count);
         } else if (usedBytes.merge(key, (long) changes.add(entry, timeMs, count), Long::sum) >= quotaBytes) {
             changes.add(
                     Entry.notice(entry.actor(), "Overflow", overflow.name(), Map.of("operation", operation)),
@@ -157,6 +154,18 @@ final class AuditLog {
         if (isWriteScheduled.compareAndSet(false, true)) {
             Loop.tryExecute(writer, this::writeChanges);
         }
+    }
+
+    private synchronized void renewQuotasIfDue() {
+        if (time.nanoseconds() - quotaPeriodStartNs >= QUOTA_PERIOD_NS) {
+            endQuotaPeriod();
+        }
+    }
+
+    private synchronized void endQuotaPeriod() {
+        summaries.flush();
+        usedBytes.clear();
+        quotaPeriodStartNs = time.nanoseconds();
     }
 
     /** A Start without a Stop before it shows that a crash may have lost lines. */
@@ -177,8 +186,9 @@ final class AuditLog {
     private void flushRepeats() {
         // First, because the folded entries need room in the queues.
         writeAll();
-        repeatedCommits.flush();
+        repeatedChanges.flush();
         repeatedRefusals.flush();
+        renewQuotasIfDue();
     }
 
     DescribeAuditLogResponseData describe(boolean includeLines) {
@@ -192,6 +202,7 @@ final class AuditLog {
         Loop.tryExecute(writer, () -> {
             try (lock) {
                 flushRepeats();
+                endQuotaPeriod();
                 notice("Stop");
                 writeAll();
             } catch (IOException e) {

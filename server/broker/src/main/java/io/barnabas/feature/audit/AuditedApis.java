@@ -71,10 +71,10 @@ final class AuditedApis {
         changes.addOfCluster(response.errorCode(), Map.of("masterKey", response.masterKey()));
     }
 
-    /** The lease is renewed every few seconds, with equal details. */
+    /** The lease is renewed every few seconds. Those entries are equal, and so they are folded. */
     private static void alterRoll(AlterRollRequestData request, AlterRollResponseData response, Changes changes) {
         var roll = request.roll();
-        changes.addFolded(
+        changes.addOfCluster(
                 response.errorCode(),
                 Changes.details("step", roll.step(), "remaining", roll.remaining(), "released", roll.released()));
     }

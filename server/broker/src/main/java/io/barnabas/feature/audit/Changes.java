@@ -67,11 +67,6 @@ final class Changes {
         add(ResourceType.CLUSTER, ResourceType.CLUSTER_NAME, error, details);
     }
 
-    /** Adds a change of the cluster, which is folded with the equal ones of this minute. */
-    void addFolded(short error, Map<String, ?> details) {
-        log.addCommit(new Entry(Entry.CHANGE, actor, Subject.ofCluster(api), result(error), details), Map.of());
-    }
-
     /** Adds a commit of offsets by partition. */
     void addCommit(String group, String result, Map<String, Long> offsets) {
         log.addCommit(

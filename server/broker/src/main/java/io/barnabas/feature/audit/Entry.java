@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One event of the audit log. Its size is bounded, whatever a client has sent.
  *
- * @param type {@link #CHANGE}, {@link #DENIAL}, {@link #LOGIN} or {@link #NOTICE}
+ * @param type {@link #CHANGE}, {@link #DENIAL}, {@link #LOGIN}, {@link #SUMMARY} or {@link #NOTICE}
  * @param result {@link #OK}, {@link #UNKNOWN}, or the name of an error. Never an error's message, which may repeat a secret
  * @param details strings, numbers, booleans, and lists and maps of them
  */
@@ -30,6 +30,7 @@ record Entry(String type, Actor actor, Subject subject, String result, Map<Strin
     static final String CHANGE = "change";
     static final String DENIAL = "denial";
     static final String LOGIN = "login";
+    static final String SUMMARY = "summary";
 
     /** The type of the entries about the audit log itself. */
     static final String NOTICE = "notice";

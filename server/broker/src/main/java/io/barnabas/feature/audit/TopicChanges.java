@@ -2,6 +2,7 @@ package io.barnabas.feature.audit;
 
 import static io.barnabas.feature.audit.Changes.details;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.AlterPartitionReassignmentsRequestData;
@@ -89,13 +90,21 @@ final class TopicChanges {
 
     static void deleteRecords(DeleteRecordsRequestData request, DeleteRecordsResponseData response, Changes changes) {
         var errors = new PartitionErrors();
+        Map<TopicPartition, Long> starts = new HashMap<>();
         for (var topic : response.topics()) {
-            topic.partitions().forEach(each -> errors.put(topic.name(), each.partitionIndex(), each.errorCode()));
+            for (var each : topic.partitions()) {
+                errors.put(topic.name(), each.partitionIndex(), each.errorCode());
+                starts.merge(new TopicPartition(topic.name(), each.partitionIndex()), each.lowWatermark(), Math::min);
+            }
         }
         for (var topic : request.topics()) {
             for (var partition : topic.partitions()) {
                 int index = partition.partitionIndex();
-                var details = details("partition", index, "offset", partition.offset());
+                long offset = partition.offset();
+                // Offsets below the log start delete nothing. They get equal details, so that they are folded.
+                var details = offset >= 0 && offset < starts.getOrDefault(new TopicPartition(topic.name(), index), -1L)
+                        ? details("effect", false)
+                        : details("partition", index, "offset", offset);
                 changes.add(ResourceType.TOPIC, topic.name(), errors.next(topic.name(), index), details);
             }
         }

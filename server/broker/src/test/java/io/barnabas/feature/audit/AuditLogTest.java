@@ -9,6 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.message.DeleteGroupsRequestData;
 import io.barnabas.common.message.DeleteGroupsResponseData;
 import io.barnabas.common.message.DeleteGroupsResponseData.DeletableGroupResult;
+import io.barnabas.common.message.DeleteRecordsRequestData;
+import io.barnabas.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
+import io.barnabas.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
+import io.barnabas.common.message.DeleteRecordsResponseData;
+import io.barnabas.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResult;
+import io.barnabas.common.message.DeleteRecordsResponseData.DeleteRecordsTopicResult;
 import io.barnabas.common.message.DeleteTopicsRequestData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
@@ -27,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files of the audit log under floods and failures. */
 class AuditLogTest {
@@ -108,10 +115,75 @@ class AuditLogTest {
         deleteGroup("eve" + LONG, "tomorrow", Errors.NONE);
 
         List<String> entries = log.entries(CHANGES, "resource");
-        entries = entries.stream().filter(name -> !name.endsWith(LONG)).toList();
+        entries = entries.stream()
+                .filter(name -> !name.endsWith(LONG) && !name.equals("*"))
+                .toList();
         assertEquals(List.of("before", OVERFLOW, "after", "tomorrow"), entries);
         assertTrue(bytesOf(OVERFLOW) > TestAuditor.MAX_BYTES / 2 && bytesOf(OVERFLOW) <= TestAuditor.MAX_BYTES);
         assertEquals(0, log.lost(OVERFLOW));
+    }
+
+    private void deleteRecords(long offset, long lowWatermark) {
+        var asked = new DeleteRecordsTopic()
+                .setName("t")
+                .setPartitions(List.of(new DeleteRecordsPartition().setOffset(offset)));
+        var result = new DeleteRecordsTopicResult()
+                .setName("t")
+                .setPartitions(List.of(new DeleteRecordsPartitionResult().setLowWatermark(lowWatermark)));
+        log.serve(
+                "eve",
+                new DeleteRecordsRequestData().setTopics(List.of(asked)),
+                new DeleteRecordsResponseData().setTopics(List.of(result)));
+    }
+
+    @Test
+    void shouldFoldDeletionsOfRecordsThatAreRepeatedOrHaveNoEffect() throws IOException {
+        for (int offset = 0; offset < 1_000; offset++) {
+            deleteRecords(offset, 1_000);
+            deleteRecords(1_000, 1_000);
+        }
+        deleteRecords(1_001, 1_001);
+        deleteRecords(-1, 2_000);
+        log.endMinute();
+
+        assertEquals(
+                List.of(
+                        "1 {effect=false}",
+                        "1 {partition=0, offset=1000}",
+                        "1 {partition=0, offset=1001}",
+                        "1 {partition=0, offset=-1}",
+                        "999 {effect=false}",
+                        "999 {partition=0, offset=1000}"),
+                log.entries(CHANGES, "count", "details"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepASummaryOfAChangeThatItsUserHasRotatedAway(boolean stops) throws IOException {
+        // Given a user who has used up the quota
+        flood("eve", Errors.NONE, TestAuditor.MAX_BYTES / 100 + 10_000, true);
+
+        // When
+        for (int i = 0; i < 3; i++) {
+            deleteGroup("eve" + LONG, "victim", Errors.NONE);
+        }
+        log.endMinute();
+        flood("eve", Errors.NONE, 14 << 20, true);
+        if (stops) {
+            log.close();
+        } else {
+            log.time.pass(1, TimeUnit.DAYS);
+            log.endMinute();
+        }
+
+        // Then
+        List<String> entries = log.entries(CHANGES, "resource", "type", "count");
+        assertEquals(
+                List.of("victim summary 1", "victim summary 2"),
+                entries.stream().filter(each -> each.startsWith("victim")).toList());
+        assertEquals(
+                2, entries.stream().filter(each -> each.startsWith("* summary")).count());
+        assertTrue(bytesOf(CHANGES) < TestAuditor.MAX_BYTES / 50);
     }
 
     @Test
