@@ -43,8 +43,13 @@ public record Erasure(
      *
      * @param id {@link Uuid#ZERO_UUID} if it has none
      * @param endOffsets for each partition, the committed offset below which records are erased; or {@link #UNFIXED}
+     * @param wasTiered whether its tiered storage has been switched off. A receipt then needs a listing of the remote store
      */
-    public record Topic(String name, Uuid id, List<Long> endOffsets) {}
+    public record Topic(String name, Uuid id, List<Long> endOffsets, boolean wasTiered) {
+        public Topic(String name, Uuid id, List<Long> endOffsets) {
+            this(name, id, endOffsets, false);
+        }
+    }
 
     /**
      * The progress that one replica reports.
@@ -73,6 +78,18 @@ public record Erasure(
         public static final Report NONE = new Report(Collections.emptySortedMap(), 0, -1);
     }
 
+    /** The names of the topics that were tiered. */
+    public List<String> formerlyTiered() {
+        return topics.stream().filter(Topic::wasTiered).map(Topic::name).toList();
+    }
+
+    /** Returns the sentence that limits the receipts of topics that were tiered. */
+    public static String tierCaveat(List<String> formerlyTiered) {
+        return "Formerly tiered: " + String.join(", ", formerlyTiered)
+                + ". A receipt says that a listing of the remote store had no object of its topic. Earlier versions in the"
+                + " bucket, backups of the store and late uploads are not covered.";
+    }
+
     public List<String> topicNames() {
         return topics.stream().map(Topic::name).toList();
     }
@@ -98,7 +115,7 @@ public record Erasure(
                     ends.set(i, found.getOrDefault(new TopicPartition(topic.name(), i), UNFIXED));
                 }
             }
-            pinned.add(new Topic(topic.name(), topic.id(), ends));
+            pinned.add(new Topic(topic.name(), topic.id(), ends, topic.wasTiered()));
         }
         return new Erasure(id, principal, reference, keys, pinned, state, createdMs, endedMs);
     }
@@ -109,7 +126,8 @@ public record Erasure(
                 .map(topic -> new Topic(
                         topic.name(),
                         topic.id(),
-                        Collections.nCopies(topic.endOffsets().size(), UNFIXED)))
+                        Collections.nCopies(topic.endOffsets().size(), UNFIXED),
+                        topic.wasTiered()))
                 .toList();
         return new Erasure(id, principal, reference, keys, bare, state, createdMs, endedMs);
     }

@@ -88,6 +88,9 @@ public final class ErasureZNode {
             each.put("topic", topic.name());
             each.put("topic_id", topic.id().toString());
             each.put("end_offsets", topic.endOffsets());
+            if (topic.wasTiered()) {
+                each.put("was_tiered", true);
+            }
             topics.add(each);
         }
         json.put("topics", topics);
@@ -107,7 +110,8 @@ public final class ErasureZNode {
                                 Uuid.fromString(each.text("topic_id")),
                                 each.texts("end_offsets").stream()
                                         .map(Long::valueOf)
-                                        .toList()))
+                                        .toList(),
+                                each.has("was_tiered")))
                         .toList(),
                 Erasure.State.valueOf(fields.text("state").toUpperCase(Locale.ROOT)),
                 fields.number("created"),

@@ -10,6 +10,7 @@ import static java.util.stream.Collectors.toList;
 import io.barnabas.common.Json;
 import io.barnabas.common.message.DescribeErasuresResponseData.DescribedErasure;
 import io.barnabas.common.message.DescribeErasuresResponseData.ErasedReplica;
+import io.barnabas.metadata.Erasure;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.erase.Preview.Found;
 import java.io.PrintStream;
@@ -107,6 +108,10 @@ final class EraseReport extends Report {
         json.put("ended", erasure.endedMs() < 0 ? null : time(erasure.endedMs()));
         json.put("keys", erasure.keys());
         json.put("topics", erasure.topics());
+        if (!erasure.formerlyTiered().isEmpty()) {
+            json.put("formerlyTiered", erasure.formerlyTiered());
+            json.put("caveat", Erasure.tierCaveat(erasure.formerlyTiered()));
+        }
         json.put("replicas", sorted(erasure).stream().map(EraseReport::json).toList());
         // JSON is UTF-8 in any locale.
         out.writeBytes(Json.bytes(json));
@@ -198,6 +203,9 @@ final class EraseReport extends Report {
                         "The request stays open, and the brokers go on. Check it with --status --id " + erasure.id();
                     default -> "The request was abandoned. Replicas without a receipt may still have the records.";
                 });
+        if (!erasure.formerlyTiered().isEmpty()) {
+            out.println(Erasure.tierCaveat(erasure.formerlyTiered()));
+        }
     }
 
     private static String advice(ErasedReplica replica) {

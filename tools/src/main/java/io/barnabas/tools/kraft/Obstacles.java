@@ -135,6 +135,9 @@ final class Obstacles {
                                 erasure.principal(),
                                 Instant.ofEpochMilli(erasure.createdMs()),
                                 erasure.reference()));
+        if (!erasure.formerlyTiered().isEmpty()) {
+            plan.add(heading, "  " + Erasure.tierCaveat(erasure.formerlyTiered()));
+        }
         receipts.reports().forEach((broker, report) -> report.receipts()
                 .forEach((partition, receipt) -> plan.add(
                         heading,

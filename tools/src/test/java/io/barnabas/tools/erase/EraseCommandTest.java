@@ -362,6 +362,17 @@ class EraseCommandTest {
                 requests.toString());
     }
 
+    @ParameterizedTest
+    @CsvSource({"--export, true", "--export, false", EXECUTE + ", true", EXECUTE + ", false"})
+    void shouldSayWhatTheReceiptsOfATopicThatWasTieredDoNotCover(String command, boolean wasTiered) {
+        states.add(erasure("done", "signed").setFormerlyTiered(wasTiered ? List.of("orders") : List.of()));
+
+        assertEquals(0, run(command));
+
+        assertEquals(wasTiered, out().contains("Formerly tiered: orders."), out());
+        assertEquals(wasTiered, out().contains("backups of the store and late uploads are not covered"), out());
+    }
+
     @Test
     void shouldSendAReferenceAndExportItWithTheReceipts() {
         run(EXECUTE + " --no-wait --reference GDPR-17");

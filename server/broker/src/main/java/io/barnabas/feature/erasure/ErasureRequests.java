@@ -112,7 +112,7 @@ public final class ErasureRequests {
         }
         names.forEach(ErasureRequests::throwIfInternal);
         return store.topics(names)
-                .thenCompose(topics -> tiering.checkErasure(names).thenApply(nothing -> topics))
+                .thenCompose(tiering::checkErasure)
                 .thenCompose(topics -> {
                     if (topics.stream()
                                     .mapToInt(topic -> topic.endOffsets().size())
@@ -224,6 +224,7 @@ public final class ErasureRequests {
                 .setPrincipal(erasure.principal())
                 .setReference(erasure.reference())
                 .setTopics(erasure.topicNames())
+                .setFormerlyTiered(erasure.formerlyTiered())
                 .setKeys(erasure.keys())
                 .setState(erasure.state().name().toLowerCase(Locale.ROOT))
                 .setCreatedMs(erasure.createdMs())

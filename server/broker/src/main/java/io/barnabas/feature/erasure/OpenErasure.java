@@ -10,6 +10,7 @@ import io.barnabas.metadata.Erasure;
 import io.barnabas.metadata.Erasure.Receipt;
 import io.barnabas.storage.compaction.BatchEraser;
 import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.RemoteTier;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import io.barnabas.storage.manager.LogManager;
@@ -47,6 +48,8 @@ final class OpenErasure {
     private final LogManager logs;
     private final LogAges ages;
     private final BooleanSupplier clusterHasTier;
+    private final Set<String> formerlyTiered;
+    private final StoreListings listings;
     private final Map<TopicPartition, LogErasure> byPartition = new ConcurrentHashMap<>();
     private final Map<TopicPartition, MarkFailure> markFailures = new ConcurrentHashMap<>();
     /** The partitions whose work is queued or runs. */
@@ -85,6 +88,8 @@ final class OpenErasure {
         this.logs = rewrites.logs();
         this.ages = ages;
         this.clusterHasTier = clusterHasTier;
+        this.formerlyTiered = Set.copyOf(progress.erasure().formerlyTiered());
+        this.listings = new StoreListings(rewrites.time());
         this.view = new View(progress);
         this.nextSweepNs = rewrites.time().nanoseconds();
     }
@@ -293,8 +298,9 @@ final class OpenErasure {
         return receipts;
     }
 
-    /** Says why tiered storage may have records of a log, which no erasure reaches. Null if it has none. */
+    /** Says why tiered storage may have records of a log, which no erasure reaches. Null if it has none, and empty while that is checked. */
     private @Nullable String whyRemote(UnifiedLog log) {
+        String topic = log.topicPartition().topic();
         if (log.tier().isTiered()) {
             return "The topic is tiered, and records in the remote store cannot be erased.";
         } else if (log.tier().mayHaveCopies()) {
@@ -303,8 +309,14 @@ final class OpenErasure {
             return "The cluster has " + MetadataRecords.TOPIC
                     + ", but this broker has no remote store. So it cannot tell whether"
                     + " the store has records of the topic. See \"Tiered topics\" in docs/erasure.md.";
+        } else if (!formerlyTiered.contains(topic)) {
+            return null;
         }
-        return null;
+        RemoteTier tier = log.logDir().tier();
+        return tier == null
+                ? "The topic was tiered, but this broker has no remote store that it could list. Give it the store."
+                : listings.obstacle(tier, requireNonNull(view.topicIds().get(topic)))
+                        .orElse(null);
     }
 
     private Receipt receipt(TopicPartition partition, long end, @Nullable String postponed) {

@@ -6,9 +6,10 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.ErasureStore;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.Erasure;
 import io.barnabas.metadata.Tiering;
 import io.barnabas.server.handler.ConfigCheck;
-import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,18 +25,24 @@ record TieringCheck(ErasureStore erasures, ConfigStore configs) implements Confi
         return new ApiException(
                 Errors.INVALID_REQUEST,
                 "Records of the tiered topic " + topic + " cannot be erased, because the remote store would keep them."
-                        + " kafka-delete-records.sh deletes all records below an offset, also there.");
+                        + " Switch its tiering off first, or delete all records below an offset with kafka-delete-records.sh.");
     }
 
-    /** Fails with the {@link #refusal} if one of these topics is tiered. */
-    CompletableFuture<Void> checkErasure(Collection<String> topics) {
-        return Futures.all(topics.stream()
-                .map(topic -> configs.read(ConfigEntity.topic(topic)).thenAccept(overrides -> {
+    /** Marks the topics that were tiered. Fails with the {@link #refusal} if one still is. */
+    CompletableFuture<List<Erasure.Topic>> checkErasure(List<Erasure.Topic> topics) {
+        return Futures.values(topics.stream().map(this::checkErasure).toList());
+    }
+
+    /** The setting is read first, so that a switch between the two reads is not missed. */
+    private CompletableFuture<Erasure.Topic> checkErasure(Erasure.Topic topic) {
+        return configs.read(ConfigEntity.topic(topic.name()))
+                .thenCompose(overrides -> {
                     if (Tiering.isOn(overrides)) {
-                        throw refusal(topic);
+                        throw refusal(topic.name());
                     }
-                }))
-                .toList());
+                    return configs.tierLeftMs(topic.name());
+                })
+                .thenApply(left -> new Erasure.Topic(topic.name(), topic.id(), topic.endOffsets(), left.isPresent()));
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.barnabas.storage.manager.LogManager;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -125,6 +126,11 @@ public final class TierFeature implements Feature, RemoteTier {
     public boolean mayHaveSegments(Uuid topicId, int partition) {
         PartitionSegments segments = metadata.segments(topicId, partition);
         return segments == null || !segments.all().isEmpty();
+    }
+
+    @Override
+    public CompletableFuture<Optional<String>> findRemains(Uuid topicId) {
+        return StoreRemains.find(store, topicId);
     }
 
     @Override

@@ -3,28 +3,36 @@ package io.barnabas.feature.erasure;
 import static io.barnabas.storage.log.RewrittenLogs.TP;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.ManualLoop;
+import io.barnabas.common.ManualTime;
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.record.KeyHashes;
 import io.barnabas.coordination.ErasureStore.Progress;
 import io.barnabas.metadata.Erasure;
 import io.barnabas.metadata.Erasure.Receipt;
+import io.barnabas.storage.log.RemoteTier;
 import io.barnabas.storage.log.RewrittenLogs;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +49,8 @@ class OpenErasureTest {
     private RewrittenLogs logs;
     private OpenErasure erasure;
     private boolean clusterHasTier;
+    private boolean wasTiered;
+    private Time time = Time.SYSTEM;
 
     @BeforeEach
     void start(@TempDir Path root) throws IOException {
@@ -54,13 +64,13 @@ class OpenErasureTest {
                 BROKER,
                 progress(end, BROKER),
                 KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], List.of("alice".getBytes(ISO_8859_1))),
-                new LogRewrites(logs.manager, logs.rewriter, thread, Time.SYSTEM),
+                new LogRewrites(logs.manager, logs.rewriter, thread, time),
                 new LogAges(logs.manager),
                 () -> clusterHasTier);
     }
 
-    private static Progress progress(long end, int replica) {
-        Erasure.Topic topic = new Erasure.Topic(TP.topic(), Uuid.ZERO_UUID, List.of(end));
+    private Progress progress(long end, int replica) {
+        Erasure.Topic topic = new Erasure.Topic(TP.topic(), Uuid.ZERO_UUID, List.of(end), wasTiered);
         return new Progress(
                 new Erasure(new Uuid(1, 1), "User:a", "", 1, List.of(topic), Erasure.State.OPEN, 0, -1),
                 new TreeMap<>(),
@@ -113,6 +123,42 @@ class OpenErasureTest {
 
         logs.tier(true, false);
         assertFalse(round().isConfirmed());
+    }
+
+    @Test
+    void shouldConfirmForATopicThatWasTieredOnlyAfterAnEmptyListing() {
+        // Given
+        ManualTime clock = new ManualTime();
+        List<CompletableFuture<Optional<String>>> listings = new ArrayList<>();
+        time = clock;
+        wasTiered = true;
+        erasure = open(END);
+        assertTrue(round().problem().contains("no remote store that it could list"));
+        logs.tier(false, false);
+        logs.manager.useTier((RemoteTier) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {RemoteTier.class}, (proxy, method, args) -> {
+                    if (method.getName().equals("mayHaveSegments")) {
+                        return false;
+                    }
+                    listings.add(0, new CompletableFuture<>());
+                    return listings.get(0);
+                }));
+
+        // When the first listing finds objects
+        assertEquals(new Receipt(-1, END, 0, ""), round());
+        listings.get(0).complete(Optional.of("Objects are left."));
+        assertEquals("Objects are left.", round().problem());
+        assertEquals(1, listings.size());
+
+        // And the second one finds none
+        clock.pass(10, TimeUnit.SECONDS);
+        assertEquals("Objects are left.", round().problem());
+        listings.get(0).complete(Optional.empty());
+        clock.pass(10, TimeUnit.SECONDS);
+
+        // Then
+        assertTrue(round().isConfirmed());
+        assertEquals(2, listings.size());
     }
 
     @Test

@@ -9,14 +9,21 @@ import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.ErasureStore;
 import io.barnabas.coordination.broker.StoreConfigStore;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
+import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.coordination.store.StoreFutures;
+import io.barnabas.coordination.znode.ErasureZNode;
+import io.barnabas.coordination.znode.PersistentZNodes;
+import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.Erasure;
 import io.barnabas.metadata.Tiering;
+import io.barnabas.metadata.TopicAssignment;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TieringCheckTest {
@@ -31,8 +38,8 @@ class TieringCheckTest {
             0,
             -1);
 
-    private final ConfigStore configs =
-            new StoreConfigStore(new InMemoryMetadataServer(Runnable::run, () -> 0).connect(), Time.SYSTEM);
+    private final MetadataStore store = new InMemoryMetadataServer(Runnable::run, () -> 0).connect();
+    private final ConfigStore configs = new StoreConfigStore(store, Time.SYSTEM);
     private final ErasureStore erasures = (ErasureStore) Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {ErasureStore.class},
@@ -40,7 +47,7 @@ class TieringCheckTest {
                     method.getName().equals("open") ? List.of(OPEN.id()) : Optional.of(OPEN)));
     private final TieringCheck check = new TieringCheck(erasures, configs);
 
-    private static Errors errorOf(CompletableFuture<Void> result) {
+    private static Errors errorOf(CompletableFuture<?> result) {
         return result.handle((nothing, thrown) -> thrown == null ? Errors.NONE : Errors.forException(thrown))
                 .join();
     }
@@ -49,8 +56,31 @@ class TieringCheckTest {
     void shouldRefuseTheErasureOfATieredTopic() {
         configs.alter(ConfigEntity.topic("tiered"), present -> TIERED).join();
 
-        assertEquals(Errors.NONE, errorOf(check.checkErasure(List.of("local"))));
-        assertEquals(Errors.INVALID_REQUEST, errorOf(check.checkErasure(List.of("local", "tiered"))));
+        assertEquals(Errors.NONE, errorOf(check.checkErasure(topics("local"))));
+        assertEquals(Errors.INVALID_REQUEST, errorOf(check.checkErasure(topics("local", "tiered"))));
+    }
+
+    private static List<Erasure.Topic> topics(String... names) {
+        return Stream.of(names)
+                .map(name -> new Erasure.Topic(name, Uuid.ZERO_UUID, List.of(Erasure.UNFIXED)))
+                .toList();
+    }
+
+    @Test
+    void shouldMarkATopicWhoseTieringWasSwitchedOff() {
+        StoreFutures.createMissing(store, PersistentZNodes.paths()).join();
+        var topic = new TopicAssignment("left", Optional.of(new Uuid(2, 2)), Map.of());
+        store.multi(List.of(MetadataStore.Write.create(TopicZNode.path("left"), TopicZNode.encode(topic))))
+                .join();
+        configs.alter(ConfigEntity.topic("left"), present -> TIERED).join();
+        configs.alter(ConfigEntity.topic("left"), present -> Map.of()).join();
+
+        List<Erasure.Topic> checked =
+                check.checkErasure(topics("local", "left")).join();
+
+        Erasure erasure = new Erasure(OPEN.id(), "User:a", "", 1, checked, Erasure.State.OPEN, 0, -1);
+        byte[] stored = ErasureZNode.encode(erasure.withEndOffsets(Map.of()).withoutEndOffsets());
+        assertEquals(List.of("left"), ErasureZNode.decode(OPEN.id(), stored).formerlyTiered());
     }
 
     @Test

@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -135,6 +136,11 @@ class DeadLetterDeliveryTest extends ShareDeliveryFixture {
 
     /** Has one batch. Reads of a single byte, as for a dead letter, first find it pending. */
     private record SlowTier(FetchDataInfo batch, AtomicInteger pendingReads) implements RemoteTier {
+        @Override
+        public CompletableFuture<Optional<String>> findRemains(Uuid topicId) {
+            throw new UnsupportedOperationException();
+        }
+
         @Override
         public boolean mayHaveSegments(Uuid topicId, int partition) {
             return true;

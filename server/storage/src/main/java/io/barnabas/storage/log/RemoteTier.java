@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import io.barnabas.common.Uuid;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -40,4 +41,7 @@ public interface RemoteTier {
 
     /** Whether the store has a segment of this partition, or may have one, because its metadata is not loaded. */
     boolean mayHaveSegments(Uuid topicId, int partition);
+
+    /** Lists the store. Returns a sentence if it has objects of a topic, or if that cannot be ruled out. The future never fails. */
+    CompletableFuture<Optional<String>> findRemains(Uuid topicId);
 }

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -253,6 +254,20 @@ public final class BuiltInStore implements RemoteStore, Closeable {
         try (in) {
             in.transferTo(OutputStream.nullOutputStream());
         }
+    }
+
+    /**
+     * Counts the objects of a topic, also unfinished ones.
+     *
+     * @throws IOException also if the store has no marker
+     */
+    public long countObjects(Uuid topicId) throws IOException {
+        LongAdder count = new LongAdder();
+        requireMarker();
+        objects.list(clusterId + "/" + topicId + "/", entry -> count.increment());
+        // A mount that has just gone would look empty.
+        requireMarker();
+        return count.sum();
     }
 
     /** Writes, reads and deletes a small object. Before a marker is known, the caller must know that no mount is missing. */

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -123,6 +124,11 @@ abstract class FiveSegments {
     }
 
     private final class Tier implements RemoteTier {
+        @Override
+        public CompletableFuture<Optional<String>> findRemains(Uuid topicId) {
+            throw new UnsupportedOperationException();
+        }
+
         @Override
         public boolean mayHaveSegments(Uuid topicId, int partition) {
             return tierHasSegments;
