@@ -44,6 +44,7 @@ final class ClientCluster implements TierCluster, AutoCloseable {
     private final Map<String, String> settings;
     private final Map<Uuid, Optional<TopicDescription>> topics = new HashMap<>();
     private final int partitions;
+    private final Map<Uuid, Switch> switches = new HashMap<>();
     /** Null if the topic exists, or may not be created. */
     private NewTopic missing;
 
@@ -246,6 +247,22 @@ final class ClientCluster implements TierCluster, AutoCloseable {
     public long endOfEpoch(TopicPartition partition, int epoch) {
         OffsetInfo end = await(admin.endOfEpoch(partition, epoch));
         return end.leaderEpoch() == epoch ? end.offset() : -1;
+    }
+
+    @Override
+    public Switch tiering(TopicDescription topic) {
+        return switches.computeIfAbsent(topic.topicId(), id -> {
+            var responses = await(admin.privateCalls().describeTierLeft(id, StatusReport.PER_BROKER));
+            if (responses.received().isEmpty() && !responses.failed().isEmpty()) {
+                throw new TerseException("No broker says whether the tiering of " + topic.name() + " was switched off: "
+                        + responses.failed().get(responses.failed().firstKey()).getMessage());
+            }
+            return new Switch(
+                    !TierCommand.tieredAmong(admin, List.of(topic.name())).isEmpty(),
+                    responses.received().values().stream()
+                            .mapToLong(response -> response.leftMs())
+                            .reduce(0, Math::max));
+        });
     }
 
     @Override

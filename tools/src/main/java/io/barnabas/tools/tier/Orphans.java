@@ -24,6 +24,7 @@ final class Orphans implements Survey.Action {
     private enum Kind {
         DELETION_RECORDED(true, "its deletion is recorded"),
         FAILED_COPY(true, "a failed copy"),
+        NOT_TIERED(true, "unrecorded, and the topic is not tiered"),
         NAMED_TOPIC(true, "the topic does not exist"),
         BELOW_LOG_START(true, "unrecorded, and below the log start"),
         UNFINISHED_COPY(false, "an unfinished copy that no other has replaced"),
@@ -107,7 +108,7 @@ final class Orphans implements Survey.Action {
             if (partition.recorded().isDeleted(key)) {
                 orphans.put(key, Kind.DELETION_RECORDED);
             } else if (segment == null) {
-                orphans.put(key, Kind.UNRECORDED);
+                orphans.put(key, isNamed && partition.log().isLocal() ? Kind.NOT_TIERED : Kind.UNRECORDED);
             } else if (segment.state() == State.COPY_STARTED) {
                 // Without a replacement it may still run, or the record of its end may be lost.
                 orphans.put(key, replacements.includes(segment, logStart) ? Kind.FAILED_COPY : Kind.UNFINISHED_COPY);

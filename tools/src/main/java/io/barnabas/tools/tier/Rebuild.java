@@ -101,6 +101,8 @@ final class Rebuild implements Survey.Action {
                 add(partition, found.key(), "left out: below the log start");
             } else if (!partition.log().contains(segment)) {
                 add(partition, found.key(), "left out: the leader's log has other records");
+            } else if (partition.log().hasGivenUp(segment)) {
+                add(partition, found.key(), "left out: copied before tiering was switched off");
             } else {
                 usable.add(segment);
             }

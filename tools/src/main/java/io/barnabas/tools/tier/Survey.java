@@ -113,7 +113,7 @@ final class Survey {
                         stored(key),
                         recorded,
                         recorded.replay.segments(key.topicId(), key.partition()),
-                        existing.containsKey(key) ? log(existing.get(key), starts, localStarts) : null))
+                        existing.containsKey(key) ? log(key, existing.get(key), starts, localStarts) : null))
                 .toList();
         for (SurveyedPartition partition : partitions) {
             action.apply(partition);
@@ -136,12 +136,17 @@ final class Survey {
         return true;
     }
 
-    private Log log(TopicPartition partition, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> localStarts) {
+    private Log log(
+            Key key,
+            TopicPartition partition,
+            Map<TopicPartition, Long> starts,
+            Map<TopicPartition, Long> localStarts) {
         Map<Integer, Long> ends = new HashMap<>();
         return new Log(
                 partition,
                 starts.get(partition),
                 localStarts.get(partition),
-                epoch -> ends.computeIfAbsent(epoch, asked -> cluster.endOfEpoch(partition, asked)));
+                epoch -> ends.computeIfAbsent(epoch, asked -> cluster.endOfEpoch(partition, asked)),
+                () -> cluster.tiering(cluster.topic(key.topicId()).orElseThrow()));
     }
 }

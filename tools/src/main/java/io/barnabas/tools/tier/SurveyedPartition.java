@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -33,8 +34,24 @@ record SurveyedPartition(
      * @param start read after the metadata, so no expired segment looks lost
      * @param localStart read before the metadata, so no new segment does
      * @param endOfEpoch as {@link TierCluster#endOfEpoch}
+     * @param tiering read after the listing, so no new segment looks like one of a topic that has left the tier
      */
-    record Log(TopicPartition partition, long start, long localStart, IntToLongFunction endOfEpoch) {
+    record Log(
+            TopicPartition partition,
+            long start,
+            long localStart,
+            IntToLongFunction endOfEpoch,
+            Supplier<TierCluster.Switch> tiering) {
+        /** Whether the log needs no object: it is not tiered, and all its records are on the leader's disk. */
+        boolean isLocal() {
+            return start >= localStart && !tiering.get().isOn();
+        }
+
+        /** Whether a segment was given up with the tier. It may have records that were compacted away or erased since. */
+        boolean hasGivenUp(RemoteSegment segment) {
+            return isLocal() || segment.eventTimestampMs() < tiering.get().leftMs();
+        }
+
         /** Whether the segment has this log's records. Logs that have the same epoch at an offset are equal up to it. */
         boolean contains(RemoteSegment segment) {
             return segment.endOffset() >= start

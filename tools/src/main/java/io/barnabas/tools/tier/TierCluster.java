@@ -33,4 +33,13 @@ interface TierCluster {
 
     /** Returns the offset after an epoch's last record in the leader's log; -1 if the log lacks the epoch. */
     long endOfEpoch(TopicPartition partition, int epoch);
+
+    /**
+     * The state of a topic's {@code remote.storage.enable}.
+     *
+     * @param leftMs when it was last switched off; 0 if that is not known
+     */
+    record Switch(boolean isOn, long leftMs) {}
+
+    Switch tiering(TopicDescription topic);
 }

@@ -213,7 +213,7 @@ public final class TierCommand extends AdminTool {
                 .toList();
     }
 
-    private static List<String> tieredAmong(Admin admin, Collection<String> names) {
+    static List<String> tieredAmong(Admin admin, Collection<String> names) {
         List<ConfigResource> all = names.stream()
                 .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
                 .toList();

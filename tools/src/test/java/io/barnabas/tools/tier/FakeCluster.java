@@ -28,6 +28,7 @@ final class FakeCluster implements TierCluster {
     Node leader = new Node(1, "localhost", 9092);
     long logStart;
     long localStart;
+    Switch tiering = new Switch(true, 0);
     /** Oldest first. The last one has no end. */
     List<EpochEntry> epochs = List.of(new EpochEntry(0, 0));
     /** The records that can be appended before a crash. */
@@ -90,5 +91,10 @@ final class FakeCluster implements TierCluster {
                 .mapToLong(EpochEntry::startOffset)
                 .min()
                 .orElse(Long.MAX_VALUE);
+    }
+
+    @Override
+    public Switch tiering(TopicDescription topic) {
+        return tiering;
     }
 }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OrphansTest extends TierFixture {
@@ -103,6 +104,20 @@ class OrphansTest extends TierFixture {
         assertKept(expired);
         delete(true);
         assertGone(expired);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, 0, true", "false, false, 0, false", "true, true, 0, false", "true, false, 1, false"})
+    void shouldDeleteWhatANamedTopicHasLeftBehindIfItsLogIsLocal(
+            boolean isNamed, boolean isOn, long localStart, boolean isDeleted) throws Exception {
+        cluster.tiering = new TierCluster.Switch(isOn, 0);
+        cluster.localStart = localStart;
+        RemoteSegment unfinished = copy(0, 9);
+        Files.delete(indexesOf(unfinished));
+
+        delete(isNamed);
+
+        assertEquals(isDeleted, Files.notExists(logOf(unfinished)), output);
     }
 
     /** The clock is a day ahead, so all of these look old. */

@@ -46,6 +46,26 @@ class RebuildTest extends TierFixture {
     }
 
     @Test
+    void shouldRestoreNothingOfATopicThatIsNotTieredUnlessItsLogBeginsInTheTier() throws Exception {
+        cluster.tiering = new TierCluster.Switch(false, 0);
+        copy(0, 9);
+        assertEquals(List.of(), rebuild());
+        assertSaid("left out: copied before tiering was switched off");
+
+        cluster.localStart = 1;
+        assertEquals(restored("0-9"), rebuild());
+    }
+
+    @Test
+    void shouldRestoreOnlyTheCopiesSinceTieringWasSwitchedOnAgain() throws Exception {
+        cluster.localStart = 10;
+        copy(0, 19);
+        cluster.tiering = new TierCluster.Switch(true, copy(0, 9).eventTimestampMs());
+
+        assertEquals(restored("0-9"), rebuild());
+    }
+
+    @Test
     void shouldChangeNothingWithoutExecute() throws Exception {
         copy(0, 9);
 

@@ -197,7 +197,17 @@ public final class PrivateCalls {
      */
     public CompletableFuture<BrokerResponses<DescribeTierResponseData>> describeTier(
             List<String> topics, CallOptions options) {
-        ApiMessage request = new DescribeTierRequestData().setTopics(topics);
+        return describeTier(new DescribeTierRequestData().setTopics(topics), options);
+    }
+
+    /** Asks all live brokers when a topic's tiering was last switched off. Only {@code leftMs} of the responses is set. */
+    public CompletableFuture<BrokerResponses<DescribeTierResponseData>> describeTierLeft(
+            Uuid topicId, CallOptions options) {
+        return describeTier(new DescribeTierRequestData().setLeftTopicId(topicId), options);
+    }
+
+    private CompletableFuture<BrokerResponses<DescribeTierResponseData>> describeTier(
+            ApiMessage request, CallOptions options) {
         RequestSpec spec = new RequestSpec(ApiKeys.DESCRIBE_TIER, version -> request, DescribeTierResponseData::new);
         return descriptions
                 .describeCluster(Objects.requireNonNullElse(options.timeoutMs(), apiTimeoutMs))

@@ -1,5 +1,6 @@
 package io.barnabas.feature.tier;
 
+import io.barnabas.common.Uuid;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.DescribeTierRequestData;
@@ -13,8 +14,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -37,13 +40,24 @@ final class DescribeTierHandler {
 
     private DescribeTierHandler() {}
 
-    /** @param test tests the store within a time in ms, and returns the broker's problems afterwards */
+    /**
+     * Creates the handler.
+     *
+     * @param test tests the store within a time in ms, and returns the broker's problems afterwards
+     * @param leftMs finds the time at which the topic with an id has last left the tier
+     */
     static RequestHandler<DescribeTierRequestData> of(
-            Supplier<TierStatus> status, IntFunction<CompletableFuture<List<String>>> test) {
+            Supplier<TierStatus> status,
+            IntFunction<CompletableFuture<List<String>>> test,
+            Function<Uuid, CompletableFuture<OptionalLong>> leftMs) {
         return new PrivateHandler<>(
                 ApiKeys.DESCRIBE_TIER,
                 (context, request) -> {
                     Permissions.requireCluster(context, AclOperation.DESCRIBE);
+                    if (!request.leftTopicId().equals(Uuid.ZERO_UUID)) {
+                        return leftMs.apply(request.leftTopicId())
+                                .thenApply(ms -> new DescribeTierResponseData().setLeftMs(ms.orElse(0)));
+                    }
                     Set<String> named = request.topics() == null ? null : Set.copyOf(request.topics());
                     Map<String, Boolean> allowed = new HashMap<>();
                     Predicate<String> isShown = topic -> (named == null || named.contains(topic))

@@ -3,6 +3,7 @@ package io.barnabas.feature.tier;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.metrics.MetricName;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.feature.Feature;
 import io.barnabas.feature.FeatureContext;
 import io.barnabas.feature.tier.rules.PartitionSegments;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -46,7 +48,8 @@ public final class TierFeature implements Feature, RemoteTier {
         this.store = store;
         this.metadata = new TierMetadata(broker, loop);
         var metrics = new TierMetrics(broker.metrics());
-        this.context = new TierContext(broker, loop, logs, store, metadata, metrics, new Turns(loop, LOOKUPS_AT_A_TIME));
+        this.context =
+                new TierContext(broker, loop, logs, store, metadata, metrics, new Turns(loop, LOOKUPS_AT_A_TIME));
         var deleter = new RemoteDeleter(context);
         this.deletedTopics = new DeletedTopics(context, deleter);
         this.poll = new ReplicaPoll(context, broker.brokerClient("tier-leave-" + broker.brokerId()));
@@ -75,12 +78,21 @@ public final class TierFeature implements Feature, RemoteTier {
 
     @Override
     public List<RequestHandler<?>> handlers(ApiServices services) {
-        return List.of(DescribeTierHandler.of(this::status, this::testStore), new LeaveTierHandler(context).handler());
+        return List.of(
+                DescribeTierHandler.of(this::status, this::testStore, this::leftMs),
+                new LeaveTierHandler(context).handler());
     }
 
     @Override
     public List<ConfigCheck> configChecks() {
         return List.of(new TierSwitch(context, poll));
+    }
+
+    private CompletableFuture<OptionalLong> leftMs(Uuid topicId) {
+        String topic = context.broker().metadataCache().image().topicName(topicId);
+        return topic == null
+                ? CompletableFuture.failedFuture(Errors.UNKNOWN_TOPIC_ID.exception())
+                : loop.adopt(context.broker().coordination().configStore().tierLeftMs(topic));
     }
 
     private CompletableFuture<List<String>> testStore(int timeoutMs) {

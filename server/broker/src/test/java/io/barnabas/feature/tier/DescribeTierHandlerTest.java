@@ -13,6 +13,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.handler.FakeContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -33,12 +34,20 @@ class DescribeTierHandlerTest {
                 .handledBy(
                         DescribeTierHandler.of(
                                 () -> new TierStatus(replicas, List.of(), unknown),
-                                ms -> CompletableFuture.completedFuture(List.of("Tested for " + ms))),
+                                ms -> CompletableFuture.completedFuture(List.of("Tested for " + ms)),
+                                id -> CompletableFuture.completedFuture(OptionalLong.of(id.leastSignificantBits()))),
                         request);
     }
 
     private static List<String> topics(DescribeTierResponseData response) {
         return response.replicas().stream().map(replica -> replica.topic()).toList();
+    }
+
+    @Test
+    void shouldSayWhenATopicHasLeftTheTier() {
+        FakeContext context = send(new DescribeTierRequestData().setLeftTopicId(new Uuid(1, 42)), "secret");
+
+        assertEquals(42, ((DescribeTierResponseData) context.response).leftMs());
     }
 
     @Test
