@@ -72,8 +72,9 @@ record Inventory(Broker broker, List<Log> logs) {
      *
      * @param startsInTier whether it starts below its first segment
      * @param topicIds the topics with remote segments, if it is a log of {@code __remote_log_metadata}
+     * @param emptiedIds the other topics that such a log names. All their remote segments are deleted
      */
-    record Tier(boolean startsInTier, List<String> topicIds) {}
+    record Tier(boolean startsInTier, List<String> topicIds, List<String> emptiedIds) {}
 
     /**
      * The end of a log. A missing value is -1.

@@ -1,5 +1,9 @@
 package io.barnabas.tools.backup;
 
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.partitioningBy;
+import static java.util.stream.Collectors.toList;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.SchemaException;
@@ -15,7 +19,9 @@ import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.producer.CorruptSnapshotException;
 import io.barnabas.storage.producer.ProducerSnapshotFile;
+import io.barnabas.storage.tier.MetadataRecord;
 import io.barnabas.storage.tier.MetadataRecords;
+import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,8 +29,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
@@ -90,8 +98,9 @@ final class LogScan {
         boolean startsInTier = !epochs.isEmpty()
                 && !segments.isEmpty()
                 && Math.max(checkpointedStart, epochs.get(0).startOffset()) < segments.first();
-        List<String> tieredIds =
-                partition.topic().equals(MetadataRecords.TOPIC) && !encrypted ? readTopicIds(filled) : List.of();
+        Inventory.Tier tier = partition.topic().equals(MetadataRecords.TOPIC) && !encrypted
+                ? readTopicIds(filled)
+                : startsInTier ? new Inventory.Tier(true, List.of(), List.of()) : null;
         Path written = filled.isEmpty() ? folder : segment(filled.last());
         return Optional.of(new Inventory.Log(
                 partition.topic(),
@@ -101,26 +110,44 @@ final class LogScan {
                 encrypted,
                 compacted,
                 Files.getLastModifiedTime(written).toMillis(),
-                startsInTier || !tieredIds.isEmpty() ? new Inventory.Tier(startsInTier, tieredIds) : null));
+                tier));
     }
 
-    /** Reads the topic ids in a log of the tier's metadata. They only add to the other evidence, so damage is skipped. */
-    private List<String> readTopicIds(NavigableSet<Long> segments) throws IOException {
+    /** Reads the topic ids in a log of the tier's metadata; null if it has none. They only add to the other evidence, so damage is skipped. */
+    private Inventory.Tier readTopicIds(NavigableSet<Long> segments) throws IOException {
         Set<Uuid> ids = new HashSet<>();
+        Map<Uuid, Uuid> topicsBySegment = new HashMap<>();
         for (long base : segments) {
             try (FileChannel channel = FileChannel.open(segment(base), StandardOpenOption.READ)) {
                 FileBatchCursor batches = new FileRecords(channel, 0, sizeOf(channel)).batches(0);
                 while (batches.next()) {
                     RecordBatch batch = batches.load(MAX_BATCH_BYTES);
                     batch.ensureValid();
-                    batch.forEach(record ->
-                            ids.add(MetadataRecords.decode(record.value()).topicId()));
+                    batch.forEach(each -> {
+                        MetadataRecord record = MetadataRecords.decode(each.value());
+                        ids.add(record.topicId());
+                        track(record, topicsBySegment);
+                    });
                 }
             } catch (CorruptRecordException | InvalidRecordException | SchemaException e) {
                 // The next segment may be intact.
             }
         }
-        return ids.stream().map(Uuid::toString).sorted().toList();
+        Set<Uuid> tiered = Set.copyOf(topicsBySegment.values());
+        Map<Boolean, List<String>> byState = ids.stream()
+                .sorted()
+                .collect(partitioningBy(tiered::contains, mapping(Uuid::toString, toList())));
+        return ids.isEmpty() ? null : new Inventory.Tier(false, byState.get(true), byState.get(false));
+    }
+
+    /** Keeps the segments whose deletion has not begun. Unlike a broker it takes an update as proof, because the first record may be damaged. */
+    private static void track(MetadataRecord record, Map<Uuid, Uuid> topicsBySegment) {
+        if (record instanceof MetadataRecord.Segment added) {
+            topicsBySegment.put(added.segment().id(), record.topicId());
+        } else if (record instanceof MetadataRecord.Update update) {
+            boolean isCopy = update.state() == RemoteSegment.State.COPY_FINISHED;
+            topicsBySegment.compute(update.id(), (id, known) -> isCopy ? record.topicId() : null);
+        }
     }
 
     private static int sizeOf(FileChannel channel) throws IOException {

@@ -25,6 +25,7 @@ final class Plan {
         EMPTY("Partitions that no disk holds. THEY START EMPTY, at offset 0"),
         ENCRYPTED("Topics that get barnabas.encryption=true, because their logs are encrypted"),
         TIERED("Topics that get remote.storage.enable=true, because the disks show that they have remote segments"),
+        UNTIERED("Topics whose remote segments are all deleted. Their tiering may have been switched off, so check it"),
         NOT_REPEATED("Work that was pending in the backup, and is not repeated"),
         WARNING("Warnings");
 

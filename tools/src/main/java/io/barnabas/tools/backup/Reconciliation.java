@@ -28,12 +28,12 @@ import io.barnabas.metadata.RestoredEpochs;
 import io.barnabas.storage.tier.MetadataRecords;
 import io.barnabas.tools.TerseException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Makes the {@link Plan} of a restore or a rebuild. The disks take precedence over the backup. */
@@ -96,9 +96,11 @@ final class Reconciliation {
                         log.topic(), first -> new ArrayList<>())
                 .add(new TopicReconciliation.Replica(broker, log))));
         int leaderEpoch = leaderEpoch();
-        Set<String> tieredIds = logs().filter(log -> log.tier() != null)
-                .flatMap(log -> log.tier().topicIds().stream())
-                .collect(Collectors.toSet());
+        Map<String, Boolean> tieredIds = new HashMap<>();
+        logs().filter(log -> log.tier() != null).forEach(log -> {
+            log.tier().emptiedIds().forEach(id -> tieredIds.putIfAbsent(id, false));
+            log.tier().topicIds().forEach(id -> tieredIds.put(id, true));
+        });
         replicas.forEach((topic, found) ->
                 new TopicReconciliation(evidence, plan, topic, found, tieredIds).run(leaderEpoch, controllerEpoch));
         if (!plan.znodes().containsKey(TopicZNode.path(MetadataRecords.TOPIC))

@@ -10,6 +10,7 @@ import static io.barnabas.tools.backup.Plan.Finding.NEW_TOPIC;
 import static io.barnabas.tools.backup.Plan.Finding.NOT_REPEATED;
 import static io.barnabas.tools.backup.Plan.Finding.REPLACED_TOPIC;
 import static io.barnabas.tools.backup.Plan.Finding.TIERED;
+import static io.barnabas.tools.backup.Plan.Finding.UNTIERED;
 import static io.barnabas.tools.backup.Plan.Finding.WAITING;
 import static io.barnabas.tools.backup.Plan.Finding.WARNING;
 
@@ -61,6 +62,7 @@ final class TopicReconciliation {
     private final Optional<Uuid> idOnDisk;
     private final boolean isEncrypted;
     private final boolean isTiered;
+    private final boolean wasTiered;
 
     /** The topic in the backup. It is null if that has none with this name and id. */
     private final TopicAssignment saved;
@@ -85,10 +87,11 @@ final class TopicReconciliation {
     private record Placement(List<Integer> replicas, List<Integer> candidates, List<Integer> isr) {}
 
     /**
-     * @param tieredIds the topics that the metadata of tiered storage names
+     * @param tieredIds the topics that the metadata of tiered storage names, and whether they still have remote segments
      * @throws TerseException if the logs belong to different topics
      */
-    TopicReconciliation(Evidence evidence, Plan plan, String topic, List<Replica> replicas, Set<String> tieredIds) {
+    TopicReconciliation(
+            Evidence evidence, Plan plan, String topic, List<Replica> replicas, Map<String, Boolean> tieredIds) {
         this.evidence = evidence;
         this.plan = plan;
         this.topic = topic;
@@ -104,7 +107,9 @@ final class TopicReconciliation {
                 && idOnDisk.isPresent()
                 && !named.topicId().equals(idOnDisk);
         this.saved = isOther ? null : named;
-        this.isTiered = id().filter(id -> tieredIds.contains(id.toString())).isPresent()
+        Optional<Boolean> hasSegments = id().map(id -> tieredIds.get(id.toString()));
+        this.wasTiered = hasSegments.isPresent();
+        this.isTiered = hasSegments.orElse(false)
                 || replicas.stream()
                         .map(replica -> replica.log().tier())
                         .anyMatch(tier -> tier != null && tier.startsInTier());
@@ -310,6 +315,41 @@ final class TopicReconciliation {
         return true;
     }
 
+    /** Adapts the settings of tiered storage to the disks, because it may have been switched on or off since. Returns whether they changed. */
+    private boolean reconcileTiering(Map<String, String> overrides, boolean areKnown) {
+        Map<String, String> before = Map.copyOf(overrides);
+        if (isTiered && !Tiering.isOn(before)) {
+            keepTiered(overrides);
+        } else if (!isTiered && Tiering.isOn(before) && isEncrypted) {
+            overrides.remove(Tiering.TOPIC_SETTING);
+            plan.note(UNTIERED, topic + " is no longer tiered, because its logs are encrypted");
+        } else if (!isTiered && wasTiered && Tiering.isOn(before)) {
+            plan.note(UNTIERED, topic + " stays tiered, with the cleanup.policy of the backup");
+        } else if (!isTiered && wasTiered && !areKnown) {
+            plan.note(UNTIERED, topic + " is no longer tiered");
+        }
+        boolean hasApache = !evidence.inventories().keySet().stream().allMatch(evidence::isOurs);
+        if (hasApache || Tiering.isOn(before) != Tiering.isOn(overrides)) {
+            Tiering.switchSettings(before).forEach(overrides::remove);
+        }
+        if ((wasTiered || Tiering.isOn(before)) && !Tiering.isOn(overrides)) {
+            id().ifPresent(this::markFormerlyTiered);
+        }
+        return !overrides.equals(before);
+    }
+
+    /** An erasure's receipt must say that the topic was tiered. The time is lost. */
+    private void markFormerlyTiered(Uuid id) {
+        String path = ExtraTopicConfigZNode.path(topic);
+        Map<String, String> extras = new TreeMap<>();
+        if (plan.znodes().containsKey(path)) {
+            extras.putAll(ExtraTopicConfigZNode.decode(
+                    topic, id, plan.znodes().get(path).data()));
+        }
+        extras.putIfAbsent(Tiering.LEFT_MS, "0");
+        plan.put(path, ExtraTopicConfigZNode.encode(id, extras));
+    }
+
     /**
      * Turns tiered storage on, and what excludes it off. Apache's brokers would take the first local segment for the start of the log, and
      * delete the remote ones below it as soon as the setting returns.
@@ -356,8 +396,7 @@ final class TopicReconciliation {
                     topic + ": " + Quantities.count(partitions, "partition")
                             + (compacted ? ", was compacted, and gets cleanup.policy=compact" : ""));
         }
-        if (isTiered && !Tiering.isOn(overrides)) {
-            keepTiered(overrides);
+        if (reconcileTiering(overrides, known.isPresent())) {
             known = known.map(older -> overrides);
         }
         if (TopicHold.isIn(overrides)) {

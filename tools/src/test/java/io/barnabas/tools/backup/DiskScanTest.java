@@ -79,16 +79,22 @@ class DiskScanTest {
         assertNull(scan().logs().get(0).tier());
     }
 
+    /** Each topic has one segment, with the topic's id. */
+    private static byte[] update(Uuid id, RemoteSegment.State state) {
+        return MetadataRecords.encode(new MetadataRecord.Update(id, new TopicPartition("u", 0), id, 1, 0, null, state));
+    }
+
     @Test
     void shouldListTheTopicsThatTheMetadataOfTheTierNames() throws IOException {
         // Given
         folder = Files.move(folder, dir.resolve("__remote_log_metadata-0"));
         Uuid id = new Uuid(5, 5);
-        byte[] value = MetadataRecords.encode(new MetadataRecord.Update(
-                id, new TopicPartition("u", 0), new Uuid(6, 6), 1, 0, null, RemoteSegment.State.COPY_FINISHED));
+        Uuid emptied = new Uuid(7, 7);
         ByteBuffer batch = new RecordBatchBuilder(Compression.NONE)
                 .baseOffset(1)
-                .append(1, null, value)
+                .append(1, null, update(id, RemoteSegment.State.COPY_FINISHED))
+                .append(1, null, update(emptied, RemoteSegment.State.COPY_FINISHED))
+                .append(1, null, update(emptied, RemoteSegment.State.DELETE_STARTED))
                 .build()
                 .buffer();
         byte[] bytes = new byte[batch.remaining()];
@@ -103,7 +109,9 @@ class DiskScanTest {
         Inventory inventory = scan();
 
         // Then
-        assertEquals(List.of(id.toString()), inventory.logs().get(0).tier().topicIds());
+        assertEquals(
+                new Inventory.Tier(false, List.of(id.toString()), List.of(emptied.toString())),
+                inventory.logs().get(0).tier());
         Inventory.InternalTopic topic =
                 inventory.broker().settings().internalTopics().get("__remote_log_metadata");
         assertEquals("-1", topic.configs().get("retention.ms"));

@@ -35,6 +35,7 @@ import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.ProducerIdBlock;
 import io.barnabas.metadata.RestoredEpochs;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.metadata.TopicAssignment;
 import io.barnabas.metadata.TopicHold;
 import io.barnabas.server.config.KafkaConfig;
@@ -50,6 +51,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReconciliationTest extends PlanFixture {
 
@@ -203,7 +206,7 @@ class ReconciliationTest extends PlanFixture {
     void shouldKeepATopicTieredWhoseSettingsAreLost() {
         disk(
                 1,
-                withTier("t", ID, new Inventory.Tier(true, List.of())),
+                withTier("t", ID, new Inventory.Tier(true, List.of(), List.of())),
                 log("u", 0, OTHER_ID, new Inventory.End(1, 0, 0, -1)));
 
         plan();
@@ -223,7 +226,7 @@ class ReconciliationTest extends PlanFixture {
         disk(
                 1,
                 log("t", 0, 0, 1),
-                withTier("__remote_log_metadata", OTHER_ID, new Inventory.Tier(false, List.of(ID.toString()))));
+                metadata(true));
 
         plan();
 
@@ -262,6 +265,79 @@ class ReconciliationTest extends PlanFixture {
         assertEquals(own, released(configs("t")));
         List.of(configs("t"), corrected, released(corrected))
                 .forEach(configs -> TopicConfigs.validate(broker, configs));
+    }
+
+    @Test
+    void shouldNotTierATopicAgainThatHadLeftTheTierBeforeTheBackup() {
+        Map<String, String> own = Map.of("cleanup.policy", "compact", Tiering.DELETE_ON_DISABLE, "true");
+        saveTopic(own, on(1));
+        save(ExtraTopicConfigZNode.path("t"), ExtraTopicConfigZNode.encode(ID, Map.of(Tiering.LEFT_MS, "5")));
+        disk(1, log("t", 0, 0, 1), metadata(false));
+
+        plan();
+
+        assertEquals(own, released(configs("t")));
+        assertEquals(Map.of(Tiering.LEFT_MS, "5"), extras());
+        assertEquals(List.of(), plan.findings(Finding.UNTIERED));
+    }
+
+    @Test
+    void shouldNotPurgeATopicThatWasTieredAgainAfterTheBackup() {
+        saveTopic(Map.of(Tiering.DELETE_ON_DISABLE, "true"), on(1));
+        disk(1, log("t", 0, 0, 1), metadata(true));
+
+        plan();
+
+        assertEquals(Map.of("remote.storage.enable", "true", "cleanup.policy", "delete"), released(configs("t")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldSwitchOffTheTieringOfTheBackupOnlyIfTheLogsAreEncrypted(boolean isEncrypted) {
+        saveTopic(Map.of("remote.storage.enable", "true"), on(1));
+        var log = new Inventory.Log("t", 0, ID.toString(), new Inventory.End(1, 0, 0, -1), isEncrypted, false, 0, null);
+        disk(1, log, metadata(false));
+
+        plan();
+
+        assertEquals(!isEncrypted, Tiering.isOn(released(configs("t"))));
+        assertEquals(1, plan.findings(Finding.UNTIERED).size());
+        assertEquals(isEncrypted ? Map.of("barnabas.encryption", "true", Tiering.LEFT_MS, "0") : Map.of(), extras());
+    }
+
+    @Test
+    void shouldRebuildATopicThatHasLeftTheTierAsOneThatWasTiered() {
+        var log = new Inventory.Log("t", 0, ID.toString(), new Inventory.End(1, 0, 0, -1), false, true, 0, null);
+        disk(1, log, metadata(false));
+
+        plan();
+
+        assertEquals(Map.of("cleanup.policy", "compact"), TopicHold.release(configs("t"), Map.of()));
+        assertEquals(Map.of(Tiering.LEFT_MS, "0"), extras());
+        assertEquals(List.of("t is no longer tiered"), plan.findings(Finding.UNTIERED));
+    }
+
+    @Test
+    void shouldRemoveTheSettingsOfTheSwitchIfABrokerIsApaches() {
+        saveTopic(Map.of("remote.storage.enable", "true", Tiering.COPY_DISABLE, "true"), on(1));
+        inventories.add(new Inventory(
+                new Inventory.Broker(1, CLUSTER, NOW, 0, 0, List.of(), SETTINGS), List.of(log("t", 0, 0, 9))));
+
+        plan();
+
+        assertEquals(Map.of("remote.storage.enable", "true"), released(configs("t")));
+    }
+
+    private Map<String, String> extras() {
+        String path = ExtraTopicConfigZNode.path("t");
+        return has(path) ? ExtraTopicConfigZNode.decode("t", ID, data(path)) : Map.of();
+    }
+
+    /** A log of the tier's metadata that names the topic t. */
+    private static Inventory.Log metadata(boolean hasSegments) {
+        List<String> ids = List.of(ID.toString());
+        var tier = new Inventory.Tier(false, hasSegments ? ids : List.of(), hasSegments ? List.of() : ids);
+        return withTier("__remote_log_metadata", OTHER_ID, tier);
     }
 
     private Map<String, String> released(Map<String, String> configs) {
