@@ -5,12 +5,14 @@ import io.barnabas.common.security.scram.ScramCredential;
 import io.barnabas.common.security.scram.ScramMechanism;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.Sanitizer;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.server.config.BrokerSecrets;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.levels.ClusterFeature;
 import io.barnabas.server.levels.FeatureLevels;
 import io.barnabas.server.quota.QuotaKey;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +55,7 @@ final class ConfigRecords {
 
     void add(ConfigEntity entity, Map<String, String> stored) {
         switch (entity.type()) {
-            case ConfigEntity.TOPICS -> add(MetadataRecords.TOPIC_RESOURCE, entity.name(), adapt(entity, stored));
+            case ConfigEntity.TOPICS -> addTopic(entity, stored);
             case "brokers" -> addBroker(entity, stored);
             case ConfigEntity.GROUPS ->
                 add(MetadataRecords.GROUP_RESOURCE, Sanitizer.desanitize(entity.name()), stored);
@@ -79,6 +81,16 @@ final class ConfigRecords {
             }
         });
         return adapted;
+    }
+
+    private void addTopic(ConfigEntity entity, Map<String, String> stored) {
+        Map<String, String> values = new HashMap<>(stored);
+        values.remove(Tiering.LEFT_MS);
+        add(MetadataRecords.TOPIC_RESOURCE, entity.name(), adapt(entity, values));
+        if (Tiering.isPurging(stored)) {
+            // Kafka 4 deletes them only at the moment of the switch.
+            plan.lose("The deletion of remote segments that are left after tiering was switched off", entity.path());
+        }
     }
 
     private void addBroker(ConfigEntity entity, Map<String, String> stored) {

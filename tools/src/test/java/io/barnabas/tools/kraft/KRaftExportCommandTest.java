@@ -26,6 +26,7 @@ import io.barnabas.coordination.znode.UncleanStartZNode;
 import io.barnabas.metadata.Erasure;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.ReplicaAssignment;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.metadata.TopicAssignment;
 import io.barnabas.metadata.TopicHold;
 import io.barnabas.server.config.OfflineBrokerConfig;
@@ -202,6 +203,21 @@ class KRaftExportCommandTest extends FixtureTest {
                 state,
                 0,
                 0);
+    }
+
+    @Test
+    void shouldCarryOverTheSettingsOfATopicThatHasLeftTheTier() throws Exception {
+        cluster.config("topics/t", Map.of(Tiering.DELETE_ON_DISABLE, "true", Tiering.COPY_DISABLE, "true"));
+        cluster.put(
+                ExtraTopicConfigZNode.path("t"), ExtraTopicConfigZNode.encode(TOPIC_ID, Map.of(Tiering.LEFT_MS, "5")));
+
+        String output = cluster.export(EXECUTE).succeeded();
+
+        for (String name : List.of(Tiering.DELETE_ON_DISABLE, Tiering.COPY_DISABLE)) {
+            assertExported(true, MetadataRecords.config(MetadataRecords.TOPIC_RESOURCE, "t", name, "true"));
+        }
+        assertTrue(output.contains("left after tiering was switched off: topics/t"), output);
+        assertFalse(output.contains(Tiering.LEFT_MS), output);
     }
 
     @Test
