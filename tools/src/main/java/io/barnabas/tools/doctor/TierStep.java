@@ -74,8 +74,15 @@ final class TierStep implements Step {
                 .flatMap(response -> response.replicas().stream())
                 .filter(TieredReplica::isLeader)
                 .toList();
+        boolean isHealthy = lines.isEmpty();
+        examination.metadata().brokers().stream()
+                .filter(broker -> responses.received().containsKey(broker.nodeId()))
+                .findFirst()
+                .flatMap(broker -> SwitchSettings.find(examination, broker))
+                .ifPresent(lines::add);
+        // Among our own brokers, those settings matter only for the way back.
         return new Finding(
-                lines.isEmpty() ? Verdict.OK : Verdict.WARN,
+                lines.isEmpty() || (isHealthy && responses.unsupported().isEmpty()) ? Verdict.OK : Verdict.WARN,
                 summary(responses.received().size(), leaders),
                 lines);
     }

@@ -24,6 +24,7 @@ import io.barnabas.common.message.MetadataResponseData.MetadataResponsePartition
 import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.Tiering;
 import io.barnabas.tools.ScriptedBroker;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -146,6 +147,24 @@ class OutagesTest {
         assertEquals(
                 "__remote_log_metadata has only 1 replica",
                 TierStep.tooFewReplicas(cluster).orElseThrow().split(",", 2)[0]);
+    }
+
+    @Test
+    void shouldNameTheTopicsThatKeepApachesBrokersFromStarting() {
+        broker.serve(ApiKeys.DESCRIBE_CONFIGS, request -> new DescribeConfigsResponseData()
+                .setResults(
+                        request.toString().contains(Tiering.COPY_DISABLE)
+                                ? List.of(setting("kept", "false"), setting("t", "true"), setting("u", "true"))
+                                : List.of(setting(InternalTopics.GROUP_METADATA, "2"))));
+
+        assertDoctor(0, "ok   0 tiered partitions");
+        assertDoctor(0, "remote.log.delete.on.disable from these topics: t, u");
+    }
+
+    private static DescribeConfigsResult setting(String topic, String value) {
+        return new DescribeConfigsResult()
+                .setResourceName(topic)
+                .setConfigs(List.of(new DescribeConfigsResourceResult().setValue(value)));
     }
 
     @Test
