@@ -15,7 +15,17 @@ public final class UnconfirmedZNode {
 
     public static final String PARENT = "/barnabas/unconfirmed";
 
+    /**
+     * The parent of the summaries of the held topics' logs. Its data are the brokers' defaults. Only {@code
+     * zookeeper-backup.sh} reads and writes these znodes, and defines their JSON.
+     */
+    public static final String DISKS = "/barnabas/unconfirmed_disks";
+
     private UnconfirmedZNode() {}
+
+    public static String disksPath(String topic) {
+        return DISKS + "/" + topic;
+    }
 
     public static String path(String topic) {
         return PARENT + "/" + topic;

@@ -63,7 +63,8 @@ public final class BackupCommand extends OfflineTool {
         } else if (options.confirm) {
             // As with kafka-configs.sh, new znodes belong to the client if ZooKeeper knows who it is.
             try (ClusterZnodes zooKeeper = new ClusterZnodes(config(ZnodeAclMigration.isIdentified(config(false))))) {
-                new Confirmation(zooKeeper, out).run(options.topics, options.acceptDefaults, options.execute);
+                new Confirmation(zooKeeper, out)
+                        .run(options.topics, options.acceptDefaults, options.execute, System.currentTimeMillis());
             }
         } else {
             restore(options.rebuild ? Backup.NONE : Backup.read(Path.of(options.restore)));

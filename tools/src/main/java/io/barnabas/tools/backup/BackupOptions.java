@@ -88,13 +88,13 @@ final class BackupOptions {
     @Option(names = "--topic", paramLabel = "TOPIC", description = "A topic to confirm. Repeatable.")
     Set<String> topics = new TreeSet<>();
 
-    @Option(names = "--all", description = "Confirm all topics whose settings were restored.")
+    @Option(names = "--all", description = "Confirm all topics whose settings were restored, and fit their disks.")
     boolean all;
 
     @Option(
             names = "--accept-defaults",
-            description = "With --all, also confirm the topics whose settings were lost. The brokers' default retention"
-                    + " then applies where you have set none.")
+            description = "With --all, also confirm the topics whose settings were lost, if their disks fit. The"
+                    + " brokers' default retention then applies where you have set none.")
     boolean acceptDefaults;
 
     @Heading("Connection")

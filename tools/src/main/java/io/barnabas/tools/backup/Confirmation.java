@@ -17,7 +17,6 @@ import io.barnabas.tools.TerseException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -33,18 +32,6 @@ final class Confirmation extends Report {
     private final ClusterZnodes zooKeeper;
     private final ConfigStore configs;
 
-    /**
-     * A topic that waits for its confirmation.
-     *
-     * @param replaced the overrides that the hold has replaced; empty if they were lost
-     */
-    private record Held(String name, Map<String, String> overrides, Optional<Map<String, String>> replaced) {
-
-        Map<String, String> release(Map<String, String> present) {
-            return TopicHold.release(present, replaced.orElse(Map.of()));
-        }
-    }
-
     Confirmation(ClusterZnodes zooKeeper, PrintStream out) {
         super(out);
         this.zooKeeper = zooKeeper;
@@ -52,25 +39,24 @@ final class Confirmation extends Report {
     }
 
     /**
-     * Prints the settings, and confirms them if that is wanted.
+     * Prints the settings and what they delete, and confirms them if that is wanted.
      *
-     * @param topics empty for all
+     * @param topics empty for all whose disks fit their settings
      * @param acceptDefaults whether all includes the topics whose settings were lost
-     * @throws TerseException if one of the topics does not wait for a confirmation
+     * @throws TerseException if one of the topics does not wait for a confirmation, or needs a cleanup.policy
      */
-    void run(Set<String> topics, boolean acceptDefaults, boolean execute) {
-        List<Held> held = held(topics);
+    void run(Set<String> topics, boolean acceptDefaults, boolean execute, long nowMs) {
+        List<HeldTopic> held = held(topics);
         if (held.isEmpty()) {
             out.println("No topic of the cluster " + zooKeeper.clusterId() + " waits for a confirmation.");
             return;
         }
-        out.println("The settings after the confirmation. With \"default\", the brokers' setting applies.");
-        print(held);
-        List<Held> chosen = held.stream()
-                .filter(each ->
-                        !topics.isEmpty() || acceptDefaults || each.replaced().isPresent())
+        print(held, nowMs);
+        List<HeldTopic> chosen = held.stream()
+                .filter(each -> !topics.isEmpty() || (each.doubts().isEmpty() && (acceptDefaults || each.isRestored())))
                 .toList();
         out.println();
+        throwIfWithoutPolicy(chosen);
         if (execute) {
             chosen.forEach(this::release);
             out.println("Confirmed " + Quantities.count(chosen.size(), "topic") + ". Retention and compaction resume.");
@@ -78,23 +64,45 @@ final class Confirmation extends Report {
             out.println("Nothing was changed. " + (topics.isEmpty() ? "--all " : "") + "--execute confirms "
                     + Quantities.count(chosen.size(), "topic") + ".");
         }
-        if (chosen.size() < held.size()) {
-            out.println("Left out: " + Quantities.count(held.size() - chosen.size(), "topic") + " with lost settings."
-                    + " Set them with kafka-configs.sh. Then name the topics with --topic, or add --accept-defaults.");
+        long inDoubt = held.stream()
+                .filter(each -> topics.isEmpty() && !each.doubts().isEmpty())
+                .count();
+        if (inDoubt > 0) {
+            out.println("Left out: " + Quantities.count(inDoubt, "topic") + " whose settings may be wrong."
+                    + " Correct them with kafka-configs.sh, or accept the loss. Then name the topics with --topic.");
+        }
+        long lost = held.size() - chosen.size() - inDoubt;
+        if (lost > 0) {
+            out.println("Left out: " + Quantities.count(lost, "topic") + " with lost settings."
+                    + " Set them with kafka-configs.sh, also cleanup.policy=compact for _schemas, Connect's topics and"
+                    + " changelogs. Then name the topics with --topic, or add --accept-defaults.");
+        }
+        if (!execute || chosen.size() < held.size()) {
+            out.println("A retention that you set or remove with kafka-configs.sh applies at once.");
         }
     }
 
-    private List<Held> held(Set<String> topics) {
-        List<Held> held = new ArrayList<>();
+    private static void throwIfWithoutPolicy(List<HeldTopic> chosen) {
+        List<String> names = chosen.stream()
+                .filter(HeldTopic::lacksPolicy)
+                .map(HeldTopic::name)
+                .toList();
+        if (!names.isEmpty()) {
+            throw new TerseException(
+                    "These topics need a cleanup.policy: " + String.join(", ", names) + ". Nothing was changed.",
+                    "set it with kafka-configs.sh. compact deletes the older values of keys, and records without a key."
+                            + " delete lets even the last value of a key expire.");
+        }
+    }
+
+    private List<HeldTopic> held(Set<String> topics) {
+        List<HeldTopic> held = new ArrayList<>();
         Set<String> missing = new TreeSet<>(topics);
+        BrokerDefaults defaults = BrokerDefaults.read(this::data);
         zooKeeper.await(configs.readAll(ConfigEntity.TOPICS)).forEach((entity, overrides) -> {
             String name = entity.name();
             if (TopicHold.isIn(overrides) && (topics.isEmpty() || missing.remove(name))) {
-                var node = StoreFutures.optional(zooKeeper.store().get(UnconfirmedZNode.path(name)));
-                held.add(new Held(
-                        name,
-                        overrides,
-                        zooKeeper.await(node).map(each -> UnconfirmedZNode.decode(name, each.data()))));
+                held.add(new HeldTopic(name, overrides, defaults, this::data));
             }
         });
         if (!missing.isEmpty()) {
@@ -106,23 +114,46 @@ final class Confirmation extends Report {
         return held;
     }
 
-    private void print(List<Held> held) {
-        List<Column<Held>> columns = new ArrayList<>();
-        columns.add(new Column<>("TOPIC", Held::name));
-        columns.add(new Column<>("SETTINGS", each -> each.replaced().isPresent() ? "restored" : "lost"));
-        COLUMNS.forEach(name -> columns.add(
-                new Column<>(name, each -> each.release(each.overrides()).getOrDefault(name, "default"))));
-        columns.add(new Column<>("OTHERS", each -> new TreeMap<>(each.release(each.overrides()))
+    private Optional<byte[]> data(String path) {
+        return zooKeeper
+                .await(StoreFutures.optional(zooKeeper.store().get(path)))
+                .map(MetadataStore.Node::data);
+    }
+
+    private void print(List<HeldTopic> held, long nowMs) {
+        out.println("The settings after the confirmation. With \"default\", the brokers' setting applies.");
+        List<Column<HeldTopic>> columns = new ArrayList<>();
+        columns.add(new Column<>("TOPIC", HeldTopic::name));
+        columns.add(new Column<>("SETTINGS", each -> each.isRestored() ? "restored" : "lost"));
+        COLUMNS.forEach(
+                name -> columns.add(new Column<>(name, each -> each.settings().getOrDefault(name, "default"))));
+        columns.add(new Column<>("OTHERS", each -> new TreeMap<>(each.settings())
                 .entrySet().stream()
                         .filter(setting -> !COLUMNS.contains(setting.getKey()))
                         .map(Object::toString)
                         .collect(Collectors.joining(" "))));
         table(held, columns);
+        out.println();
+        out.println("What they delete from each replica. Records written after the inventories are not counted.");
+        table(
+                held,
+                List.of(
+                        new Column<>("TOPIC", HeldTopic::name),
+                        new Column<>("SIZE", HeldTopic::size),
+                        new Column<>("OLDEST-RECORD", HeldTopic::oldestRecord),
+                        new Column<>("DELETES", each -> each.loss(nowMs).orElse("nothing"))));
+        sentences(
+                "Topics whose settings may be wrong",
+                held.stream()
+                        .flatMap(each -> each.doubts().stream().map(doubt -> each.name() + ": " + doubt))
+                        .toList());
     }
 
-    private void release(Held topic) {
+    private void release(HeldTopic topic) {
         zooKeeper.await(configs.alter(ConfigEntity.topic(topic.name()), topic::release));
-        var delete = MetadataStore.Write.delete(UnconfirmedZNode.path(topic.name()), MetadataStore.ANY_VERSION);
-        zooKeeper.await(StoreFutures.orElse(zooKeeper.store().multi(List.of(delete)), Code.NO_NODE, List.of()));
+        for (String path : List.of(UnconfirmedZNode.path(topic.name()), UnconfirmedZNode.disksPath(topic.name()))) {
+            var delete = MetadataStore.Write.delete(path, MetadataStore.ANY_VERSION);
+            zooKeeper.await(StoreFutures.orElse(zooKeeper.store().multi(List.of(delete)), Code.NO_NODE, List.of()));
+        }
     }
 }

@@ -8,6 +8,7 @@ import io.barnabas.metadata.TopicNames;
 import io.barnabas.server.BrokerIdentity;
 import io.barnabas.server.config.AuthorizerConfig;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.LogRetentionConfigs;
 import io.barnabas.server.handler.NewTopics;
 import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
 import io.barnabas.storage.log.checkpoint.CleanShutdownFile;
@@ -25,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -114,8 +114,7 @@ final class DiskScan {
         boolean isClean = new CleanShutdownFile(dir).exists();
         Map<TopicPartition, Long> recoveryPoints = checkpoint(dir, OffsetCheckpointFile.RECOVERY_POINT);
         Map<TopicPartition, Long> starts = checkpoint(dir, OffsetCheckpointFile.LOG_START_OFFSET);
-        Set<TopicPartition> compacted =
-                checkpoint(dir, OffsetCheckpointFile.CLEANER).keySet();
+        Map<TopicPartition, Long> cleaned = checkpoint(dir, OffsetCheckpointFile.CLEANER);
         for (String name : new TreeSet<>(LogFileNames.list(dir))) {
             Path folder = dir.resolve(name);
             TopicPartition partition = partitionOf(folder).orElse(null);
@@ -123,7 +122,10 @@ final class DiskScan {
                 unfinishedCopies.put(partition, folder);
             } else if (partition != null && name.equals(LogFileNames.directoryName(partition))) {
                 new LogScan(folder, recoveryPoints.getOrDefault(partition, 0L), isClean)
-                        .read(partition, compacted.contains(partition), starts.getOrDefault(partition, Long.MAX_VALUE))
+                        .read(
+                                partition,
+                                cleaned.getOrDefault(partition, -1L),
+                                starts.getOrDefault(partition, Long.MAX_VALUE))
                         .ifPresent(logs::add);
             }
         }
@@ -167,12 +169,16 @@ final class DiskScan {
             var topic = NewTopics.creation(name, config);
             internal.put(name, new Inventory.InternalTopic(topic.numPartitions(), new TreeMap<>(topic.configs())));
         }
+        Map<String, String> defaults = new TreeMap<>(config.topicConfigDefaults());
+        defaults.keySet().retainAll(BrokerDefaults.NAMES);
         return new Inventory.Settings(
                 config.minInsyncReplicas(),
                 config.brokerIdGenerationEnable() ? config.reservedBrokerMaxId() : Integer.MAX_VALUE,
                 config.zooKeeper().setAcl(),
                 !config.originals().getOrDefault("authorizer.class.name", "").isBlank(),
                 AuthorizerConfig.of(config).allowEveryoneIfNoAclIsFound(),
-                internal);
+                internal,
+                defaults,
+                config.get(LogRetentionConfigs.LOG_RETENTION_CHECK_INTERVAL_MS));
     }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.tools.backup;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -25,13 +26,20 @@ record Inventory(Broker broker, List<Log> logs) {
             long lastRanMs,
             long progress,
             List<String> logDirs,
-            Settings settings) {}
+            Settings settings) {
+
+        /** Returns a time after which the broker has applied the retention at least once. */
+        long checkedMs() {
+            return (lastRanMs == 0 ? takenMs : lastRanMs) - 2 * Math.min(settings.retentionCheckMs(), takenMs);
+        }
+    }
 
     /**
      * The parts of server.properties that a plan needs.
      *
      * @param reservedMaxId the id above which broker ids are generated; the largest int if none are
      * @param internalTopics the topics that the broker creates for its coordinators and for tiered storage, by name
+     * @param defaults the values of {@link BrokerDefaults#NAMES}
      */
     record Settings(
             int minIsr,
@@ -39,7 +47,9 @@ record Inventory(Broker broker, List<Log> logs) {
             boolean setAcl,
             boolean hasAuthorizer,
             boolean allowEveryone,
-            Map<String, InternalTopic> internalTopics) {}
+            Map<String, InternalTopic> internalTopics,
+            Map<String, String> defaults,
+            long retentionCheckMs) {}
 
     /** An internal topic as the broker would create it. */
     record InternalTopic(int partitions, Map<String, String> configs) {}
@@ -49,7 +59,6 @@ record Inventory(Broker broker, List<Log> logs) {
      *
      * @param topicId null if the log has none
      * @param compacted whether the log cleaner has a checkpoint for it
-     * @param writtenMs the last change of its records, or else its creation
      * @param tier null if it shows nothing of tiered storage
      */
     record Log(
@@ -59,13 +68,36 @@ record Inventory(Broker broker, List<Log> logs) {
             End end,
             boolean encrypted,
             boolean compacted,
-            long writtenMs,
+            Content content,
             Tier tier) {
 
         TopicPartition name() {
             return new TopicPartition(topic, partition);
         }
     }
+
+    /**
+     * The records of a log.
+     *
+     * @param writtenMs their last change, or else the creation of the log
+     * @param oldestMs the time of the first one on the disk; the largest long if there is none
+     * @param remoteRecords the number of offsets below the first segment
+     * @param segments those that are not empty, in order
+     */
+    record Content(
+            long writtenMs,
+            long oldestMs,
+            long remoteRecords,
+            List<Segment> segments,
+            List<LeaderEpochCheckpoint.Line> epochs) {}
+
+    /**
+     * A segment of a log.
+     *
+     * @param newestMs the time from which retention counts its age
+     * @param isCleaned whether it is below the checkpoint of the log cleaner
+     */
+    record Segment(long bytes, long newestMs, long writtenMs, boolean isCleaned) {}
 
     /**
      * The signs of tiered storage in a log.

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,6 +67,23 @@ record JsonLines<H, E>(String kind, Class<H> headerType, Class<E> entryType) {
             entries.add(JSON.readValue(text, entryType));
         }
         return content.apply(JSON.readValue(lines.get(1), headerType), entries);
+    }
+
+    /** Encodes one object, for a znode. */
+    static byte[] encode(Object value) {
+        try {
+            return JSON.writeValueAsBytes(value);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static <T> T decode(byte[] data, Class<T> type) {
+        try {
+            return JSON.readValue(data, type);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private String format() {

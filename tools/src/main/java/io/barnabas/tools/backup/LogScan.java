@@ -29,6 +29,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -46,6 +47,7 @@ final class LogScan {
 
     private static final int MAX_BATCH_BYTES = 256 * 1024 * 1024;
     private static final int INDEX_ENTRY_BYTES = 8;
+    private static final int TIME_INDEX_ENTRY_BYTES = 12;
 
     /** The limit of the producer ids that count. A client can write any id, and must not use up the rest. */
     private static final long MAX_PRODUCER_ID = 1L << 62;
@@ -53,6 +55,10 @@ final class LogScan {
     private final Path folder;
     private final long recoveryPoint;
     private final boolean isClean;
+
+    /** The largest timestamp of the batches that were read, by segment. */
+    private final Map<Long, Long> newestRead = new HashMap<>();
+
     private long endOffset;
     private int lastEpoch = -1;
     private long highestProducerId = -1;
@@ -67,10 +73,10 @@ final class LogScan {
     /**
      * Reads the log. Returns empty for a folder that has none of a log's files.
      *
+     * @param cleanedEnd its offset in the checkpoint file of the log cleaner, or -1
      * @param checkpointedStart its log start offset in the checkpoint file; the largest long if that has none
      */
-    Optional<Inventory.Log> read(TopicPartition partition, boolean compacted, long checkpointedStart)
-            throws IOException {
+    Optional<Inventory.Log> read(TopicPartition partition, long cleanedEnd, long checkpointedStart) throws IOException {
         List<String> names = LogFileNames.list(folder);
         NavigableSet<Long> segments = offsets(names, LogFileNames.LOG);
         if (segments.isEmpty() && !names.contains(PartitionMetadataFile.NAME)) {
@@ -95,22 +101,65 @@ final class LogScan {
         }
         readProducers(offsets(names, LogFileNames.SNAPSHOT));
         // Either file alone can lag behind the deletion of segments after a crash.
-        boolean startsInTier = !epochs.isEmpty()
-                && !segments.isEmpty()
-                && Math.max(checkpointedStart, epochs.get(0).startOffset()) < segments.first();
+        long remoteRecords = epochs.isEmpty() || segments.isEmpty()
+                ? 0
+                : segments.first() - Math.max(checkpointedStart, epochs.get(0).startOffset());
         Inventory.Tier tier = partition.topic().equals(MetadataRecords.TOPIC) && !encrypted
                 ? readTopicIds(filled)
-                : startsInTier ? new Inventory.Tier(true, List.of(), List.of()) : null;
+                : remoteRecords > 0 ? new Inventory.Tier(true, List.of(), List.of()) : null;
         Path written = filled.isEmpty() ? folder : segment(filled.last());
+        Inventory.Content content = new Inventory.Content(
+                Files.getLastModifiedTime(written).toMillis(),
+                filled.isEmpty() ? Long.MAX_VALUE : oldestMs(filled.first(), encrypted),
+                Math.max(0, remoteRecords),
+                describe(filled, cleanedEnd),
+                epochs);
         return Optional.of(new Inventory.Log(
                 partition.topic(),
                 partition.partition(),
                 topicId(),
                 new Inventory.End(endOffset, lastEpoch, Math.max(lastEpoch, highest(epochs)), highestProducerId),
                 encrypted,
-                compacted,
-                Files.getLastModifiedTime(written).toMillis(),
+                cleanedEnd >= 0,
+                content,
                 tier));
+    }
+
+    private List<Inventory.Segment> describe(NavigableSet<Long> segments, long cleanedEnd) throws IOException {
+        List<Inventory.Segment> described = new ArrayList<>();
+        for (long base : segments) {
+            long bytes = Files.size(segment(base));
+            described.add(new Inventory.Segment(bytes, newestMs(base), writtenMs(base), base < cleanedEnd));
+        }
+        return described;
+    }
+
+    private long writtenMs(long base) throws IOException {
+        return Files.getLastModifiedTime(segment(base)).toMillis();
+    }
+
+    /** Returns the largest timestamp of a segment. The time index of an active segment ends with zeros after a crash. */
+    private long newestMs(long base) throws IOException {
+        ByteBuffer indexed = ByteBuffer.allocate(Long.BYTES);
+        Path file = LogFileNames.file(folder, base, LogFileNames.TIME_INDEX);
+        if (Files.exists(file) && Files.size(file) >= TIME_INDEX_ENTRY_BYTES) {
+            try (FileChannel index = FileChannel.open(file, StandardOpenOption.READ)) {
+                index.read(indexed, index.size() - TIME_INDEX_ENTRY_BYTES);
+            }
+        }
+        long newest = Math.max(indexed.getLong(0), newestRead.getOrDefault(base, 0L));
+        return newest > 0 ? newest : writtenMs(base);
+    }
+
+    /** Returns the timestamp of a segment's first batch, or that of the segment if the batch cannot be read. */
+    private long oldestMs(long base, boolean encrypted) throws IOException {
+        try (FileChannel channel = FileChannel.open(segment(base), StandardOpenOption.READ)) {
+            FileBatchCursor batches = new FileRecords(channel, 0, sizeOf(channel)).batches(0);
+            long first = !encrypted && batches.next() ? batches.header().maxTimestamp() : -1;
+            return first < 0 ? newestMs(base) : first;
+        } catch (CorruptRecordException e) {
+            return newestMs(base);
+        }
     }
 
     /** Reads the topic ids in a log of the tier's metadata; null if it has none. They only add to the other evidence, so damage is skipped. */
@@ -134,9 +183,8 @@ final class LogScan {
             }
         }
         Set<Uuid> tiered = Set.copyOf(topicsBySegment.values());
-        Map<Boolean, List<String>> byState = ids.stream()
-                .sorted()
-                .collect(partitioningBy(tiered::contains, mapping(Uuid::toString, toList())));
+        Map<Boolean, List<String>> byState =
+                ids.stream().sorted().collect(partitioningBy(tiered::contains, mapping(Uuid::toString, toList())));
         return ids.isEmpty() ? null : new Inventory.Tier(false, byState.get(true), byState.get(false));
     }
 
@@ -235,6 +283,7 @@ final class LogScan {
                 batch.ensureValid();
                 endOffset = batch.nextOffset();
                 lastEpoch = batch.partitionLeaderEpoch();
+                newestRead.merge(base, batch.maxTimestamp(), Math::max);
                 onProducer(batch.producerId());
             }
             return batches.nextPosition() == size;

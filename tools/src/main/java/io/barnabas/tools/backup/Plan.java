@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -21,12 +22,15 @@ final class Plan {
         ADDED_PARTITIONS("Topics with more partitions than in the backup"),
         MOVED("Partitions with other replicas than in the backup"),
         BEHIND("Replicas that are behind. They copy the most complete log, and set aside what differs from it"),
+        DIVERGED("Records that the most complete log lacks. THEY LEAVE THE TOPIC"),
         WAITING("Partitions that no disk holds. They stay offline until a lost broker returns, even an empty one"),
         EMPTY("Partitions that no disk holds. THEY START EMPTY, at offset 0"),
         ENCRYPTED("Topics that get barnabas.encryption=true, because their logs are encrypted"),
         TIERED("Topics that get remote.storage.enable=true, because the disks show that they have remote segments"),
         UNTIERED("Topics whose remote segments are all deleted. Their tiering may have been switched off, so check it"),
         NOT_REPEATED("Work that was pending in the backup, and is not repeated"),
+        EXPIRING("Records that --confirm would delete with these settings, from each replica"),
+        IN_DOUBT("Topics whose settings may be wrong. --confirm --all leaves them out"),
         WARNING("Warnings");
 
         final String heading;
@@ -47,6 +51,11 @@ final class Plan {
     /** The znodes by path, so parents come before their children. */
     SortedMap<String, Znode> znodes() {
         return znodes;
+    }
+
+    /** The data of a znode; empty if it is missing or has none. */
+    Optional<byte[]> data(String path) {
+        return Optional.ofNullable(znodes.get(path)).map(Znode::data);
     }
 
     List<String> findings(Finding kind) {

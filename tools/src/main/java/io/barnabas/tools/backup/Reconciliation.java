@@ -1,5 +1,7 @@
 package io.barnabas.tools.backup;
 
+import static io.barnabas.tools.backup.Plan.Finding.EXPIRING;
+import static io.barnabas.tools.backup.Plan.Finding.IN_DOUBT;
 import static io.barnabas.tools.backup.Plan.Finding.NOT_REPEATED;
 import static io.barnabas.tools.backup.Plan.Finding.WARNING;
 
@@ -10,6 +12,7 @@ import io.barnabas.coordination.znode.BalancerZNode;
 import io.barnabas.coordination.znode.BrokerProfileZNode;
 import io.barnabas.coordination.znode.BrokerSequenceIdZNode;
 import io.barnabas.coordination.znode.ClusterIdZNode;
+import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.coordination.znode.ControllerEpochZNode;
 import io.barnabas.coordination.znode.DeleteTopicsZNode;
 import io.barnabas.coordination.znode.ErasureZNode;
@@ -20,8 +23,10 @@ import io.barnabas.coordination.znode.ReassignPartitionsZNode;
 import io.barnabas.coordination.znode.RollZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
+import io.barnabas.coordination.znode.UnconfirmedZNode;
 import io.barnabas.coordination.zookeeper.Znode;
 import io.barnabas.metadata.BrokerStart;
+import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.Erasure;
 import io.barnabas.metadata.ProducerIdBlock;
 import io.barnabas.metadata.RestoredEpochs;
@@ -67,7 +72,9 @@ final class Reconciliation {
     static Plan plan(Evidence evidence) {
         Reconciliation all = new Reconciliation(evidence);
         all.plan.put(ClusterIdZNode.PATH, ClusterIdZNode.encode(evidence.clusterId()));
+        all.plan.remove(UnconfirmedZNode.DISKS);
         all.topics(all.raiseControllerEpoch());
+        all.previewConfirmation();
         all.raiseProducerIds();
         all.raiseBrokerIds();
         all.brokers();
@@ -109,6 +116,26 @@ final class Reconciliation {
                     WARNING,
                     "No disk holds " + MetadataRecords.TOPIC
                             + ". Remote segments cannot be read until you rebuild it: see docs/tiered-storage.md.");
+        }
+    }
+
+    /** Stores the brokers' defaults for the confirmation, and notes what it would delete. */
+    private void previewConfirmation() {
+        Map<Integer, Map<String, String>> ofFiles = new TreeMap<>();
+        evidence.brokers()
+                .forEach(broker -> ofFiles.put(broker.id(), broker.settings().defaults()));
+        plan.put(UnconfirmedZNode.DISKS, JsonLines.encode(new BrokerDefaults(ofFiles)));
+        BrokerDefaults defaults = BrokerDefaults.read(plan::data);
+        for (String path : Backup.below(plan.znodes(), UnconfirmedZNode.DISKS).keySet()) {
+            String name = path.substring(UnconfirmedZNode.DISKS.length() + 1);
+            ConfigEntity entity = ConfigEntity.topic(name);
+            byte[] overrides = plan.data(ConfigZNode.path(entity)).orElseThrow();
+            HeldTopic topic = new HeldTopic(name, ConfigZNode.decode(entity, overrides), defaults, plan::data);
+            topic.loss(evidence.nowMs())
+                    .ifPresent(loss -> plan.note(
+                            EXPIRING,
+                            name + " (" + topic.size() + ", oldest record " + topic.oldestRecord() + "): " + loss));
+            topic.doubts().forEach(doubt -> plan.note(IN_DOUBT, name + ": " + doubt));
         }
     }
 

@@ -3,6 +3,7 @@ package io.barnabas.tools.backup;
 import static io.barnabas.tools.backup.Plan.Finding.ADDED_PARTITIONS;
 import static io.barnabas.tools.backup.Plan.Finding.BEHIND;
 import static io.barnabas.tools.backup.Plan.Finding.DELETED_TOPIC;
+import static io.barnabas.tools.backup.Plan.Finding.DIVERGED;
 import static io.barnabas.tools.backup.Plan.Finding.EMPTY;
 import static io.barnabas.tools.backup.Plan.Finding.ENCRYPTED;
 import static io.barnabas.tools.backup.Plan.Finding.MOVED;
@@ -34,6 +35,7 @@ import io.barnabas.metadata.Tiering;
 import io.barnabas.metadata.TopicAssignment;
 import io.barnabas.metadata.TopicHold;
 import io.barnabas.storage.log.LogConfigKeys;
+import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.TerseException;
 import java.util.ArrayList;
@@ -63,6 +65,9 @@ final class TopicReconciliation {
     private final boolean isEncrypted;
     private final boolean isTiered;
     private final boolean wasTiered;
+
+    /** The most complete log of each partition. */
+    private final List<DiskSummary.Source> leaders = new ArrayList<>();
 
     /** The topic in the backup. It is null if that has none with this name and id. */
     private final TopicAssignment saved;
@@ -126,7 +131,7 @@ final class TopicReconciliation {
                     new StringBuilder("The disks have logs of different topics with the name " + topic + ":");
             byId.forEach((id, logs) -> text.append("\n  topic_id " + id + ", last written "
                     + Evidence.time(logs.stream()
-                            .mapToLong(each -> each.log().writtenMs())
+                            .mapToLong(each -> each.log().content().writtenMs())
                             .reduce(0, Math::max))
                     + ": "
                     + Report.some(logs.stream()
@@ -246,7 +251,34 @@ final class TopicReconciliation {
         ends.stream()
                 .filter(end -> !isr.contains(end.brokerId()))
                 .forEach(end -> plan.note(BEHIND, partition + ": " + describe(end) + "; " + describe(best) + accuracy));
+        compare(byPartition.get(partition.partition()), best);
         return new Placement(brokers, candidates, isr);
+    }
+
+    /** Remembers the log that will lead, and counts the records of the others that lie beyond the end of their epoch in it. */
+    private void compare(List<Replica> logs, LogEnd best) {
+        Inventory.Content leader = logs.stream()
+                .filter(replica -> replica.end().equals(best))
+                .findFirst()
+                .orElseThrow()
+                .log()
+                .content();
+        leaders.add(new DiskSummary.Source(
+                leader, evidence.inventories().get(best.brokerId()).broker().checkedMs()));
+        for (Replica replica : logs) {
+            LogEnd end = replica.end();
+            long common = leader.epochs().stream()
+                    .filter(epoch -> epoch.epoch() > end.lastEpoch())
+                    .mapToLong(LeaderEpochCheckpoint.Line::startOffset)
+                    .reduce(best.endOffset(), Math::min);
+            if (end.lastEpoch() >= 0 && end.lastEpoch() < best.lastEpoch() && end.endOffset() > common) {
+                String fate = evidence.isOurs(end.brokerId()) ? "sets aside" : "DELETES, because it is Apache's";
+                plan.note(
+                        DIVERGED,
+                        replica.log().name() + ": at least " + Quantities.count(end.endOffset() - common, "record")
+                                + ", which broker " + end.brokerId() + " " + fate);
+            }
+        }
     }
 
     private static String describe(LogEnd end) {
@@ -386,15 +418,9 @@ final class TopicReconciliation {
                 .or(() -> Optional.ofNullable(internal).map(Inventory.InternalTopic::configs));
         Map<String, String> overrides = new TreeMap<>(known.orElse(Map.of()));
         if (known.isEmpty()) {
-            boolean compacted = !isTiered
-                    && replicas.stream().anyMatch(replica -> replica.log().compacted());
-            if (compacted) {
-                overrides.put(LogConfigKeys.CLEANUP_POLICY, "compact");
-            }
             plan.note(
                     saved == null && evidence.savedTopics().containsKey(topic) ? REPLACED_TOPIC : NEW_TOPIC,
-                    topic + ": " + Quantities.count(partitions, "partition")
-                            + (compacted ? ", was compacted, and gets cleanup.policy=compact" : ""));
+                    topic + ": " + Quantities.count(partitions, "partition"));
         }
         if (reconcileTiering(overrides, known.isPresent())) {
             known = known.map(older -> overrides);
@@ -410,5 +436,10 @@ final class TopicReconciliation {
         known.ifPresent(own -> plan.put(UnconfirmedZNode.path(topic), UnconfirmedZNode.encode(own)));
         overrides.putAll(TopicHold.settingsOf(overrides));
         plan.put(configPath(), ConfigZNode.encode(overrides));
+        boolean wasCompacted = !Tiering.isOn(overrides)
+                && replicas.stream().anyMatch(replica -> replica.log().compacted());
+        boolean isComplete = leaders.size() == partitions || evidence.lost().isEmpty();
+        plan.put(
+                UnconfirmedZNode.disksPath(topic), JsonLines.encode(DiskSummary.of(leaders, wasCompacted, isComplete)));
     }
 }

@@ -286,7 +286,7 @@ class BackupCommandTest {
 
     private String save(int broker, boolean setAcl, List<Inventory.Log> logs) throws IOException {
         Path file = dir.resolve(broker + ".inventory");
-        Inventory.Settings settings = new Inventory.Settings(2, 1000, setAcl, false, false, Fixtures.INTERNAL);
+        Inventory.Settings settings = Fixtures.settings(setAcl, false);
         try (OutputStream out = Files.newOutputStream(file)) {
             Fixtures.inventory(broker, System.currentTimeMillis(), settings, logs)
                     .write(out);

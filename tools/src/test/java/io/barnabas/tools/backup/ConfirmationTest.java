@@ -1,11 +1,15 @@
 package io.barnabas.tools.backup;
 
+import static io.barnabas.tools.backup.Fixtures.DAY_MS;
+import static io.barnabas.tools.backup.Fixtures.log;
+import static io.barnabas.tools.backup.Fixtures.on;
+import static io.barnabas.tools.backup.Fixtures.segment;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.coordination.znode.ClusterIdZNode;
+import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.coordination.znode.UnconfirmedZNode;
 import io.barnabas.coordination.zookeeper.ClusterZnodes;
@@ -16,9 +20,10 @@ import io.barnabas.tools.TerseException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -27,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The topic {@code t} waits with restored settings, and {@code newer} with lost ones. {@code free} does not wait. */
-class ConfirmationTest {
+class ConfirmationTest extends PlanFixture {
 
     private static TestingServer server;
     private static int clusters;
@@ -47,13 +52,13 @@ class ConfirmationTest {
 
     @BeforeEach
     void restore() {
-        Map<String, String> held = new HashMap<>(TopicHold.SETTINGS);
-        held.put("segment.ms", "7");
-        Plan plan = new Plan(Backup.NONE);
-        plan.put(ClusterIdZNode.PATH, ClusterIdZNode.encode(Fixtures.CLUSTER));
-        plan.put("/config/topics/t", ConfigZNode.encode(held));
-        plan.put(UnconfirmedZNode.path("t"), UnconfirmedZNode.encode(Map.of("retention.ms", "5")));
-        plan.put("/config/topics/newer", ConfigZNode.encode(TopicHold.SETTINGS));
+        saveTopic(Map.of("retention.ms", "5", "segment.ms", "7"), on(1));
+        disk(1, log("t", false, segment(2_000, NOW - 60_000)), log("newer", 0, 0, 1));
+        write();
+    }
+
+    private void write() {
+        plan();
         plan.put("/config/topics/free", ConfigZNode.encode(Map.of()));
         plan.put("/config/changes", null);
         clusters++;
@@ -74,30 +79,34 @@ class ConfirmationTest {
         assertSaid("The settings after the confirmation.");
         assertSaid("t restored default 5 default segment.ms=7");
         assertSaid("newer lost default default default");
+        assertSaid("t 2 kB 2027-01-15T07:59:00Z up to ALL 2 kB\n");
+        assertSaid("newer 0 B none nothing\n");
+        assertSaid("applies at once");
         assertSaid("\n\nNothing was changed. --all --execute confirms 1 topic.");
         assertSaid("Left out: 1 topic with lost settings.");
-        assertTrue(TopicHold.isIn(configs("t")));
+        assertTrue(TopicHold.isIn(stored("t")));
     }
 
     @Test
     void shouldConfirmRestoredSettingsTogetherAndLostOnesByName() {
         confirm(Set.of(), false, true);
-        assertEquals(Map.of("retention.ms", "5", "segment.ms", "7"), configs("t"));
-        assertEquals(TopicHold.SETTINGS, configs("newer"));
+        assertEquals(Map.of("retention.ms", "5", "segment.ms", "7"), stored("t"));
+        assertEquals(TopicHold.SETTINGS, stored("newer"));
 
         confirm(Set.of("newer"), false, true);
-        assertEquals(Map.of(), configs("newer"));
+        assertEquals(Map.of(), stored("newer"));
         assertTrue(output.endsWith("Confirmed 1 topic. Retention and compaction resume.\n"), output);
 
         confirm(Set.of(), false, false);
         assertEquals("No topic of the cluster cluster-a waits for a confirmation.\n", output);
+        assertEquals(List.of(), zooKeeper.await(zooKeeper.store().children(UnconfirmedZNode.DISKS)));
     }
 
     @Test
     void shouldChangeNothingIfANamedTopicDoesNotWait() {
         assertThrows(TerseException.class, () -> confirm(Set.of("t", "free"), false, true));
 
-        assertTrue(TopicHold.isIn(configs("t")));
+        assertTrue(TopicHold.isIn(stored("t")));
     }
 
     @Test
@@ -107,13 +116,67 @@ class ConfirmationTest {
         assertSaid("--execute confirms 2 topics.");
     }
 
+    @Test
+    void shouldConfirmATopicWhoseDisksContradictItsSettingsOnlyByName() {
+        restoreWith(log("t", false, segment(2_000, NOW - 30 * DAY_MS)));
+
+        confirm(Set.of(), true, true);
+        assertSaid("t: The brokers kept its records for 29 days, but retention.ms allows 5 ms.");
+        assertSaid("Left out: 1 topic whose settings may be wrong.");
+        assertTrue(TopicHold.isIn(stored("t")));
+
+        confirm(Set.of("t"), false, true);
+        assertEquals(Map.of("retention.ms", "5", "segment.ms", "7"), stored("t"));
+    }
+
+    @Test
+    void shouldIncludeATopicOnceItsRetentionIsCorrected() {
+        restoreWith(log("t", false, segment(2_000, NOW - 30 * DAY_MS)));
+        alter("t", "retention.ms", "-1");
+
+        confirm(Set.of(), false, true);
+
+        assertSaid("t 2 kB 2026-12-16T08:00:00Z nothing\n");
+        assertEquals(Map.of("retention.ms", "-1", "segment.ms", "7"), stored("t"));
+    }
+
+    @Test
+    void shouldConfirmAOnceCompactedTopicOnlyByNameAndWithAPolicy() {
+        restoreWith(log("newer", true, segment(2_000, NOW)));
+
+        assertThrows(TerseException.class, () -> confirm(Set.of("newer"), false, true));
+        assertEquals(TopicHold.SETTINGS, stored("newer"));
+
+        alter("newer", "cleanup.policy", "compact");
+        confirm(Set.of(), true, true);
+        assertTrue(TopicHold.isIn(stored("newer")));
+
+        confirm(Set.of("newer"), false, true);
+        assertEquals(Map.of("cleanup.policy", "compact"), stored("newer"));
+    }
+
+    private void restoreWith(Inventory.Log log) {
+        zooKeeper.close();
+        inventories.clear();
+        disk(1, log);
+        write();
+    }
+
+    private void alter(String topic, String name, String value) {
+        Map<String, String> changed = new TreeMap<>(stored(topic));
+        changed.put(name, value);
+        var write = MetadataStore.Write.setData(
+                "/config/topics/" + topic, ConfigZNode.encode(changed), MetadataStore.ANY_VERSION);
+        zooKeeper.await(zooKeeper.store().multi(List.of(write)));
+    }
+
     private void confirm(Set<String> topics, boolean acceptDefaults, boolean execute) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
-        new Confirmation(zooKeeper, new PrintStream(text, true, UTF_8)).run(topics, acceptDefaults, execute);
+        new Confirmation(zooKeeper, new PrintStream(text, true, UTF_8)).run(topics, acceptDefaults, execute, NOW);
         output = text.toString(UTF_8).replaceAll(" +", " ").replace("\r", "");
     }
 
-    private Map<String, String> configs(String topic) {
+    private Map<String, String> stored(String topic) {
         byte[] data = zooKeeper
                 .await(zooKeeper.store().get("/config/topics/" + topic))
                 .data();

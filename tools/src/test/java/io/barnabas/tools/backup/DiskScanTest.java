@@ -74,6 +74,7 @@ class DiskScanTest {
 
         Files.writeString(dir.resolve("log-start-offset-checkpoint"), "0\n1\nt 0 0\n");
         assertTrue(scan().logs().get(0).tier().startsInTier());
+        assertEquals(2, scan().logs().get(0).content().remoteRecords());
 
         Files.writeString(folder.resolve("leader-epoch-checkpoint"), "0\n1\n8 2\n");
         assertNull(scan().logs().get(0).tier());
@@ -178,7 +179,37 @@ class DiskScanTest {
         Inventory.Log log = scan().logs().get(0);
 
         assertEquals(new Inventory.End(2, 3, 8, 40), log.end());
-        assertEquals(7_000, log.writtenMs());
+        assertEquals(7_000, log.content().writtenMs());
+    }
+
+    @Test
+    void shouldTakeTheAgeOfASegmentFromItsIndexOrItsLastBatchesOrElseFromItsFile() throws IOException {
+        // Given an intact time index, none, and one that is still preallocated
+        for (long base = 0; base < 3; base++) {
+            write(base, LogFileNames.LOG, batch(base, 3));
+            Files.setLastModifiedTime(LogFileNames.file(folder, base, LogFileNames.LOG), FileTime.fromMillis(7_000));
+        }
+        write(
+                0,
+                LogFileNames.TIME_INDEX,
+                ByteBuffer.allocate(24).putLong(0, 400).putLong(12, 500).array());
+        write(2, LogFileNames.TIME_INDEX, new byte[120]);
+        Files.writeString(dir.resolve("recovery-point-offset-checkpoint"), "0\n1\nt 0 3\n");
+        Files.writeString(dir.resolve("cleaner-offset-checkpoint"), "0\n1\nt 0 1\n");
+
+        // When
+        Inventory.Log log = scan().logs().get(0);
+
+        // Then
+        int size = batch(0, 3).length;
+        assertEquals(
+                List.of(
+                        new Inventory.Segment(size, 500, 7_000, true),
+                        new Inventory.Segment(size, 7_000, 7_000, false),
+                        new Inventory.Segment(size, 1, 7_000, false)),
+                log.content().segments());
+        assertEquals(1, log.content().oldestMs());
+        assertTrue(log.compacted());
     }
 
     @Test
@@ -240,7 +271,7 @@ class DiskScanTest {
 
         // Then
         Inventory.Settings settings = new Inventory.Settings(
-                1, 50, false, false, false, broker.settings().internalTopics());
+                1, 50, false, false, false, broker.settings().internalTopics(), Fixtures.DEFAULTS, Fixtures.CHECK_MS);
         assertEquals(new Inventory.Broker(4, "c", 9_000, 5_000, 0, List.of(dir.toString()), settings), broker);
     }
 

@@ -2,7 +2,7 @@ package io.barnabas.tools.backup;
 
 import static io.barnabas.tools.backup.Fixtures.CLUSTER;
 import static io.barnabas.tools.backup.Fixtures.ID;
-import static io.barnabas.tools.backup.Fixtures.INTERNAL;
+import static io.barnabas.tools.backup.Fixtures.NO_RECORDS;
 import static io.barnabas.tools.backup.Fixtures.SETTINGS;
 import static io.barnabas.tools.backup.Fixtures.log;
 import static io.barnabas.tools.backup.Fixtures.on;
@@ -223,10 +223,7 @@ class ReconciliationTest extends PlanFixture {
     void shouldKeepATopicTieredWhoseSettingsAreOlderThanItsTiering() {
         saveTopic(Map.of("cleanup.policy", "compact", "retention.ms", "5"), on(1));
         save(ExtraTopicConfigZNode.path("t"), ExtraTopicConfigZNode.encode(ID, Map.of("barnabas.encryption", "true")));
-        disk(
-                1,
-                log("t", 0, 0, 1),
-                metadata(true));
+        disk(1, log("t", 0, 0, 1), metadata(true));
 
         plan();
 
@@ -295,7 +292,7 @@ class ReconciliationTest extends PlanFixture {
     @ValueSource(booleans = {false, true})
     void shouldSwitchOffTheTieringOfTheBackupOnlyIfTheLogsAreEncrypted(boolean isEncrypted) {
         saveTopic(Map.of("remote.storage.enable", "true"), on(1));
-        var log = new Inventory.Log("t", 0, ID.toString(), new Inventory.End(1, 0, 0, -1), isEncrypted, false, 0, null);
+        var log = new Inventory.Log("t", 0, ID.toString(), new Inventory.End(1, 0, 0, -1), isEncrypted, false, Fixtures.NO_RECORDS, null);
         disk(1, log, metadata(false));
 
         plan();
@@ -307,7 +304,7 @@ class ReconciliationTest extends PlanFixture {
 
     @Test
     void shouldRebuildATopicThatHasLeftTheTierAsOneThatWasTiered() {
-        var log = new Inventory.Log("t", 0, ID.toString(), new Inventory.End(1, 0, 0, -1), false, true, 0, null);
+        var log = new Inventory.Log("t", 0, ID.toString(), new Inventory.End(1, 0, 0, -1), false, true, Fixtures.NO_RECORDS, null);
         disk(1, log, metadata(false));
 
         plan();
@@ -345,7 +342,8 @@ class ReconciliationTest extends PlanFixture {
     }
 
     private static Inventory.Log withTier(String topic, Uuid id, Inventory.Tier tier) {
-        return new Inventory.Log(topic, 0, id.toString(), new Inventory.End(1, 0, 0, -1), false, false, 0, tier);
+        return new Inventory.Log(
+                topic, 0, id.toString(), new Inventory.End(1, 0, 0, -1), false, false, NO_RECORDS, tier);
     }
 
     @Test
@@ -353,14 +351,14 @@ class ReconciliationTest extends PlanFixture {
         Inventory.End end = new Inventory.End(1, 0, 0, -1);
         disk(
                 1,
-                new Inventory.Log("t", 0, ID.toString(), end, true, true, 0, null),
+                new Inventory.Log("t", 0, ID.toString(), end, true, true, NO_RECORDS, null),
                 log("__consumer_offsets", 0, 0, 1),
                 log("__consumer_offsets", 2, 0, 1));
         lost.add(2);
 
         plan();
 
-        assertEquals("compact", configs("t").get("cleanup.policy"));
+        assertEquals(TopicHold.SETTINGS, configs("t"), "the checkpoint of the cleaner is only a hint");
         assertEquals(
                 Map.of("barnabas.encryption", "true"),
                 ExtraTopicConfigZNode.decode("t", ID, data(ExtraTopicConfigZNode.path("t"))));
@@ -451,8 +449,7 @@ class ReconciliationTest extends PlanFixture {
 
     @Test
     void shouldWarnOfWhatMissingAclsOpen() {
-        inventories.add(
-                Fixtures.inventory(1, NOW, new Inventory.Settings(1, 1, false, true, true, INTERNAL), List.of()));
+        inventories.add(Fixtures.inventory(1, NOW, Fixtures.settings(false, true), List.of()));
 
         plan();
 

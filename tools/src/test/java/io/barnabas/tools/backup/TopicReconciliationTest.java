@@ -1,6 +1,7 @@
 package io.barnabas.tools.backup;
 
 import static io.barnabas.tools.backup.Fixtures.ID;
+import static io.barnabas.tools.backup.Fixtures.NO_RECORDS;
 import static io.barnabas.tools.backup.Fixtures.log;
 import static io.barnabas.tools.backup.Fixtures.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -14,6 +15,7 @@ import io.barnabas.coordination.znode.UnconfirmedZNode;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionRegistration;
+import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint.Line;
 import io.barnabas.tools.backup.Plan.Finding;
 import java.util.List;
 import java.util.Map;
@@ -97,8 +99,30 @@ class TopicReconciliationTest extends PlanFixture {
     }
 
     @Test
+    void shouldCountTheRecordsThatOnlyAReplicaOfAnOlderEpochHas() {
+        // Given that epoch 5 begins at offset 70, and that broker 4 is Apache's
+        var content = new Inventory.Content(0, 0, 0, List.of(), List.of(new Line(4, 0), new Line(5, 70)));
+        Inventory.End end = new Inventory.End(100, 5, 5, -1);
+        disk(1, new Inventory.Log("t", 0, ID.toString(), end, false, false, content, null));
+        disk(2, log("t", 0, 4, 70));
+        disk(3, log("t", 0, 4, 71));
+        Inventory.Broker apache = new Inventory.Broker(4, Fixtures.CLUSTER, NOW, 0, 0, List.of(), Fixtures.SETTINGS);
+        inventories.add(new Inventory(apache, List.of(log("t", 0, 4, 900))));
+
+        // When
+        plan();
+
+        // Then
+        assertEquals(
+                List.of(
+                        "t-0: at least 1 record, which broker 3 sets aside",
+                        "t-0: at least 830 records, which broker 4 DELETES, because it is Apache's"),
+                plan.findings(Finding.DIVERGED));
+    }
+
+    @Test
     void shouldSayWhenEachOfTwoTopicsOfOneNameWasWritten() {
-        disk(1, new Inventory.Log("t", 0, ID.toString(), END, false, false, 60_000, null));
+        disk(1, new Inventory.Log("t", 0, ID.toString(), END, false, false, NO_RECORDS, null));
         disk(2, log("t", 0, OTHER_ID, END));
 
         assertRefused("topic_id " + ID + ", last written 1970-01-01T00:01:00Z: t-0 on broker 1");
@@ -107,7 +131,7 @@ class TopicReconciliationTest extends PlanFixture {
     @Test
     void shouldTakeLogsWithoutATopicIdForThoseOfTheSavedTopic() {
         saveTopic(Map.of("segment.ms", "5"), on(1));
-        disk(1, new Inventory.Log("t", 0, null, END, false, false, 0, null));
+        disk(1, new Inventory.Log("t", 0, null, END, false, false, NO_RECORDS, null));
 
         plan();
 
@@ -117,7 +141,7 @@ class TopicReconciliationTest extends PlanFixture {
 
     @Test
     void shouldMakeUpATopicIdToKeepLogsWithoutOneEncrypted() {
-        disk(1, new Inventory.Log("t", 0, null, END, true, false, 0, null));
+        disk(1, new Inventory.Log("t", 0, null, END, true, false, NO_RECORDS, null));
 
         plan();
 
@@ -132,7 +156,7 @@ class TopicReconciliationTest extends PlanFixture {
         save(
                 ExtraTopicConfigZNode.path(ConfigEntity.DEFAULT),
                 ExtraTopicConfigZNode.encode(Uuid.ZERO_UUID, ENCRYPTION));
-        disk(1, new Inventory.Log("t", 0, ID.toString(), END, true, false, 0, null));
+        disk(1, new Inventory.Log("t", 0, ID.toString(), END, true, false, NO_RECORDS, null));
 
         plan();
 

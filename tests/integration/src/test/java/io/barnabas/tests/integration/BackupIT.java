@@ -181,7 +181,8 @@ class BackupIT {
         assertEquals(1, count("archive"));
         assertTrue(doctor().contains("archive waits"));
 
-        expect(0, tool("--confirm", "--all", "--accept-defaults", "--execute"), "Confirmed 8 topics");
+        expect(0, tool("--confirm", "--all", "--accept-defaults", "--execute"), "Confirmed 7 topics");
+        expect(0, tool("--confirm", "--topic", "archive", "--execute"), "archive: The brokers kept its records for");
 
         awaitEmptied("archive");
         Await.until("latest is compacted", LIMIT, () -> count("latest") < 5);
