@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -41,6 +42,9 @@ public final class BackupCommand extends OfflineTool {
 
     /** The most findings of one kind that are printed without --verbose. */
     private static final int MAX_LINES = 20;
+
+    /** The znodes of resources that have ACLs. */
+    private static final Pattern ACL = Pattern.compile("/kafka-acl(-extended/prefixed)?/[^/]+/.+");
 
     @Mixin
     final BackupOptions options = new BackupOptions();
@@ -87,6 +91,9 @@ public final class BackupCommand extends OfflineTool {
         backup.write(Path.of(options.backup));
         out.println("Saved " + count(tree.znodes().size(), "znode") + " of the cluster " + tree.clusterId() + ", with "
                 + count(backup.children(TopicZNode.PARENT).size(), "topic") + ", in " + options.backup + ".");
+        if (tree.znodes().keySet().stream().noneMatch(ACL.asMatchPredicate())) {
+            out.println("It has no ACLs. Those in a ZooKeeper of their own (authorizer.zookeeper.url) are not saved.");
+        }
         if (!tree.isConsistent()) {
             err.println(
                     "Warning: topics, settings or ACLs kept changing. The backup is usable, but may have only a part"

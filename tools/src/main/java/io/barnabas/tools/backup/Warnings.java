@@ -25,6 +25,15 @@ final class Warnings {
     static List<String> of(Evidence evidence) {
         boolean isRestore = evidence.backup().exists();
         List<String> warnings = new ArrayList<>(isRestore ? OF_RESTORE : OF_REBUILD);
+        warnings.add("The hold does not stop programs that manage topics. Stop them: they may delete topics, or set"
+                + " their own retention. Committed offsets and transactional ids expire as usual.");
+        List<Integer> apache = evidence.inventories().keySet().stream()
+                .filter(broker -> !evidence.isOurs(broker))
+                .toList();
+        if (!apache.isEmpty()) {
+            warnings.add("The brokers " + Plan.ids(apache) + " are Apache's, so the inventories alone choose the"
+                    + " leaders. If any broker has run since, take them again, or its newer records can be deleted.");
+        }
         List<Integer> open = brokers(evidence, settings -> settings.hasAuthorizer() && settings.allowEveryone());
         if (!open.isEmpty()) {
             warnings.add("allow.everyone.if.no.acl.found=true on brokers " + Plan.ids(open) + ": EVERY USER MAY READ,"
@@ -40,6 +49,8 @@ final class Warnings {
             warnings.add("Records that only the lost brokers " + Plan.ids(evidence.lost()) + " had are missing."
                     + (isRestore ? " Newer topics" : " Topics")
                     + " lack their replicas on those brokers, and can lack their last partitions.");
+            warnings.add("Do not start a lost broker with its disks and Apache Kafka: it deletes those records and"
+                    + " topics. To get them back, repeat these steps with its inventory before clients write.");
         }
         evidence.brokers().forEach(broker -> evidence
                 .backup()

@@ -138,6 +138,15 @@ class BackupCommandTest {
     }
 
     @Test
+    void shouldSayIfABackupHasNoAcls() throws Exception {
+        create("/kafka-acl/Topic", null);
+        assertTrue(run(0, old, "--backup", dir.resolve("first").toString()).contains("It has no ACLs."));
+
+        create("/kafka-acl/Topic/t", null);
+        assertFalse(run(0, old, "--backup", backup.toString()).contains("It has no ACLs."));
+    }
+
+    @Test
     void shouldProtectAllZnodesIfTheBrokersDo() throws Exception {
         backUp();
 

@@ -200,6 +200,21 @@ class TopicReconciliationTest extends PlanFixture {
         assertFalse(has(TopicPartitionZNode.statePath(T0)));
     }
 
+    @Test
+    void shouldWarnOfWhatApachesBrokersDeleteOnlyIfOneIsOrMayBeAmongThem() {
+        disk(1, log("t", 0, 0, 1));
+        plan();
+        assertWarned("The hold does not stop programs that manage topics.");
+        assertFalse(plan.findings(Finding.WARNING).toString().contains("Apache"));
+
+        inventories.add(new Inventory(
+                new Inventory.Broker(2, Fixtures.CLUSTER, NOW, 0, 0, List.of(), Fixtures.SETTINGS), List.of()));
+        lost.add(3);
+        plan();
+        assertWarned("The brokers 2 are Apache's");
+        assertWarned("Do not start a lost broker with its disks and Apache Kafka");
+    }
+
     private void assertWarned(String text) {
         String warnings = plan.findings(Finding.WARNING).toString();
         assertTrue(warnings.contains(text), warnings);
