@@ -88,11 +88,8 @@ final class BrokerDirectories {
         checkOrder(export, options.execute && !options.check);
         // The remaining checks say nothing about directories that are in use or are KRaft's.
         plan.throwIfRefused();
-        if (export != null && !options.ignoreChanges && !export.digest().equals(cluster.digest())) {
-            plan.refuse(
-                    "Topics, settings, users, ACLs or tokens have changed since the export, and KRaft would not see that",
-                    fence.clusterId(),
-                    "Undo the export, and begin again. Or add --ignore-changes, and repeat the change in the new cluster.");
+        if (export != null && !export.digest().equals(cluster.digest())) {
+            addChangedZnodes(options.ignoreChanges);
         }
         Set<Integer> lost = fence.mark().map(KRaftExport::lost).orElse(Set.of());
         Long epoch = cluster.brokerEpochs().get(brokerId);
@@ -138,6 +135,20 @@ final class BrokerDirectories {
         }
     }
 
+    private void addChangedZnodes(boolean areIgnored) {
+        if (areIgnored) {
+            plan.warn(
+                    "KRaft does not see the changes of znodes since the export",
+                    fence.clusterId(),
+                    "A retention that was raised since then is low again, and deletes records at the first start.");
+        } else {
+            plan.refuse(
+                    "Topics, settings, users, ACLs or tokens have changed since the export, and KRaft would not see that",
+                    fence.clusterId(),
+                    "Undo the export, and begin again. Or add --ignore-changes, and repeat the change in the new cluster.");
+        }
+    }
+
     private void write(KRaftExport export, LogCheck logs) throws IOException {
         fence.update(export, present -> present.with(brokerId, true));
         logs.writeTopicIds();
@@ -146,6 +157,8 @@ final class BrokerDirectories {
         }
         plan.line("Converted the directories of broker " + brokerId + ". Convert all brokers before you start one:"
                 + " --undo works only until then.");
+        plan.line("If a disk is lost before that start, undo the export and name its broker in --lost. KRaft could"
+                + " elect an empty disk, and the other replicas would delete their records.");
     }
 
     private void checkOrder(KRaftExport export, boolean converts) {

@@ -8,6 +8,7 @@ import io.barnabas.coordination.export.StoppedCluster.Topic;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.Tiering;
+import io.barnabas.storage.log.ErasureMark;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpointFile;
 import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
@@ -113,10 +114,17 @@ final class LogCheck {
             Map<String, String> settings = configs.getOrDefault(ConfigEntity.topic(partition.topic()), Map.of());
             boolean isCompacted =
                     settings.getOrDefault("cleanup.policy", defaultPolicy).contains("compact");
-            Optional<String> gap = segments.firstGap(folder, partition, Tiering.isOn(settings), isCompacted)
-                    .map(offset -> folder + " (from offset " + offset + ")");
+            Optional<String> gap = segments.gaps(folder, partition, Tiering.isOn(settings), isCompacted)
+                    .map(gaps -> folder + " (up to " + Quantities.count(gaps.records(), "record") + " from offset "
+                            + gaps.firstOffset() + ")");
+            if (isCompacted || Tiering.isOn(settings) || Files.exists(folder.resolve(ErasureMark.NAME))) {
+                plan.warn(
+                        "A segment that was deleted by hand with its index leaves no trace in these topics",
+                        partition.topic(),
+                        "If that may have happened here, name this broker in --lost when you export the metadata.");
+            }
             if (gap.isPresent() && areAccepted) {
-                plan.lose("The records that in-sync replicas lack", gap.get());
+                plan.loseRecords(gap.get() + ": they are missing here, and all replicas lose them if this one leads.");
             } else if (gap.isPresent()) {
                 plan.refuse(
                         "Logs of in-sync replicas lack records, because segments are missing or damaged",
@@ -155,7 +163,8 @@ final class LogCheck {
         }
         boolean isOtherTopic = replica != null && id.isPresent() && !id.get().equals(replica.topicId());
         if (replica == null || (isOtherTopic && !replica.isTrusted())) {
-            plan.lose("Kafka 4 sets aside the logs that the znodes do not assign to this broker", folder);
+            plan.loseRecords(folder + " (" + Quantities.bytes(sizeOf(folder))
+                    + "): Kafka 4 sets it aside, because the znodes do not assign it to this broker.");
         } else if (!found.add(partition)) {
             plan.refuse("Partitions have a log in two directories", partition, "Move the outdated one away.");
         } else if (isOtherTopic || lastEpoch(folder) > replica.leaderEpoch()) {
@@ -179,6 +188,14 @@ final class LogCheck {
         } else if (id.isEmpty()) {
             withoutId.put(folder, replica.topicId());
         }
+    }
+
+    private static long sizeOf(Path folder) throws IOException {
+        long bytes = 0;
+        for (long base : offsets(folder, LogFileNames.LOG).toArray()) {
+            bytes += Files.size(LogFileNames.file(folder, base, LogFileNames.LOG));
+        }
+        return bytes;
     }
 
     private static int lastEpoch(Path folder) throws IOException {

@@ -101,7 +101,10 @@ final class MetadataExport {
         plan.line("  1. On each broker's machine: kafka-kraft-export.sh --broker server.properties --execute");
         plan.line(
                 "  2. Move each directory to its controller, as its log.dirs. It has secrets. Do not run kafka-storage.sh format.");
-        plan.line("  3. Start the controllers, then the brokers, with Apache Kafka 4.");
+        plan.line("  3. Start the controllers with Apache Kafka 4. kafka-features.sh --bootstrap-controller HOST:PORT"
+                + " describe must show metadata.version 3.9-IV0.");
+        plan.line("     Otherwise they lack the snapshot, and a broker that starts LOSES ALL ITS TOPICS.");
+        plan.line("  4. Start the brokers.");
     }
 
     private void checkDirectories() throws IOException {

@@ -76,7 +76,8 @@ final class Obstacles {
                         "give them a leader, or delete their topics. kafka-doctor.sh says how.");
             } else if (partition.state() != null
                     && lost.containsAll(partition.state().isr())) {
-                plan.lose("Records that only a lost leader has acknowledged, with acks=1", partition.name());
+                plan.loseRecords(partition.name() + ": those that only its lost leader has acknowledged, with acks=1."
+                        + " Only its disk shows how many.");
             }
         }
     }

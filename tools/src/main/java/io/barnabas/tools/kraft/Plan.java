@@ -21,6 +21,8 @@ final class Plan extends Report {
     private final boolean verbose;
     private final Map<Finding, Set<Object>> refusals = new LinkedHashMap<>();
     private final Map<Finding, Set<Object>> losses = new LinkedHashMap<>();
+    private final Map<Finding, Set<Object>> warnings = new LinkedHashMap<>();
+    private final List<String> lostRecords = new ArrayList<>();
     private final Map<String, List<String>> sections = new LinkedHashMap<>();
 
     private record Finding(String sentence, String cure) {}
@@ -44,6 +46,16 @@ final class Plan extends Report {
 
     void lose(String what, Object subject) {
         losses.computeIfAbsent(new Finding(what, ""), any -> new LinkedHashSet<>())
+                .add(subject);
+    }
+
+    /** Adds a loss of records. These come first, and none is left out. */
+    void loseRecords(String line) {
+        lostRecords.add(line);
+    }
+
+    void warn(String risk, Object subject, String advice) {
+        warnings.computeIfAbsent(new Finding(risk, advice), any -> new LinkedHashSet<>())
                 .add(subject);
     }
 
@@ -75,7 +87,9 @@ final class Plan extends Report {
      * @throws TerseException if one is a refusal
      */
     void print() {
+        sentences("RECORDS THAT MAY BE LOST", lostRecords);
         sentences("Lost or changed", lines(losses));
+        sentences("Risks for records", lines(warnings));
         sections.forEach(this::sentences);
         throwIfRefused();
         out.println();

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -41,8 +42,14 @@ final class SegmentCheck {
         cleaned = new OffsetCheckpointFile(dir, OffsetCheckpointFile.CLEANER).read();
     }
 
-    /** Returns the first offset that a log should have, but lacks. */
-    Optional<Long> firstGap(Path folder, TopicPartition partition, boolean isTiered, boolean isCompacted)
+    /**
+     * The records that a log should have, but lacks.
+     *
+     * @param records the number of offsets in all gaps. A compacted log had fewer records
+     */
+    record Gaps(long firstOffset, long records) {}
+
+    Optional<Gaps> gaps(Path folder, TopicPartition partition, boolean isTiered, boolean isCompacted)
             throws IOException {
         List<String> names = LogFileNames.list(folder);
         NavigableSet<Long> segments = offsets(names, LogFileNames.LOG);
@@ -69,10 +76,17 @@ final class SegmentCheck {
             }
             end = isSparse && base < segments.last() ? base : nextOffset(folder, base);
         }
-        if (end < Math.max(flushed.getOrDefault(partition, 0L), committed.getOrDefault(partition, 0L))) {
+        long expectedEnd = Math.max(flushed.getOrDefault(partition, 0L), committed.getOrDefault(partition, 0L));
+        if (end < expectedEnd) {
             gaps.add(end);
         }
-        return gaps.stream().findFirst();
+        // A gap ends where the next gap or segment begins.
+        NavigableSet<Long> bounds = new TreeSet<>(segments);
+        bounds.addAll(gaps);
+        long records = gaps.stream()
+                .mapToLong(gap -> Objects.requireNonNullElse(bounds.higher(gap), Math.max(gap, expectedEnd)) - gap)
+                .sum();
+        return gaps.stream().findFirst().map(first -> new Gaps(first, records));
     }
 
     private static NavigableSet<Long> offsets(List<String> names, String suffix) {

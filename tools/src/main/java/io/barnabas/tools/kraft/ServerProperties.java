@@ -125,6 +125,12 @@ final class ServerProperties {
         file.keySet().stream()
                 .filter(name -> name.matches("(barnabas|confluent)\\..*") && !name.startsWith(TIER))
                 .forEach(name -> plan.lose("Features end that Apache Kafka does not have", name));
+        file.keySet().stream()
+                .filter(name -> name.matches("log\\.(cleanup\\.policy|retention\\.(ms|minutes|hours|bytes))"))
+                .forEach(name -> plan.warn(
+                        "Kafka 4 deletes records after 7 days unless it gets these settings too",
+                        line(name, file.get(name)),
+                        "Add those from --override to the copy of server.properties, or to the new container."));
         Stream.of("host.name", "port", "advertised.host.name", "advertised.port")
                 .filter(file::containsKey)
                 .forEach(name ->

@@ -321,7 +321,7 @@ class KRaftExportCommandTest extends FixtureTest {
         unchanged(() -> cluster.export("--lost", "1", EXECUTE)).refused("no complete replica left: t-1");
         unchanged(() -> cluster.export("--lost", "9", EXECUTE)).refused("no such brokers: 9");
         cluster.eligible(List.of(2), List.of(1), List.of());
-        assertTrue(cluster.export("--lost", "2", EXECUTE).succeeded().contains("acks=1: t-0"));
+        assertTrue(cluster.export("--lost", "2", EXECUTE).succeeded().contains("t-0: those that only its lost leader"));
         assertExported(true, t0(List.of(1)));
     }
 

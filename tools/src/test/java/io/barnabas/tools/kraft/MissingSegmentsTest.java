@@ -1,6 +1,7 @@
 package io.barnabas.tools.kraft;
 
 import static io.barnabas.tools.kraft.StoppedFixture.T0;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.record.Compression;
@@ -60,7 +61,7 @@ class MissingSegmentsTest extends FixtureTest {
     }
 
     private void assertGapAt(long offset) {
-        cluster.broker(1).refused("t-0 (from offset " + offset + ")");
+        cluster.broker(1).refused("t-0 (up to 2 records from offset " + offset + ")");
     }
 
     @Test
@@ -112,6 +113,20 @@ class MissingSegmentsTest extends FixtureTest {
         deleteSegment(14);
         assertGapAt(14);
         String output = cluster.broker(1, "--accept-gaps").succeeded();
-        assertTrue(output.contains("t-0 (from offset 14)"), output);
+        assertTrue(output.contains("t-0 (up to 2 records from offset 14): they are missing here"), output);
+    }
+
+    @Test
+    void shouldCountTheRecordsOfAllGapsOnce() throws Exception {
+        Files.delete(file(10, LogFileNames.LOG));
+        Files.delete(file(14, LogFileNames.LOG));
+        cluster.broker(1).refused("t-0 (up to 4 records from offset 10)");
+    }
+
+    @Test
+    void shouldWarnOfGapsWithoutATraceOnlyInTopicsThatCanHaveThem() throws Exception {
+        assertFalse(cluster.broker(1).succeeded().contains("leaves no trace"));
+        cluster.config("topics/t", Map.of("cleanup.policy", "compact"));
+        assertTrue(cluster.broker(1).succeeded().contains("leaves no trace in these topics: t"));
     }
 }

@@ -12,6 +12,7 @@ import io.barnabas.metadata.KRaftExport;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,29 @@ class OperatorMistakesTest extends FixtureTest {
         cluster.broker(1).refused("lack records");
         Files.createFile(cluster.logDir(1, 0).resolve("t-0/00000000000000000005.log"));
         cluster.broker(1).succeeded();
+    }
+
+    @Test
+    void shouldNameEveryLogThatKafka4SetsAsideWithItsSize() throws Exception {
+        for (int i = 0; i < 6; i++) {
+            Path folder = Files.createDirectory(cluster.logDir(1, 0).resolve("unknown-" + i));
+            Files.write(folder.resolve("00000000000000000000.log"), new byte[2_000]);
+        }
+        assertSays(cluster.broker(1).succeeded(), "unknown-5 (2 kB): Kafka 4 sets it aside");
+    }
+
+    @Test
+    void shouldNameTheRetentionThatKafka4MustGet() {
+        assertFalse(cluster.broker(1).succeeded().contains("after 7 days"));
+        assertSays(
+                cluster.broker(1, "--override", "log.retention.hours=-1").succeeded(),
+                "unless it gets these settings too: log.retention.hours=-1");
+    }
+
+    @Test
+    void shouldWarnOfEmptyControllersAndEmptyDisksBeforeTheFirstStart() {
+        assertSays(cluster.export(EXECUTE).succeeded(), "must show metadata.version 3.9-IV0");
+        assertSays(cluster.broker(1, EXECUTE).succeeded(), "If a disk is lost before that start");
     }
 
     @Test
@@ -121,7 +145,7 @@ class OperatorMistakesTest extends FixtureTest {
         cluster.put(path, "{\"version\":1,\"config\":{},\"acls\":[]}");
 
         cluster.broker(1, EXECUTE).refused("have changed since the export");
-        cluster.broker(1, "--ignore-changes", EXECUTE).succeeded();
+        assertSays(cluster.broker(1, "--ignore-changes", EXECUTE).succeeded(), "KRaft does not see the changes");
     }
 
     @Test
