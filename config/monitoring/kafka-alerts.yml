@@ -190,7 +190,7 @@ groups:
           summary: "Logs of {{ $labels.instance }} without retention and compaction: {{ $value }}"
           description: >-
             ZooKeeper's data was restored or rebuilt, and the disks fill up until you confirm the topics' settings
-            (docs/backup.md). To list the topics: bin/zookeeper-backup.sh --zookeeper ZOOKEEPER --confirm
+            (docs/backup.md). For the steps: bin/kafka-doctor.sh --bootstrap-server HOST:9092
 
       - alert: KafkaAuditLinesLost
         expr: increase(kafka_server_auditlog_lostlines_total{file!="refusals.log"}[10m]) > 0

@@ -102,6 +102,7 @@ public final class CoreFeatures {
                     context.metadataCache(),
                     context.coordination()::connectionProblem,
                     context.time(),
+                    context.coordination()::isRestored,
                     context.metrics());
         }
 

@@ -197,7 +197,8 @@ public final class KafkaServer {
         LogConfig defaults = LogConfig.of(config.topicConfigDefaults());
         logManager = new LogManager(LogSettings.of(config, config.logDirs()), defaults, threads.logScheduler(), time);
         logManager.useThreads(BackgroundThreads::named);
-        logManager.limitRetentionTo(this::isInMetadata);
+        // An old copy of ZooKeeper's data may have a shorter retention. The operator checks it before the next start.
+        logManager.limitRetentionTo(log -> isInMetadata(log) && !coordination.isRestored());
         var read = overrides.start((topic, configs) -> threads.scheduler().execute(() -> {
             // A log that was created while this task waited may have newer settings.
             if (configs.equals(overrides.apply(topic))) {

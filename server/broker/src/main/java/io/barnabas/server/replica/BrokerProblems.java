@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -59,27 +60,36 @@ public final class BrokerProblems {
     private final MetadataCache metadata;
     private final Supplier<Optional<String>> zooKeeper;
     private final Time time;
+    private final BooleanSupplier isRestored;
     private final Metrics metrics;
 
-    /** @param zooKeeper tells why ZooKeeper cannot be used */
+    /**
+     * Creates the report, and registers its gauges.
+     *
+     * @param zooKeeper tells why ZooKeeper cannot be used
+     * @param isRestored tells whether the broker has started on an old copy of ZooKeeper's data
+     */
     public BrokerProblems(
             ReplicaManager replicas,
             LogManager logs,
             MetadataCache metadata,
             Supplier<Optional<String>> zooKeeper,
             Time time,
+            BooleanSupplier isRestored,
             Metrics metrics) {
         this.replicas = replicas;
         this.logs = logs;
         this.metadata = metadata;
         this.zooKeeper = zooKeeper;
         this.time = time;
+        this.isRestored = isRestored;
         this.metrics = metrics;
         metrics.gauge(
                 MetricName.of("kafka.log", "LogManager", "StrayLogCount"),
                 () -> logs.strays().all().size());
-        metrics.gauge(MetricName.of("kafka.log", "LogManager", "UnconfirmedLogCount"), () -> unconfirmedLogs()
-                .size());
+        metrics.gauge(
+                MetricName.of("kafka.log", "LogManager", "UnconfirmedLogCount"),
+                () -> (isRestored.getAsBoolean() ? logs.allLogs() : unconfirmedLogs()).size());
     }
 
     /** The problems now, the causes of others first. */
@@ -91,7 +101,7 @@ public final class BrokerProblems {
                                 List.of(remainingLogs(), gaps(), withheldLogs(), failedKeyCheck()),
                                 offlineReplicas(),
                                 List.of(blockedDeletions(), lateTransactions(), unknownTopics(), strayLogs()),
-                                List.of(unconfirmedSettings(), fullHeap()))
+                                List.of(oldZooKeeper(), unconfirmedSettings(), fullHeap()))
                         .flatMap(List::stream)
                         .filter(problem -> problem.count() > 0)
                         .toList());
@@ -339,6 +349,16 @@ public final class BrokerProblems {
             add(problem, stray.partition().topic(), stray.path() + " has " + stray.bytes() + " bytes.");
         }
         return problem;
+    }
+
+    private DescribedProblem oldZooKeeper() {
+        return problem(
+                        "Start with an old copy of ZooKeeper's data",
+                        "Settings, users and ACLs are those of the copy, and its pending deletions run again. Retention"
+                                + " waits, except in compacted topics, so the disks fill up. Correct retention and"
+                                + " cleanup.policy of topics and brokers, and then restart the broker. See \"If"
+                                + " ZooKeeper's own files were put back\" in docs/backup.md.")
+                .setCount(isRestored.getAsBoolean() ? 1 : 0);
     }
 
     private DescribedProblem unconfirmedSettings() {

@@ -297,6 +297,7 @@ public final class TestBroker implements AutoCloseable {
                 (BalancerStore) term -> CompletableFuture.completedFuture(new BalancerStore.Election(99, null));
             case "addSessionListener", "encryptionRules" -> null;
             case "connectionProblem" -> Optional.empty();
+            case "isRestored" -> false;
             case "erasureStore" -> new StoreErasureStore(erasureServer.connect());
             case "restartStore" -> new StoreRestartStore(restartStore(), cluster);
             case "consumerOffsets" -> new FakeConsumerOffsets();

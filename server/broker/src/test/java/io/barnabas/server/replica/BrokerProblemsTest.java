@@ -38,6 +38,7 @@ class BrokerProblemsTest {
     private LogManager logs;
     private UnifiedLog log;
     private BrokerProblems problems;
+    private boolean isRestored;
 
     @BeforeEach
     void start(@TempDir Path dir) throws IOException {
@@ -47,8 +48,8 @@ class BrokerProblemsTest {
         log = logs.getOrCreateLog(new TopicPartition("orders", 0), Optional.empty(), true);
         log.appendAsLeader(Batches.of("value"), 0);
         time.pass(1, TimeUnit.DAYS);
-        problems =
-                new BrokerProblems(broker.manager, logs, broker.metadataCache, Optional::empty, time, broker.metrics);
+        problems = new BrokerProblems(
+                broker.manager, logs, broker.metadataCache, Optional::empty, time, () -> isRestored, broker.metrics);
     }
 
     @AfterEach
@@ -137,6 +138,18 @@ class BrokerProblemsTest {
         logs.updateTopicConfig("orders", Map.of("retention.ms", "-1"));
         assertEquals(List.of(), titles());
         assertEquals(0, gauge.value());
+    }
+
+    @Test
+    void shouldReportAStartOnAnOldZooKeeperAndCountAllLogsAsUnconfirmed() {
+        Gauge gauge = (Gauge) broker.metrics.get(MetricName.of("kafka.log", "LogManager", "UnconfirmedLogCount"));
+        update("orders");
+        assertEquals(List.of(), titles());
+
+        isRestored = true;
+
+        assertEquals(List.of("Start with an old copy of ZooKeeper's data"), titles());
+        assertEquals(1, gauge.value());
     }
 
     @Test
