@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -95,7 +96,27 @@ final class BrokerChanges {
                 .toList();
         return Decision.ofLeadership(states.withoutRestoredLeaders())
                 .and(Decision.ofLeadership(states.reassess(concerned)))
+                .and(Decision.ofLeadership(states.changes(lostAlone(starts), (p, now) -> Optional.of(now.newEpoch()))))
                 .and(new Decision(List.of(), List.of(), List.of(new ControllerEvent.UncleanStartsRecorded(marks))));
+    }
+
+    /**
+     * Returns the partitions whose only replica has lost its log, while no controller saw it stop. They need a new leader epoch, or the
+     * remote segments of the former log would look like copies of the new one.
+     */
+    private Set<TopicPartition> lostAlone(List<UncleanStart> starts) {
+        Set<TopicPartition> lost = new TreeSet<>();
+        for (UncleanStart start : starts) {
+            context
+                    .partitionsWhere(state -> state.replicas().equals(List.of(start.brokerId()))
+                            && state.leader() == start.brokerId()
+                            && state.zxid() < start.brokerEpoch())
+                    .stream()
+                    .filter(p -> start.lacksLog(p) && !start.intact().contains(p))
+                    .forEach(lost::add);
+        }
+        lost.removeAll(context.trust().justRestored());
+        return lost;
     }
 
     Decision onUncleanStartsRecorded(Set<String> marks) {

@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.metadata.UncleanStart;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that a replica no longer counts as complete after an unclean start of its broker. */
 class UncleanStartsTest extends EligibleReplicasFixture {
@@ -71,6 +74,21 @@ class UncleanStartsTest extends EligibleReplicasFixture {
 
         assertEquals("leader=1 isr=[1, 2, 3]", state());
         assertEquals(1, now().leaderEpoch(), "followers must notice a log that has become shorter");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false, 1, 1", "true, false, 1, 0", "false, true, 1, 0", "false, false, -1, 0"})
+    void shouldRaiseTheLeaderEpochIfTheOnlyReplicaHasLostItsLogSinceTheLastChange(
+            boolean isIntact, boolean isFound, int sinceChange, int epoch) {
+        long brokerEpoch = STATE_ZXID + sinceChange;
+        live.put(1, Transcript.broker(1, brokerEpoch));
+        Set<TopicPartition> intact = isIntact ? Set.of(T0) : Set.of();
+        Set<TopicPartition> found = isFound ? Set.of(T0) : Set.of();
+
+        begin(List.of(1), 6, List.of(new UncleanStart("1-0", 1, brokerEpoch, 1, intact, found)));
+
+        assertEquals("leader=1 isr=[1]", state());
+        assertEquals(epoch, now().leaderEpoch());
     }
 
     @Test
