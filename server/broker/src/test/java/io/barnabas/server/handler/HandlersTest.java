@@ -355,10 +355,10 @@ class HandlersTest {
     }
 
     @Test
-    void shouldRefuseMorePartitionsForTheTopicsOfCoordinators() {
+    void shouldRefuseMorePartitionsForTheTopicsOfCoordinatorsAndOfTheTier() {
         // Given
         CreatePartitionsRequestData growth = new CreatePartitionsRequestData().setTimeoutMs(60_000);
-        for (String name : List.of("__consumer_offsets", "orders")) {
+        for (String name : List.of("__consumer_offsets", "__remote_log_metadata", "orders")) {
             broker.cluster.create(name, 1);
             growth.topics()
                     .add(new CreatePartitionsRequestData.CreatePartitionsTopic()
@@ -373,7 +373,7 @@ class HandlersTest {
 
         // Then
         assertEquals(
-                List.of(Errors.INVALID_PARTITIONS.code(), Errors.NONE.code()),
+                List.of(Errors.INVALID_PARTITIONS.code(), Errors.INVALID_PARTITIONS.code(), Errors.NONE.code()),
                 grown.results().stream()
                         .map(CreatePartitionsResponseData.CreatePartitionsTopicResult::errorCode)
                         .toList());

@@ -21,6 +21,7 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.metadata.MetadataWaits;
+import io.barnabas.storage.tier.MetadataRecords;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -107,11 +108,12 @@ public final class CreatePartitionsHandler implements RequestHandler<CreateParti
             }
         }
         results.forEach((name, result) -> {
-            // Apache allows this, and most groups then lose their offsets at the next restart.
-            if (InternalTopics.contains(name) && wanted.remove(name) != null) {
+            // Apache allows this, and most groups then lose their offsets at the next restart, or remote segments their
+            // records.
+            if ((InternalTopics.contains(name) || name.equals(MetadataRecords.TOPIC)) && wanted.remove(name) != null) {
                 result.setErrorCode(Errors.INVALID_PARTITIONS.code())
                         .setErrorMessage("The number of partitions of '" + name + "' cannot change: it decides in which"
-                                + " partition the state of a group or transactional id is found.");
+                                + " partition the state of a group, transactional id or remote segment is found.");
             }
         });
         for (String name : twice) {
