@@ -3,6 +3,15 @@ package io.barnabas.tools.doctor;
 import io.barnabas.clients.DirectConnection;
 import io.barnabas.clients.admin.ConfigResource;
 import io.barnabas.common.Quantities;
+import io.barnabas.common.acl.AccessControlEntry;
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.AclPermissionType;
+import io.barnabas.common.acl.PatternType;
+import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.message.DescribeAclsRequestData;
+import io.barnabas.common.message.DescribeAclsResponseData;
+import io.barnabas.common.message.DescribeAclsResponseData.AclDescription;
+import io.barnabas.common.message.DescribeAclsResponseData.DescribeAclsResource;
 import io.barnabas.common.message.DescribeConfigsRequestData;
 import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import io.barnabas.common.message.DescribeConfigsResponseData;
@@ -18,11 +27,15 @@ import io.barnabas.common.protocol.SchemaException;
 import io.barnabas.metadata.TierProblems;
 import io.barnabas.metadata.Tiering;
 import io.barnabas.storage.tier.MetadataRecords;
+import io.barnabas.tools.Report;
 import io.barnabas.tools.doctor.Finding.Verdict;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Reports the size and the problems of tiered storage, and the brokers that lack it. */
 final class TierStep implements Step {
@@ -69,6 +82,7 @@ final class TierStep implements Step {
             }
         }
         tooFewReplicas(examination.metadata()).ifPresent(lines::add);
+        wildcardWriters(examination).ifPresent(lines::add);
         lines.addAll(BrokersStep.lines(TierProblems.of(responses.received()), examination, commandConfig));
         List<TieredReplica> leaders = responses.received().values().stream()
                 .flatMap(response -> response.replicas().stream())
@@ -114,6 +128,45 @@ final class TierStep implements Step {
             // The other steps report a broker that fails.
             return false;
         }
+    }
+
+    /** Names the principals that may write to the metadata topic only because a pattern includes it. */
+    private static Optional<String> wildcardWriters(Examination examination) {
+        var request = new DescribeAclsRequestData()
+                .setResourceTypeFilter(ResourceType.TOPIC.code())
+                .setResourceNameFilter(MetadataRecords.TOPIC)
+                .setPatternTypeFilter(PatternType.MATCH.code())
+                .setPrincipalFilter(null)
+                .setHostFilter(null)
+                .setOperation((byte) AclOperation.ANY.code())
+                .setPermissionType(AclPermissionType.ANY.code());
+        List<DescribeAclsResource> resources;
+        try (DirectConnection connection =
+                examination.connect(examination.metadata().brokers().get(0))) {
+            resources = connection
+                    .sendRequest(ApiKeys.DESCRIBE_ACLS, request, new DescribeAclsResponseData())
+                    .resources();
+        } catch (IOException | SchemaException | ApiException e) {
+            // The other steps report a broker that fails.
+            return Optional.empty();
+        }
+        Set<String> writers = new TreeSet<>();
+        Set<String> decided = new HashSet<>();
+        for (DescribeAclsResource resource : resources) {
+            for (AclDescription acl : resource.acls()) {
+                if (acl.operation() == AclOperation.WRITE.code() || acl.operation() == AclOperation.ALL.code()) {
+                    boolean isDecision = acl.permissionType() == AclPermissionType.DENY.code()
+                            || resource.resourceName().equals(MetadataRecords.TOPIC);
+                    (isDecision ? decided : writers).add(acl.principal());
+                }
+            }
+        }
+        writers.removeAll(decided);
+        return writers.isEmpty() || decided.contains(AccessControlEntry.EVERYBODY)
+                ? Optional.empty()
+                : Optional.of("A wildcard or prefix lets " + Report.some(List.copyOf(writers)) + " write to "
+                        + MetadataRecords.TOPIC + ", and so delete the records of every tiered topic. With"
+                        + " kafka-acls.sh, deny Write on this topic, or allow it by name.");
     }
 
     /** Checks the replicas of the metadata topic. The brokers check its settings. */

@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.AclPermissionType;
+import io.barnabas.common.message.DescribeAclsResponseData;
+import io.barnabas.common.message.DescribeAclsResponseData.AclDescription;
+import io.barnabas.common.message.DescribeAclsResponseData.DescribeAclsResource;
 import io.barnabas.common.message.DescribeAuditLogResponseData;
 import io.barnabas.common.message.DescribeAuditLogResponseData.DescribedAuditFile;
 import io.barnabas.common.message.DescribeConfigsResponseData;
@@ -131,6 +136,33 @@ class OutagesTest {
                         List.of(new UnknownTieredTopic().setTopic("old").setTopicId(new Uuid(1, 1))));
         assertDoctor(0, "On broker 1: Its retention is finite.");
         assertDoctor(0, "old with the id " + new Uuid(1, 1));
+    }
+
+    @Test
+    void shouldNameThePrincipalsThatMayWriteTheMetadataOfTheTierOnlyThroughAPattern() {
+        var everything = new DescribeAclsResource()
+                .setResourceName("*")
+                .setAcls(List.of(
+                        acl("User:app", AclOperation.WRITE, AclPermissionType.ALLOW),
+                        acl("User:admin", AclOperation.ALL, AclPermissionType.ALLOW),
+                        acl("User:reader", AclOperation.READ, AclPermissionType.ALLOW)));
+        var named = new DescribeAclsResource().setResourceName("__remote_log_metadata");
+        broker.serve(ApiKeys.DESCRIBE_ACLS, request -> new DescribeAclsResponseData()
+                .setResources(List.of(everything, named)));
+        assertDoctor(0, "lets User:admin, User:app write to __remote_log_metadata");
+
+        named.setAcls(List.of(
+                acl("User:app", AclOperation.WRITE, AclPermissionType.DENY),
+                acl("User:admin", AclOperation.WRITE, AclPermissionType.ALLOW)));
+        assertDoctor(0, "ok   0 tiered partitions");
+    }
+
+    private static AclDescription acl(String principal, AclOperation operation, AclPermissionType type) {
+        return new AclDescription()
+                .setPrincipal(principal)
+                .setHost("*")
+                .setOperation((byte) operation.code())
+                .setPermissionType(type.code());
     }
 
     @Test
