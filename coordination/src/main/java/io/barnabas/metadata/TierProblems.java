@@ -17,6 +17,12 @@ public final class TierProblems {
     /** The beginning of a broker's problem if another cluster may use its store. */
     public static final String DELETIONS_SUSPENDED = "Deletions in the remote store are suspended.";
 
+    /** The cause and the cure of remote segments that are not part of their log. */
+    public static final String FOREIGN =
+            "These segments are not part of the log, for example after an unclean election or the loss of a disk. Clients do"
+                    + " not see them. They may be the last copy of lost records. Brokers delete them when retention.ms has"
+                    + " passed, or the log start has passed them. Before that, kafka-tier.sh --salvage can copy them to a new topic.";
+
     private static final String GUIDE = "See \"When something goes wrong\" in docs/tiered-storage.md.";
     private static final String STATUS = "bin/kafka-tier.sh --bootstrap-server HOST:PORT --status";
 
@@ -72,8 +78,7 @@ public final class TierProblems {
     private static DescribedProblem foreign(DescribeTierResponseData response) {
         return problem(
                 "Partitions with foreign remote segments",
-                "These segments are not part of the log, for example after an unclean election or the loss of a disk. Clients do"
-                        + " not see them. They may be the last copy of lost records, and stay until retention.ms has passed.",
+                FOREIGN,
                 response.replicas().stream()
                         .filter(replica -> replica.foreignSegments() > 0)
                         .map(replica -> example(

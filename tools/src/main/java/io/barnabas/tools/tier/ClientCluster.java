@@ -3,6 +3,9 @@ package io.barnabas.tools.tier;
 import static io.barnabas.storage.tier.MetadataRecords.TOPIC;
 
 import io.barnabas.clients.admin.Admin;
+import io.barnabas.clients.admin.Config;
+import io.barnabas.clients.admin.ConfigResource;
+import io.barnabas.clients.admin.LogDirDescription;
 import io.barnabas.clients.admin.NewTopic;
 import io.barnabas.clients.admin.OffsetInfo;
 import io.barnabas.clients.admin.OffsetSpec;
@@ -38,11 +41,14 @@ import java.util.concurrent.TimeUnit;
 final class ClientCluster implements TierCluster, AutoCloseable {
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final int BATCH_BYTES = 512 * 1024;
+    private static final int MAX_RECORD_BYTES = 16 * 1024 * 1024;
     private static final String START_OVER = "delete the topic " + TOPIC + ", and run this command with --rebuild.";
 
     private final Admin admin;
     private final Map<String, String> settings;
     private final Map<Uuid, Optional<TopicDescription>> topics = new HashMap<>();
+    private final Map<String, Retention> retentions = new HashMap<>();
+    private final Map<Integer, Collection<LogDirDescription>> logDirs = new HashMap<>();
     private final int partitions;
     private final Map<Uuid, Switch> switches = new HashMap<>();
     /** Null if the topic exists, or may not be created. */
@@ -75,8 +81,7 @@ final class ClientCluster implements TierCluster, AutoCloseable {
         if (topic.isPresent() && found != partitions) {
             throw new TerseException(
                     TOPIC + " has " + found + " partitions, but the broker's settings expect " + partitions + ".",
-                    "check that the file is a broker's of this cluster. If it is, "
-                            + (found < partitions ? "add the partitions with kafka-topics.sh --alter." : START_OVER));
+                    "check that the file is a broker's of this cluster. If it is, " + START_OVER);
         }
     }
 
@@ -180,14 +185,26 @@ final class ClientCluster implements TierCluster, AutoCloseable {
                 bytes = 0;
             }
             byte[] value = MetadataRecords.encode(record);
-            CompletableFuture<?> future = producer().send(new ProducerRecord<>(TOPIC, index, null, value));
-            if (future.isCompletedExceptionally()) {
-                await(future);
-            }
-            sent.add(future);
+            createMissingTopic();
+            sent.add(send(new ProducerRecord<>(TOPIC, index, null, value)));
             bytes += value.length;
         }
         flush(sent);
+    }
+
+    @Override
+    public void append(List<ProducerRecord<byte[], byte[]>> records) {
+        List<CompletableFuture<?>> sent = new ArrayList<>();
+        records.forEach(record -> sent.add(send(record)));
+        flush(sent);
+    }
+
+    private CompletableFuture<?> send(ProducerRecord<byte[], byte[]> record) {
+        CompletableFuture<?> future = producer().send(record);
+        if (future.isCompletedExceptionally()) {
+            await(future);
+        }
+        return future;
     }
 
     private void flush(List<CompletableFuture<?>> sent) {
@@ -198,7 +215,7 @@ final class ClientCluster implements TierCluster, AutoCloseable {
         }
     }
 
-    private Producer<byte[], byte[]> producer() {
+    private void createMissingTopic() {
         if (missing != null) {
             // Apache's brokers create it only at their start, and would then give up the offsets without a segment.
             if (unless(
@@ -210,6 +227,9 @@ final class ClientCluster implements TierCluster, AutoCloseable {
             }
             missing = null;
         }
+    }
+
+    private Producer<byte[], byte[]> producer() {
         if (producer == null) {
             Map<String, String> own = new HashMap<>(settings);
             own.remove("transactional.id");
@@ -217,9 +237,36 @@ final class ClientCluster implements TierCluster, AutoCloseable {
             own.put("enable.idempotence", "true");
             own.put("batch.size", Integer.toString(BATCH_BYTES));
             own.put("linger.ms", "30000");
+            own.putIfAbsent("max.request.size", Integer.toString(MAX_RECORD_BYTES));
             producer = new Producer<>(own, Serializers.byteArray(), Serializers.byteArray());
         }
         return producer;
+    }
+
+    @Override
+    public Retention retention(String topic) {
+        return retentions.computeIfAbsent(topic, name -> {
+            ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
+            Config config = await(admin.describeConfigs(List.of(resource)).get(resource));
+            return new Retention(
+                    Long.parseLong(config.get("retention.ms").value()),
+                    Long.parseLong(config.get("retention.bytes").value()),
+                    config.get("cleanup.policy").value().contains("compact"));
+        });
+    }
+
+    @Override
+    public long localBytes(Uuid topicId, TopicPartition partition) {
+        var replicas = topic(topicId).orElseThrow().partitions().get(partition.partition());
+        return logDirs
+                .computeIfAbsent(
+                        replicas.leader().id(),
+                        id -> await(admin.describeLogDirs(List.of(id)).get(id)).values())
+                .stream()
+                .map(dir -> dir.replicaInfos().get(partition))
+                .filter(log -> log != null && !log.isFuture())
+                .mapToLong(log -> log.size())
+                .sum();
     }
 
     @Override

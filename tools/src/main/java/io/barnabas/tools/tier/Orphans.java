@@ -7,12 +7,14 @@ import io.barnabas.storage.tier.MetadataRecord;
 import io.barnabas.storage.tier.ObjectKey;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
+import io.barnabas.tools.tier.SurveyedPartition.Log;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * {@code --orphans}: finds the objects that no topic uses. With lost metadata all of them look so, so a deletion needs a record or a named
@@ -27,6 +29,7 @@ final class Orphans implements Survey.Action {
         NOT_TIERED(true, "unrecorded, and the topic is not tiered"),
         NAMED_TOPIC(true, "the topic does not exist"),
         BELOW_LOG_START(true, "unrecorded, and below the log start"),
+        OTHER_HISTORY(true, "the leader's log has other records"),
         UNFINISHED_COPY(false, "an unfinished copy that no other has replaced"),
         UNKNOWN_TOPIC(false, "the topic does not exist. To delete them, add --topic-id"),
         UNRECORDED(false, "unrecorded, but the topic exists. See --rebuild");
@@ -38,6 +41,11 @@ final class Orphans implements Survey.Action {
             this.isGarbage = isGarbage;
             this.text = text;
         }
+
+        /** Whether only the operator's word allows the deletion. */
+        boolean mayBeLastCopy() {
+            return this == NAMED_TOPIC || this == NOT_TIERED || this == BELOW_LOG_START || this == OTHER_HISTORY;
+        }
     }
 
     private final StoreWorkers store;
@@ -47,6 +55,7 @@ final class Orphans implements Survey.Action {
     private final long nowMs;
     private long garbage;
     private long garbageBytes;
+    private long lastCopyBytes;
     private long kept;
 
     /** @param isNamed whether the operator has named the one topic id that is surveyed */
@@ -102,7 +111,11 @@ final class Orphans implements Survey.Action {
             throws IOException, InterruptedException {
         Map<ObjectKey, Kind> orphans = new LinkedHashMap<>();
         long logStart = partition.log().start();
-        Coverage replacements = new Coverage(partition.finished().filter(each -> store.isStored(partition, each)));
+        List<RemoteSegment> served = partition
+                .finished()
+                .filter(each -> store.isStored(partition, each))
+                .toList();
+        Coverage replacements = new Coverage(served.stream());
         for (ObjectKey key : partition.stored().keySet()) {
             RemoteSegment segment = recorded.get(key);
             if (partition.recorded().isDeleted(key)) {
@@ -114,13 +127,28 @@ final class Orphans implements Survey.Action {
                 orphans.put(key, replacements.includes(segment, logStart) ? Kind.FAILED_COPY : Kind.UNFINISHED_COPY);
             }
         }
-        List<ObjectKey> early = orphans.keySet().stream()
-                .filter(key -> isNamed && orphans.get(key) == Kind.UNRECORDED && key.startOffset() < logStart)
-                .toList();
-        store.describe(early, false).stream()
-                .filter(each -> each.segment() != null && each.segment().endOffset() < logStart)
-                .forEach(each -> orphans.put(each.key(), Kind.BELOW_LOG_START));
+        if (isNamed) {
+            List<RemoteSegment> unrecorded = store.unrecorded(partition);
+            unrecorded.stream()
+                    .filter(each -> each.endOffset() < logStart)
+                    .forEach(each -> orphans.put(store.keyOf(each), Kind.BELOW_LOG_START));
+            // A log with a gap may need any segment.
+            if (partition.gaps(served.stream()).isEmpty()) {
+                Stream.concat(
+                                unrecorded.stream(),
+                                recorded.values().stream().filter(each -> each.state() == State.COPY_FINISHED))
+                        .filter(each -> isOfOtherHistory(partition.log(), each, replacements))
+                        .forEach(each -> orphans.put(store.keyOf(each), Kind.OTHER_HISTORY));
+            }
+        }
         return orphans;
+    }
+
+    /** After an unclean election a segment can begin with records of the log, and Apache's brokers do not copy those again. */
+    private static boolean isOfOtherHistory(Log log, RemoteSegment segment, Coverage replacements) {
+        return segment.endOffset() >= log.start()
+                && !log.contains(segment)
+                && replacements.nextMissing(Math.max(segment.startOffset(), log.start())) >= log.sharedEnd(segment);
     }
 
     private boolean isOld(StoredSegment objects) {
@@ -138,6 +166,9 @@ final class Orphans implements Survey.Action {
         if (kind.isGarbage && isOld(objects)) {
             garbage++;
             garbageBytes += objects.bytes();
+            if (kind.mayBeLastCopy()) {
+                lastCopyBytes += objects.bytes();
+            }
             report.add(partition, key, objects.bytes(), (executes ? "deleted: " : "to delete: ") + kind.text);
         } else {
             kept++;
@@ -151,6 +182,12 @@ final class Orphans implements Survey.Action {
             return kept == 0 ? "There are no orphans." : "None of them can be deleted.";
         }
         String amount = count(garbage, "segment") + " with " + bytes(garbageBytes);
-        return executes ? "Deleted " + amount + "." : "Nothing has changed. --execute deletes " + amount + ".";
+        String warning = lastCopyBytes == 0
+                ? ""
+                : " Of that, " + bytes(lastCopyBytes) + " may be the last copy of their records. --salvage can copy"
+                        + " those to a new topic first.";
+        return executes
+                ? "Deleted " + amount + "."
+                : "Nothing has changed. --execute deletes " + amount + "." + warning;
     }
 }

@@ -2,16 +2,22 @@ package io.barnabas.tools.tier;
 
 import static io.barnabas.common.Quantities.count;
 
+import io.barnabas.feature.tier.rules.Expiry;
+import io.barnabas.feature.tier.rules.Expiry.Extent;
+import io.barnabas.feature.tier.rules.Expiry.Limits;
 import io.barnabas.storage.tier.MetadataRecord;
 import io.barnabas.storage.tier.ObjectKey;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.tier.StoreWorkers.Inspection;
+import io.barnabas.tools.tier.TierCluster.Retention;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -32,14 +38,24 @@ final class Rebuild implements Survey.Action {
 
     private final StoreWorkers store;
     private final TierReport report;
+    private final TierCluster cluster;
     private final boolean checksums;
     private final boolean executes;
     private final long nowMs;
+    private final Set<String> expiringTopics = new TreeSet<>();
     private long restoredSegments;
+    private long expiringOffsets;
 
-    Rebuild(StoreWorkers store, TierReport report, boolean checksums, boolean executes, long nowMs) {
+    Rebuild(
+            StoreWorkers store,
+            TierReport report,
+            TierCluster cluster,
+            boolean checksums,
+            boolean executes,
+            long nowMs) {
         this.store = store;
         this.report = report;
+        this.cluster = cluster;
         this.checksums = checksums;
         this.executes = executes;
         this.nowMs = nowMs;
@@ -56,7 +72,11 @@ final class Rebuild implements Survey.Action {
                 .finished()
                 .filter(each -> store.isStored(partition, each))
                 .toList();
-        List<RemoteSegment> restored = withoutDuplicates(partition, usable(partition, lost), finished);
+        List<RemoteSegment> intact = intact(partition, lost);
+        List<RemoteSegment> restored = withoutDuplicates(partition, usable(partition, intact), finished);
+        if (!restored.isEmpty()) {
+            addExpiry(partition, restored);
+        }
         if (executes) {
             partition.recorded().append(records(partition, restored, finished));
         }
@@ -65,8 +85,42 @@ final class Rebuild implements Survey.Action {
         List<String> gaps = partition.gaps(Stream.concat(partition.finished(), restored.stream()));
         if (!gaps.isEmpty()) {
             report.problem(partition.log().partition() + " has no segment for the offsets " + Report.some(gaps)
-                    + ". Restore its objects, or give the records up with kafka-delete-records.sh.");
+                    + ". Restore its objects, or give them and all earlier records up with kafka-delete-records.sh.");
         }
+        LostRange.report(report, partition, intact);
+    }
+
+    /** Retention stops at offsets without a segment, so a rebuild can let it delete much at once. */
+    private void addExpiry(SurveyedPartition partition, List<RemoteSegment> restored) {
+        List<RemoteSegment> all = Stream.concat(partition.finished(), restored.stream())
+                .sorted(Comparator.comparingLong(RemoteSegment::startOffset))
+                .toList();
+        Retention retention = cluster.retention(partition.topic());
+        Limits limits = new Limits(retention.ms(), retention.bytes(), 0);
+        List<Extent> tail = retention.bytes() < 0 ? List.of() : List.of(uncopiedTail(partition, all));
+        long start = partition.log().start();
+        long before = Expiry.nextStart(start, partition.finished().toList(), tail, Long.MAX_VALUE, limits, nowMs);
+        long after = Expiry.nextStart(start, all, tail, Long.MAX_VALUE, limits, nowMs);
+        if (after > before) {
+            all.stream()
+                    .filter(each -> each.endOffset() >= before && each.endOffset() < after)
+                    .forEach(each -> add(partition, store.keyOf(each), "then deleted by retention"));
+            expiringTopics.add(partition.topic());
+            expiringOffsets += after - before;
+        }
+    }
+
+    /** Estimates the part of the leader's log that no remote segment has. */
+    private Extent uncopiedTail(SurveyedPartition partition, List<RemoteSegment> all) {
+        long localStart = partition.log().localStart();
+        long copiedBytes = all.stream()
+                .filter(each -> each.startOffset() >= localStart)
+                .mapToLong(RemoteSegment::sizeBytes)
+                .sum();
+        long localBytes =
+                cluster.localBytes(partition.topicId(), partition.log().partition());
+        long start = new Coverage(all.stream()).nextMissing(localStart);
+        return new Extent(start, start, Math.max(0, localBytes - copiedBytes));
     }
 
     /** An unfinished copy is lost too if the leader no longer has its records: then it cannot be running, and nothing can replace it. */
@@ -80,7 +134,7 @@ final class Rebuild implements Survey.Action {
                 .toList();
     }
 
-    private List<RemoteSegment> usable(SurveyedPartition partition, List<ObjectKey> lost)
+    private List<RemoteSegment> intact(SurveyedPartition partition, List<ObjectKey> lost)
             throws IOException, InterruptedException {
         List<ObjectKey> complete = new ArrayList<>();
         for (ObjectKey key : lost) {
@@ -90,19 +144,29 @@ final class Rebuild implements Survey.Action {
                 add(partition, key, INCOMPLETE);
             }
         }
-        List<RemoteSegment> usable = new ArrayList<>();
+        List<RemoteSegment> intact = new ArrayList<>();
         for (Inspection found : store.describe(complete, checksums)) {
             RemoteSegment segment = found.segment();
             if (segment == null && !found.isDamaged()) {
                 add(partition, found.key(), INCOMPLETE);
             } else if (segment == null || !store.isStored(partition, segment)) {
                 add(partition, found.key(), "left out: damaged");
-            } else if (segment.endOffset() < partition.log().start()) {
-                add(partition, found.key(), "left out: below the log start");
+            } else {
+                intact.add(segment);
+            }
+        }
+        return intact;
+    }
+
+    private List<RemoteSegment> usable(SurveyedPartition partition, List<RemoteSegment> intact) {
+        List<RemoteSegment> usable = new ArrayList<>();
+        for (RemoteSegment segment : intact) {
+            if (segment.endOffset() < partition.log().start()) {
+                add(partition, store.keyOf(segment), "left out: below the log start");
             } else if (!partition.log().contains(segment)) {
-                add(partition, found.key(), "left out: the leader's log has other records");
+                add(partition, store.keyOf(segment), "left out: the leader's log has other records");
             } else if (partition.log().hasGivenUp(segment)) {
-                add(partition, found.key(), "left out: copied before tiering was switched off");
+                add(partition, store.keyOf(segment), "left out: copied before tiering was switched off");
             } else {
                 usable.add(segment);
             }
@@ -167,10 +231,16 @@ final class Rebuild implements Survey.Action {
             return "There is nothing to restore.";
         }
         String amount = count(restoredSegments, "segment");
+        String expiry = expiringTopics.isEmpty()
+                ? ""
+                : " Retention then deletes about " + count(expiringOffsets, "record") + " of "
+                        + Report.some(List.copyOf(expiringTopics)) + ".";
         return executes
-                ? "Restored " + amount
-                        + ". Consumers get them now, but --status needs up to remote.log.manager.task.interval.ms to show it."
+                ? "Restored " + amount + "." + expiry
+                        + " Consumers get them now, but --status needs up to remote.log.manager.task.interval.ms to show it."
                         + " If the topic was deleted while brokers of Apache Kafka ran, restart them now."
-                : "Nothing has changed. --execute restores " + amount + ".";
+                : "Nothing has changed. --execute restores " + amount + "." + expiry
+                        + (expiry.isEmpty() ? "" : " To keep them, first raise retention.ms and retention.bytes.")
+                        + " Rebuild before a broker of Apache Kafka restarts or takes over a partition: it would skip these records.";
     }
 }

@@ -17,6 +17,7 @@ import io.barnabas.common.message.DescribeTierResponseData.TieredReplica;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.BrokerResponses;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.TierProblems;
 import io.barnabas.storage.tier.MetadataRecords;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -61,6 +63,7 @@ final class StatusReport extends Report {
     private final Map<String, String> settings;
     private final Map<TopicPartition, Row> rows = new TreeMap<>();
     private final Set<String> problems = new LinkedHashSet<>();
+    private final Set<TopicPartition> withForeign = new TreeSet<>();
 
     StatusReport(PrintStream out, Admin admin, Map<String, String> settings) {
         super(out);
@@ -94,6 +97,10 @@ final class StatusReport extends Report {
         if (!leaderless.isEmpty()) {
             problems.add("Without a leader: " + some(leaderless) + ".");
         }
+        if (!withForeign.isEmpty()) {
+            problems.add(
+                    "With foreign remote segments: " + some(List.copyOf(withForeign)) + ". " + TierProblems.FOREIGN);
+        }
         if (rows.isEmpty()) {
             out.println("No topic has remote.storage.enable=true.");
         } else if (areNamed) {
@@ -125,6 +132,9 @@ final class StatusReport extends Report {
                 problems.add(partition + " on broker " + broker
                         + (replica.stalledMs() > 0 ? ", stalled for " + duration(replica.stalledMs()) : "") + ": "
                         + replica.problem());
+            }
+            if (replica.foreignSegments() > 0) {
+                withForeign.add(partition);
             }
             Row row = rows.get(partition);
             if (row != null && replica.isLeader() && row.leader == broker) {

@@ -4,13 +4,16 @@ import io.barnabas.storage.tier.BuiltInStore;
 import io.barnabas.storage.tier.DamagedObjectException;
 import io.barnabas.storage.tier.ObjectKey;
 import io.barnabas.storage.tier.RemoteSegment;
+import io.barnabas.storage.tier.RemoteStore.Index;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,7 +30,7 @@ final class StoreWorkers implements AutoCloseable {
      */
     record Inspection(ObjectKey key, RemoteSegment segment, boolean isDamaged) {}
 
-    private interface Call<T, R> {
+    interface Call<T, R> {
         R run(T input) throws IOException;
     }
 
@@ -67,12 +70,35 @@ final class StoreWorkers implements AutoCloseable {
                 }));
     }
 
-    private static Inspection inspect(ObjectKey key, Call<ObjectKey, RemoteSegment> read) throws IOException {
+    static Inspection inspect(ObjectKey key, Call<ObjectKey, RemoteSegment> read) throws IOException {
         try {
             return new Inspection(key, read.run(key), false);
         } catch (NoSuchFileException | DamagedObjectException e) {
             return new Inspection(key, null, e instanceof DamagedObjectException);
         }
+    }
+
+    /** Opens all records of a segment. */
+    InputStream readLog(RemoteSegment segment) throws IOException {
+        return store.readLog(segment, 0, segment.sizeBytes());
+    }
+
+    ByteBuffer readIndex(RemoteSegment segment, Index index) throws IOException {
+        try (InputStream in = store.readIndex(segment, index)) {
+            return ByteBuffer.wrap(in.readAllBytes());
+        }
+    }
+
+    /** Reads the descriptions of the complete segments that the metadata lacks. */
+    List<RemoteSegment> unrecorded(SurveyedPartition partition) throws IOException, InterruptedException {
+        List<ObjectKey> keys = partition.stored().keySet().stream()
+                .filter(key -> partition.recorded().stateOf(key.segmentId()) == null
+                        && partition.objectsOf(key).isComplete())
+                .toList();
+        return describe(keys, false).stream()
+                .map(Inspection::segment)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     void delete(List<ObjectKey> keys) throws IOException, InterruptedException {

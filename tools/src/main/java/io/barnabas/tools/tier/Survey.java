@@ -4,12 +4,15 @@ import io.barnabas.clients.admin.OffsetSpec;
 import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.feature.tier.rules.PartitionSegments;
 import io.barnabas.storage.tier.BuiltInStore;
 import io.barnabas.storage.tier.MetadataRecords;
 import io.barnabas.storage.tier.ObjectKey;
 import io.barnabas.storage.tier.ObjectStore;
+import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.tools.tier.SurveyedPartition.Log;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,7 +69,7 @@ final class Survey {
                 .add(key));
         for (int index = 0; index < count; index++) {
             report.progress(index, count);
-            visit(index, byIndex.getOrDefault(index, Set.of()), action);
+            visit(store, index, byIndex.getOrDefault(index, Set.of()), action);
         }
     }
 
@@ -87,7 +90,8 @@ final class Survey {
         }
     }
 
-    private void visit(int index, Set<Key> known, Action action) throws IOException, InterruptedException {
+    private void visit(BuiltInStore store, int index, Set<Key> known, Action action)
+            throws IOException, InterruptedException {
         Set<Uuid> storedIds = new HashSet<>();
         known.forEach(key -> stored(key).keySet().forEach(object -> storedIds.add(object.segmentId())));
         RecordedSegments recorded = new RecordedSegments(cluster, index, storedIds);
@@ -107,14 +111,18 @@ final class Survey {
         Map<TopicPartition, Long> starts = cluster.offsets(existing.values(), OffsetSpec.EARLIEST);
 
         // An action may read on, so all snapshots are taken first.
-        List<SurveyedPartition> partitions = keys.stream()
-                .map(key -> new SurveyedPartition(
-                        key.topicId(),
-                        stored(key),
-                        recorded,
-                        recorded.replay.segments(key.topicId(), key.partition()),
-                        existing.containsKey(key) ? log(key, existing.get(key), starts, localStarts) : null))
-                .toList();
+        List<SurveyedPartition> partitions = new ArrayList<>();
+        for (Key key : keys) {
+            PartitionSegments segments = recorded.replay.segments(key.topicId(), key.partition());
+            String topic = existing.getOrDefault(key, segments.partition()).topic();
+            partitions.add(new SurveyedPartition(
+                    key.topicId(),
+                    topic.isEmpty() ? storedName(store, key) : topic,
+                    stored(key),
+                    recorded,
+                    segments,
+                    existing.containsKey(key) ? log(key, existing.get(key), starts, localStarts) : null));
+        }
         for (SurveyedPartition partition : partitions) {
             action.apply(partition);
         }
@@ -123,6 +131,18 @@ final class Survey {
 
     private Map<ObjectKey, StoredSegment> stored(Key key) {
         return listing.containsKey(key) ? listing.get(key) : Map.of();
+    }
+
+    /** Reads the name of a topic from one of its objects; empty if that fails. */
+    private String storedName(BuiltInStore store, Key key) throws IOException {
+        for (Map.Entry<ObjectKey, StoredSegment> each : stored(key).entrySet()) {
+            if (each.getValue().hasIndexes()) {
+                RemoteSegment segment =
+                        StoreWorkers.inspect(each.getKey(), store::describe).segment();
+                return segment == null ? "" : segment.partition().topic();
+            }
+        }
+        return "";
     }
 
     private boolean lacksLeader(Key key) {

@@ -4,6 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.feature.tier.rules.Lineage;
 import io.barnabas.feature.tier.rules.PartitionSegments;
+import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.tier.ObjectKey;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
@@ -17,12 +18,14 @@ import java.util.stream.Stream;
 /**
  * A partition as the store, the metadata and its leader have it.
  *
+ * @param topic its name; empty if it no longer exists, and neither a record nor an object has it
  * @param stored the listing, which is older than the metadata
  * @param segments a snapshot of {@code recorded}
  * @param log null if the topic no longer exists
  */
 record SurveyedPartition(
         Uuid topicId,
+        String topic,
         Map<ObjectKey, StoredSegment> stored,
         RecordedSegments recorded,
         PartitionSegments segments,
@@ -57,11 +60,26 @@ record SurveyedPartition(
             return segment.endOffset() >= start
                     && endOfEpoch.applyAsLong(Lineage.lastEpochOf(segment)) > segment.endOffset();
         }
-    }
 
-    /** The name of the topic; empty if it no longer exists, and no record has it. */
-    String topic() {
-        return (log == null ? segments.partition() : log.partition()).topic();
+        /** Returns the offset after the last record that both the segment and this log have; the segment's start if there is none. */
+        long sharedEnd(RemoteSegment segment) {
+            long shared = segment.startOffset();
+            for (EpochEntry entry : segment.epochs()) {
+                long end = Math.min(endOfEpoch.applyAsLong(entry.epoch()), endWithin(segment, entry));
+                if (end > Math.max(entry.startOffset(), start)) {
+                    shared = end;
+                }
+            }
+            return shared;
+        }
+
+        /** Returns the offset after the last one that a segment has in one of its epochs. */
+        static long endWithin(RemoteSegment segment, EpochEntry entry) {
+            return segment.epochs().stream()
+                    .filter(later -> later.epoch() > entry.epoch())
+                    .mapToLong(EpochEntry::startOffset)
+                    .reduce(segment.endOffset() + 1, Math::min);
+        }
     }
 
     StoredSegment objectsOf(ObjectKey key) {

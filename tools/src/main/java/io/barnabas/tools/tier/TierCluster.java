@@ -2,6 +2,7 @@ package io.barnabas.tools.tier;
 
 import io.barnabas.clients.admin.OffsetSpec;
 import io.barnabas.clients.admin.TopicDescription;
+import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.storage.tier.MetadataRecord;
@@ -13,6 +14,18 @@ import java.util.function.Consumer;
 
 /** The requests with which the command compares a store with its cluster. All of them block, and throw if they have no certain result. */
 interface TierCluster {
+    /**
+     * The settings with which a topic deletes records.
+     *
+     * @param ms negative for no limit
+     * @param bytes of a partition; negative for no limit
+     */
+    record Retention(long ms, long bytes, boolean isCompacted) {
+        boolean keepsAll() {
+            return ms < 0 && bytes < 0 && !isCompacted;
+        }
+    }
+
     /** The number of partitions of {@code __remote_log_metadata}. */
     int metadataPartitions();
 
@@ -25,6 +38,14 @@ interface TierCluster {
 
     /** Commits records in their order. A failure does not separate an update from the record before it. */
     void appendMetadata(int index, List<MetadataRecord> records);
+
+    /** Commits records of other topics in their order. */
+    void append(List<ProducerRecord<byte[], byte[]>> records);
+
+    Retention retention(String topic);
+
+    /** Returns the size of a partition on its leader's disk. */
+    long localBytes(Uuid topicId, TopicPartition partition);
 
     /** Returns a topic; empty only if the cluster says that it does not exist. */
     Optional<TopicDescription> topic(Uuid topicId);

@@ -39,7 +39,7 @@ import picocli.CommandLine.Mixin;
         name = "kafka-tier.sh",
         description =
                 "Shows what tiered topics have locally and remotely. For the built-in store it also verifies the objects,"
-                        + " deletes orphans, and rebuilds lost metadata.",
+                        + " deletes orphans, rebuilds lost metadata, and salvages lost records.",
         footer = {
             "# Show the sizes of the tiered topics, and their problems",
             "kafka-tier.sh --bootstrap-server localhost:9092 --status",
@@ -112,10 +112,17 @@ public final class TierCommand extends AdminTool {
     /** @param ids null for all */
     private int survey(
             Admin admin, Map<String, String> settings, KafkaConfig broker, List<TopicDescription> topics, Set<Uuid> ids)
-            throws IOException, InterruptedException {
+            throws IOException, ExecutionException, InterruptedException {
+        TopicDescription target = options.into == null
+                ? null
+                : describeTopics(admin, List.of(options.into)).get(0);
+        if (target != null && ids.contains(target.topicId())) {
+            throw new TerseException("--into must name another topic.");
+        }
         StoreSettings location = broker.builtInStore().orElseThrow();
         ClusterDescription described = await(admin.describeCluster());
-        if (options.execute) {
+        // A backup of the store is a valid source of lost records.
+        if (options.execute && !options.salvage) {
             requireStoreOfBrokers(admin, described, location);
         }
         if (options.execute && options.orphans) {
@@ -131,7 +138,7 @@ public final class TierCommand extends AdminTool {
                 ClientCluster cluster = new ClientCluster(admin, settings, expected)) {
             out.println("Cluster " + described.clusterId() + " in " + location.location());
             checkRetention(admin, expected, report);
-            Survey.Action action = action(workers, report);
+            Survey.Action action = action(workers, report, cluster, target);
             try {
                 new Survey(cluster, report, id -> ids == null || ids.contains(id)).run(store, topics, action);
             } finally {
@@ -143,14 +150,17 @@ public final class TierCommand extends AdminTool {
         return report.hasProblems() ? PROBLEMS : SUCCESS;
     }
 
-    private Survey.Action action(StoreWorkers store, TierReport report) {
+    private Survey.Action action(StoreWorkers store, TierReport report, TierCluster cluster, TopicDescription target) {
         long nowMs = System.currentTimeMillis();
         if (options.verify) {
             return new Verification(store, report, options.checksums);
         }
+        if (options.salvage) {
+            return new Salvage(store, report, cluster, target, options.checksums, options.execute);
+        }
         return options.orphans
                 ? new Orphans(store, report, options.topicId != null, options.execute, nowMs)
-                : new Rebuild(store, report, options.checksums, options.execute, nowMs);
+                : new Rebuild(store, report, cluster, options.checksums, options.execute, nowMs);
     }
 
     /** Apache's brokers create the topic with their defaults if a client names it. */

@@ -36,6 +36,12 @@ final class TierOptions {
                     + " again. The exit code is 2 if offsets stay unreadable.")
     boolean rebuild;
 
+    @Option(
+            names = "--salvage",
+            description = "List the stored records that a topic has lost, for example with a disk. --execute"
+                    + " copies them to the topic of --into.")
+    boolean salvage;
+
     @Heading("Options of the actions")
     @Option(
             names = "--broker-config",
@@ -44,8 +50,14 @@ final class TierOptions {
                     + " store. Required, except with --status.")
     Path brokerConfig;
 
-    @Option(names = "--execute", description = "Do what --orphans or --rebuild lists. Without it nothing changes.")
+    @Option(names = "--execute", description = "Do what the action lists. Without it nothing changes.")
     boolean execute;
+
+    @Option(
+            names = "--into",
+            paramLabel = "TOPIC",
+            description = "With --salvage: a new topic with as many partitions, and with retention.ms=-1.")
+    String into;
 
     @Option(
             names = "--topic",
@@ -56,13 +68,13 @@ final class TierOptions {
     @Option(
             names = "--topic-id",
             paramLabel = "ID",
-            description = "With --orphans: only this topic id, and also its objects whose"
-                    + " deletion is not recorded. If the topic exists, those must lie below its log start.")
+            description = "With --orphans or --salvage: only this topic id. --orphans then also deletes its"
+                    + " objects whose deletion is not recorded, unless they are part of a log.")
     String topicId;
 
     @Option(
             names = "--checksums",
-            description = "With --verify or --rebuild: download the objects, and check every byte.")
+            description = "With --verify, --rebuild or --salvage: download the objects, and check every byte.")
     boolean checksums;
 
     @Option(names = "--verbose", description = "Print a line for each segment, with the key of its objects.")
@@ -78,11 +90,18 @@ final class TierOptions {
     /** @throws UsageException when the options do not go together */
     void check(GivenOptions given) {
         given.require("bootstrap-server");
-        given.requireOne("status", "verify", "orphans", "rebuild");
+        given.requireOne("status", "verify", "orphans", "rebuild", "salvage");
         given.exclude("execute", "status", "verify");
         given.exclude("checksums", "status", "orphans");
         given.exclude("verbose", "status");
         given.exclude("topic-id", "status", "verify", "rebuild", "topic");
+        given.exclude("into", "status", "verify", "orphans", "rebuild");
+        if (salvage && execute) {
+            given.require("into");
+        }
+        if (into != null && topicId == null && topics.size() != 1) {
+            throw new UsageException("--into needs one --topic, or --topic-id");
+        }
         if (!status) {
             given.require("broker-config");
         }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** {@code --verify}: checks that the store has every finished segment, and that the segments have every offset. */
+/** {@code --verify}: checks that the store has every finished segment, that those have every offset, and that no log has lost stored records. */
 final class Verification implements Survey.Action {
     private final StoreWorkers store;
     private final TierReport report;
@@ -65,6 +65,7 @@ final class Verification implements Survey.Action {
             report.problem(partition.log().partition() + " has no recorded segment for the offsets " + Report.some(gaps)
                     + ". Run --rebuild.");
         }
+        LostRange.report(report, partition, store.unrecorded(partition));
     }
 
     /** @param inspection null if the listing is proof enough */

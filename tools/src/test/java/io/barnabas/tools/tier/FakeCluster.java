@@ -3,6 +3,7 @@ package io.barnabas.tools.tier;
 import io.barnabas.clients.admin.OffsetSpec;
 import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.clients.admin.TopicPartitionInfo;
+import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -24,6 +25,12 @@ final class FakeCluster implements TierCluster {
     static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
     final List<MetadataRecord> records = new ArrayList<>();
+    final List<ProducerRecord<byte[], byte[]>> produced = new ArrayList<>();
+    Retention retention = new Retention(-1, -1, false);
+    long localBytes;
+    /** The end of the partitions of other topics. */
+    long otherEnd;
+
     boolean hasTopic = true;
     Node leader = new Node(1, "localhost", 9092);
     long logStart;
@@ -65,6 +72,21 @@ final class FakeCluster implements TierCluster {
     }
 
     @Override
+    public void append(List<ProducerRecord<byte[], byte[]>> appended) {
+        produced.addAll(appended);
+    }
+
+    @Override
+    public Retention retention(String topic) {
+        return retention;
+    }
+
+    @Override
+    public long localBytes(Uuid topicId, TopicPartition partition) {
+        return localBytes;
+    }
+
+    @Override
     public Optional<TopicDescription> topic(Uuid topicId) {
         var partition = new TopicPartitionInfo(0, leader, List.of(), List.of());
         return Optional.of(new TopicDescription(ORDERS.topic(), TOPIC_ID, false, List.of(partition)))
@@ -78,7 +100,9 @@ final class FakeCluster implements TierCluster {
             beforeOffsets = () -> {};
         }
         long offset = spec.equals(OffsetSpec.EARLIEST) ? logStart : localStart;
-        return partitions.stream().collect(Collectors.toMap(partition -> partition, partition -> offset));
+        return partitions.stream()
+                .collect(Collectors.toMap(
+                        partition -> partition, partition -> partition.equals(ORDERS) ? offset : otherEnd));
     }
 
     @Override

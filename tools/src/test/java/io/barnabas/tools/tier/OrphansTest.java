@@ -77,6 +77,7 @@ class OrphansTest extends TierFixture {
 
         assertEquals(List.of(), run((workers, report) -> new Orphans(workers, report, false, false, nowMs)));
         assertSaid("Nothing has changed. --execute deletes 1 segment");
+        assertFalse(output.contains("last copy"), output);
         nowMs -= TimeUnit.HOURS.toMillis(2);
         assertEquals(List.of(), delete(false));
         assertSaid("kept for a day");
@@ -118,6 +119,58 @@ class OrphansTest extends TierFixture {
         delete(isNamed);
 
         assertEquals(isDeleted, Files.notExists(logOf(unfinished)), output);
+    }
+
+    @Test
+    void shouldDeleteAFormerLogOnlyForANamedIdAndWarnInThePlan() throws Exception {
+        RemoteSegment recorded = finish(copy(0, 9));
+        RemoteSegment unrecorded = copy(10, 19);
+        cluster.epochs = List.of(new EpochEntry(2, 0));
+        RemoteSegment own = finish(copy(0, 9));
+
+        delete(false);
+        run((workers, report) -> new Orphans(workers, report, true, false, nowMs));
+        assertSaid("may be the last copy of their records");
+        assertKept(recorded, unrecorded);
+
+        assertEquals(List.of("0-9 DELETE_STARTED", "0-9 DELETE_FINISHED"), delete(true));
+        assertGone(recorded, unrecorded);
+        assertKept(own);
+    }
+
+    @Test
+    void shouldKeepAnotherHistoryWhileTheLogHasAGap() throws Exception {
+        RemoteSegment segment = finish(copy(0, 9));
+        cluster.epochs = List.of(new EpochEntry(2, 0));
+        cluster.localStart = 1;
+
+        delete(true);
+
+        assertKept(segment);
+    }
+
+    @Test
+    void shouldKeepATruncatedSegmentUntilOthersHaveTheRestOfItsRecords() throws Exception {
+        RemoteSegment truncated = finish(copy(0, 9));
+        cluster.epochs = List.of(new EpochEntry(0, 0), new EpochEntry(2, 5));
+        finish(copy(0, 3));
+        delete(true);
+        assertKept(truncated);
+
+        finish(copy(4, 4));
+        delete(true);
+        assertGone(truncated);
+    }
+
+    @Test
+    void shouldNameAMissingTopicThatOnlyItsObjectsKnow() throws Exception {
+        cluster.hasTopic = false;
+        copy(0, 9);
+
+        run((workers, report) -> new Orphans(workers, report, true, false, nowMs));
+
+        assertSaid("orders " + FakeCluster.TOPIC_ID + " 1 ");
+        assertSaid("may be the last copy");
     }
 
     /** The clock is a day ahead, so all of these look old. */

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RebuildTest extends TierFixture {
     private List<String> rebuild() throws Exception {
-        return run((workers, report) -> new Rebuild(workers, report, false, true, 1000));
+        return run((workers, report) -> new Rebuild(workers, report, cluster, false, true, 1000));
     }
 
     private static List<String> restored(String... segments) {
@@ -69,8 +69,52 @@ class RebuildTest extends TierFixture {
     void shouldChangeNothingWithoutExecute() throws Exception {
         copy(0, 9);
 
-        assertEquals(List.of(), run((workers, report) -> new Rebuild(workers, report, false, false, 1000)));
+        assertEquals(List.of(), run((workers, report) -> new Rebuild(workers, report, cluster, false, false, 1000)));
         assertSaid("Nothing has changed. --execute restores 1 segment.");
+    }
+
+    @Test
+    void shouldReportTheRecordsOfALostDiskAndLeaveThemUnrecorded() throws Exception {
+        copy(0, 9);
+        copy(10, 19);
+        cluster.epochs = List.of(new EpochEntry(2, 0));
+
+        assertEquals(List.of(), rebuild());
+        assertSaid("The store has records that orders-0 has lost: the offsets 0 to 19, with 200 B.");
+        assertTrue(hasProblems);
+    }
+
+    /** The segments are 1,000 ms old. The leader's disk has the last one, and 50 further bytes. */
+    @ParameterizedTest
+    @CsvSource({"1000, -1, 0", "999, -1, 4", "-1, 351, 0", "-1, 350, 1", "-1, 150, 3"})
+    void shouldSayWhatRetentionDeletesAfterwards(long ms, long bytes, int segments) throws Exception {
+        cluster.retention = new TierCluster.Retention(ms, bytes, false);
+        cluster.localStart = 30;
+        cluster.localBytes = SEGMENT_BYTES + 50;
+        copy(0, 9);
+        copy(10, 19);
+        finish(copy(20, 29));
+        finish(copy(30, 39));
+
+        run((workers, report) -> new Rebuild(workers, report, cluster, false, false, 1000));
+
+        assertEquals(segments > 0, output.contains("deleted by retention"), output);
+        if (segments > 0) {
+            assertTrue(output.matches("(?s).*orders \\S+ " + segments + " \\S+ k?B then deleted.*"), output);
+            assertSaid("Retention then deletes about " + segments + "0 records of orders.");
+        }
+    }
+
+    @Test
+    void shouldNotCountWhatRetentionDeletesWithoutTheRebuild() throws Exception {
+        cluster.retention = new TierCluster.Retention(0, -1, false);
+        cluster.localStart = 20;
+        finish(copy(0, 9));
+        copy(10, 19);
+
+        rebuild();
+
+        assertSaid("Retention then deletes about 10 records of orders.");
     }
 
     @ParameterizedTest
@@ -116,7 +160,7 @@ class RebuildTest extends TierFixture {
         RemoteSegment earlier = copy(0, 9);
         flipLastByte(logOf(copy(0, 9)));
 
-        run((workers, report) -> new Rebuild(workers, report, true, true, 1000));
+        run((workers, report) -> new Rebuild(workers, report, cluster, true, true, 1000));
 
         assertEquals(
                 earlier.id(),
@@ -132,6 +176,7 @@ class RebuildTest extends TierFixture {
 
         assertEquals(restored("10-19"), rebuild());
         assertSaid("left out: below the log start");
+        assertSaid("The store has records that orders-0 has lost: the offsets 0 to 9,");
     }
 
     @Test

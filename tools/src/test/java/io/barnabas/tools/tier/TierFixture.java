@@ -32,8 +32,9 @@ abstract class TierFixture {
     BuiltInStore store;
     String output;
     boolean hasProblems;
+    /** The content of the next copies. */
+    SegmentFiles files;
 
-    private SegmentFiles files;
     private int copies;
 
     @BeforeEach
@@ -68,7 +69,7 @@ abstract class TierFixture {
                 1,
                 copies,
                 epochs.length == 0 ? own : List.of(epochs),
-                SEGMENT_BYTES,
+                (int) files.log().toFile().length(),
                 null,
                 State.COPY_STARTED,
                 true);

@@ -4,9 +4,11 @@ import static io.barnabas.storage.tier.RemoteSegment.State.DELETE_STARTED;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.tier.RemoteSegment;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class VerificationTest extends TierFixture {
@@ -66,6 +68,30 @@ class VerificationTest extends TierFixture {
 
         assertSaid("orders-0 has no recorded segment for the offsets 5 to 29. Run --rebuild.");
         assertTrue(hasProblems);
+    }
+
+    @Test
+    void shouldReportTheRecordsOfALostDiskWithOrWithoutTheirMetadata() throws Exception {
+        finish(copy(0, 9));
+        copy(10, 19);
+        verify(false);
+        assertFalse(hasProblems, output);
+
+        cluster.epochs = List.of(new EpochEntry(2, 0));
+        verify(false);
+
+        assertSaid("The store has records that orders-0 has lost: the offsets 0 to 19, with 200 B.");
+        assertTrue(hasProblems);
+    }
+
+    @Test
+    void shouldNotReportSegmentsThatBrokersAreAboutToDelete() throws Exception {
+        cluster.logStart = 10;
+        finish(copy(0, 9));
+
+        verify(false);
+
+        assertFalse(hasProblems, output);
     }
 
     @Test

@@ -37,19 +37,7 @@ public record Expiry(long logStartOffset, List<RemoteSegment> deletions) {
      */
     public static Expiry of(
             TierView view, Inventory inventory, List<Extent> local, long highWatermark, Limits limits, long nowMs) {
-        long keptFrom = keptBySize(inventory.own(), local, highWatermark, limits.retentionBytes());
-        long start = view.logStartOffset();
-        for (RemoteSegment segment : inventory.own()) {
-            // Offsets without a segment stop it too: their age is unknown, and their metadata may be rebuilt.
-            if (segment.startOffset() > start) {
-                break;
-            }
-            if (segment.endOffset() < highWatermark
-                    && (segment.endOffset() < keptFrom || isTooOld(segment, limits, nowMs))) {
-                start = Math.max(start, segment.endOffset() + 1);
-            }
-        }
-        long newStart = start;
+        long newStart = nextStart(view.logStartOffset(), inventory.own(), local, highWatermark, limits, nowMs);
         List<RemoteSegment> deletions = new ArrayList<>(inventory.obsolete());
         inventory.own().stream().filter(each -> each.endOffset() < newStart).forEach(deletions::add);
         // So an interrupted expiry leaves no gap between segments.
@@ -70,6 +58,28 @@ public record Expiry(long logStartOffset, List<RemoteSegment> deletions) {
         // Last, so that a segment which the store refuses to delete does not keep the others.
         deletions.addAll(inventory.deleting());
         return new Expiry(newStart, deletions);
+    }
+
+    /**
+     * Returns the log start offset after the expiry.
+     *
+     * @param own the finished segments of the log, by start offset
+     */
+    public static long nextStart(
+            long logStart, List<RemoteSegment> own, List<Extent> local, long highWatermark, Limits limits, long nowMs) {
+        long keptFrom = keptBySize(own, local, highWatermark, limits.retentionBytes());
+        long start = logStart;
+        for (RemoteSegment segment : own) {
+            // Offsets without a segment stop it too: their age is unknown, and their metadata may be rebuilt.
+            if (segment.startOffset() > start) {
+                break;
+            }
+            if (segment.endOffset() < highWatermark
+                    && (segment.endOffset() < keptFrom || isTooOld(segment, limits, nowMs))) {
+                start = Math.max(start, segment.endOffset() + 1);
+            }
+        }
+        return start;
     }
 
     /** Whether an unfinished copy is so old that it will not reach the store after its deletion. */

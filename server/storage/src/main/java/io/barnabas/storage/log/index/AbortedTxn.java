@@ -16,7 +16,8 @@ public record AbortedTxn(long producerId, long firstOffset, long lastOffset, lon
 
     private static final short VERSION = 0;
 
-    static AbortedTxn readFrom(ByteBuffer buffer) {
+    /** Reads the entry at the buffer's position. */
+    public static AbortedTxn readFrom(ByteBuffer buffer) {
         short version = buffer.getShort();
         if (version < VERSION) {
             throw new CorruptIndexException("Version " + version + " of a transaction index entry is not known");
