@@ -1,5 +1,6 @@
 package io.barnabas.feature.tier;
 
+import io.barnabas.common.Uuid;
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.concurrent.Loop;
@@ -35,6 +36,9 @@ public final class GuardedStoreCalls implements StoreCalls, StoreCalls.Watch {
     private final long roundMs;
     private final StoreGeneration generation;
 
+    /** One at a time, so that the new leaders of a broker do not crowd out the reads of consumers. */
+    private final Turns listings;
+
     /** Completes when the broker has had the time to watch the generation. Deletions wait for it instead of failing after each start. */
     private final CompletableFuture<Void> watched = new CompletableFuture<>();
 
@@ -63,6 +67,7 @@ public final class GuardedStoreCalls implements StoreCalls, StoreCalls.Watch {
         this.loop = loop;
         this.roundMs = roundMs;
         this.generation = new StoreGeneration(store, claim);
+        this.listings = new Turns(loop, 1);
     }
 
     /**
@@ -217,6 +222,13 @@ public final class GuardedStoreCalls implements StoreCalls, StoreCalls.Watch {
     public CompletableFuture<Boolean> has(RemoteSegment segment) {
         // Neither behind long copies, nor in the way of consumers.
         return calls.submit(Kind.DELETE, 0, unused -> store.has(segment));
+    }
+
+    @Override
+    public CompletableFuture<Optional<RemoteSegment>> oldestSegment(Uuid topicId, int partition) {
+        Call<Optional<RemoteSegment>> call = any -> store.oldest(topicId, partition);
+        return CompletableFuture.completedFuture(null)
+                .thenComposeAsync(nothing -> listings.run(() -> calls.submit(Kind.READ, 0, call)), loop);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.barnabas.feature.tier;
 
+import io.barnabas.common.Uuid;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteStore;
 import java.io.IOException;
@@ -53,6 +54,11 @@ public interface StoreCalls {
     /** Empty for a plugin, whose interface cannot tell a backup from the original. */
     default Optional<Watch> watch() {
         return Optional.empty();
+    }
+
+    /** Finds the segment of a partition that was stored first. The result is empty for a plugin, which cannot list its store. */
+    default CompletableFuture<Optional<RemoteSegment>> oldestSegment(Uuid topicId, int partition) {
+        return CompletableFuture.completedFuture(Optional.empty());
     }
 
     /** Says in whole sentences why copies or deletions fail without reaching the store, if they do. */

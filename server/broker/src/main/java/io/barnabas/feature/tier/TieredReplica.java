@@ -90,6 +90,7 @@ final class TieredReplica {
     private final Uuid topicId;
     private final PartitionState role;
     private final SeenCopies copies;
+    private final FormerLog formerLog;
     private boolean isRetired;
     private volatile Survey survey = new Survey(0, 0, 0, null);
 
@@ -116,6 +117,7 @@ final class TieredReplica {
         this.topicId = topicId;
         this.role = partition.state();
         this.copies = new SeenCopies(context.store(), context.lookups());
+        this.formerLog = new FormerLog(context);
     }
 
     UnifiedLog log() {
@@ -219,8 +221,14 @@ final class TieredReplica {
         Inventory inventory = inventory(view);
         lookFor(copies.unseen(view, inventory.own()));
         // A follower does not know the epochs beyond its end yet.
-        int foreign = leads() && !view.lacksEpochs() && !isPurging() ? inventory.foreign().size() : 0;
-        report(new Survey(Inventory.bytes(inventory.own()), inventory.own().size(), foreign, problem(view, inventory)));
+        int foreign = leads() && !view.lacksEpochs() && !isPurging()
+                ? inventory.foreign().size()
+                : 0;
+        String problem = problem(view, inventory);
+        if (problem == null && leads() && !view.lacksEpochs() && !isPurging()) {
+            problem = formerLog.check(this, view, inventory);
+        }
+        report(new Survey(Inventory.bytes(inventory.own()), inventory.own().size(), foreign, problem));
         if (leads()) {
             context.metrics()
                     .setLevels(
@@ -274,7 +282,7 @@ final class TieredReplica {
         if (next.foreignSegments() > 0 && survey.foreignSegments() == 0) {
             LOG.warn(
                     "{} remote segments of {} are not part of its log, for example after an unclean election or the loss"
-                            + " of a disk. They are kept until retention.ms has passed",
+                            + " of a disk. kafka-tier.sh --salvage can save their records until retention deletes them",
                     next.foreignSegments(),
                     topicPartition());
         }
@@ -291,7 +299,9 @@ final class TieredReplica {
                 && !isPurging()
                 && inventory.foreign().stream().anyMatch(each -> each.endOffset() < view.logStartOffset())) {
             return "It has remote segments below its log start, and tiered storage is switched off. A leader may have taken"
-                    + " the topic for a local one. They are kept until retention.ms has passed. Set remote.storage.enable=true.";
+                    + " the topic for a local one. They are kept until retention.ms has passed. Save them with"
+                    + " kafka-tier.sh --salvage. Then set remote.storage.enable=true, while no broker of Apache Kafka leads:"
+                    + " it would delete them at once.";
         }
         if (!view.hasRemoteRecords()
                 || view.lacksEpochs()
@@ -303,7 +313,7 @@ final class TieredReplica {
         if (leads() && missing < view.localStartOffset()) {
             return "No remote segment is known for offsets " + missing + " to " + (view.nextReadable(missing) - 1)
                     + ", so they cannot be read, and retention stops there. Rebuild __remote_log_metadata with"
-                    + " kafka-tier.sh, or give them up with kafka-delete-records.sh.";
+                    + " kafka-tier.sh, or give them and all earlier records up with kafka-delete-records.sh.";
         }
         return view.isEnabled()
                 ? null

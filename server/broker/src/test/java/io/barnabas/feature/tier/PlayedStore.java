@@ -36,6 +36,7 @@ final class PlayedStore implements StoreCalls, StoreCalls.Watch, RemoteStore {
     long period;
     int lookups;
 
+    int listings;
     int customBytes = 8;
     Consumer<RemoteSegment> deletionListener = segment -> {};
 
@@ -81,6 +82,17 @@ final class PlayedStore implements StoreCalls, StoreCalls.Watch, RemoteStore {
         return submit(Kind.DELETE, 0, store -> {
             throwIf(isDown);
             return objects.containsKey(segment.id());
+        });
+    }
+
+    @Override
+    public CompletableFuture<Optional<RemoteSegment>> oldestSegment(Uuid topicId, int partition) {
+        listings++;
+        return submit(Kind.READ, 0, store -> {
+            throwIf(isDown);
+            return objects.values().stream()
+                    .filter(each -> each.partition().partition() == partition)
+                    .findFirst();
         });
     }
 

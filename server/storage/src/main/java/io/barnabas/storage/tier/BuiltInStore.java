@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -222,6 +223,27 @@ public final class BuiltInStore implements RemoteStore, Closeable {
                 consumer.accept(entry);
             }
         });
+    }
+
+    /**
+     * Returns the segment of a partition that was stored first. It lists all objects of the partition.
+     *
+     * @throws IOException also if the store has no marker
+     */
+    public Optional<RemoteSegment> oldest(Uuid topicId, int partition) throws IOException {
+        requireMarker();
+        TreeMap<Long, ObjectKey> oldest = new TreeMap<>();
+        objects.list(clusterId + "/" + topicId + "/" + partition + "/", entry -> {
+            ObjectKey.parse(entry.key())
+                    .filter(key -> key.indexes().equals(entry.key()))
+                    .ifPresent(key -> oldest.put(entry.modifiedMs(), key));
+            if (oldest.size() > 1) {
+                oldest.pollLastEntry();
+            }
+        });
+        return oldest.isEmpty()
+                ? Optional.empty()
+                : Optional.of(describe(oldest.firstEntry().getValue()));
     }
 
     /**

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -99,6 +100,18 @@ class BuiltInStoreTest {
         }
         store.deleteMarker("one");
         assertNotMounted(assertThrows(IOException.class, () -> store.has(segment)));
+    }
+
+    @Test
+    void shouldFindTheFirstCompleteSegmentOfAPartition() throws IOException {
+        RemoteSegment other = segment(8, 1);
+        store.copy(segment, files);
+        store.copy(other, files);
+        Files.setLastModifiedTime(root.resolve(key.log()), FileTime.fromMillis(1_000));
+        Files.setLastModifiedTime(root.resolve(store.keyOf(other).indexes()), FileTime.fromMillis(2_000));
+
+        assertEquals(Optional.of(other), store.oldest(TOPIC, 3));
+        assertEquals(Optional.empty(), store.oldest(TOPIC, 4));
     }
 
     @Test
