@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Loads one partition of a coordinator's topic into a shard, in reads of limited size. It replays records, transactional records
@@ -34,7 +35,7 @@ final class CoordinatorLoader {
     record Summary(long records, long bytes) {}
 
     private final TopicPartition topicPartition;
-    private final PartitionLog log;
+    private final Supplier<PartitionLog> currentLog;
     private final CoordinatorShard shard;
     private final RecordSerde serde;
     private final LoadReporter<?> reporter;
@@ -46,15 +47,18 @@ final class CoordinatorLoader {
     private long records;
     private long bytes;
 
-    /** @param reporter notified of records with unknown types */
+    /**
+     * @param currentLog asked before each read, because a move to another log directory replaces the log
+     * @param reporter notified of records with unknown types
+     */
     CoordinatorLoader(
             TopicPartition topicPartition,
-            PartitionLog log,
+            Supplier<PartitionLog> currentLog,
             CoordinatorShard shard,
             RecordSerde serde,
             LoadReporter<?> reporter) {
         this.topicPartition = topicPartition;
-        this.log = log;
+        this.currentLog = currentLog;
         this.shard = shard;
         this.serde = serde;
         this.reporter = reporter;
@@ -70,8 +74,9 @@ final class CoordinatorLoader {
      * @throws RuntimeException when what lies there is not what a coordinator writes
      */
     Summary load(int bufferBytes, BooleanSupplier wanted) throws IOException {
-        offset = Math.max(offset, log.logStartOffset());
+        offset = Math.max(offset, currentLog.get().logStartOffset());
         while (wanted.getAsBoolean()) {
+            PartitionLog log = currentLog.get();
             long end = log.logEndOffset();
             if (offset >= end) {
                 return new Summary(records, bytes);
@@ -126,7 +131,7 @@ final class CoordinatorLoader {
         }
         if (gapStart > from) {
             // The last offset may be too high, which would skip batches. The log checks the first batch of a read.
-            log.read(gapStart, 1, FetchIsolation.LOG_END, false);
+            currentLog.get().read(gapStart, 1, FetchIsolation.LOG_END, false);
         }
         return next;
     }

@@ -255,7 +255,7 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
         try {
             CoordinatorLoader loader = new CoordinatorLoader(
                     load.topicPartition(),
-                    load.target().owned().partition().log(),
+                    load.target().owned().partition()::log,
                     load.shard(),
                     serde,
                     settings.reporter());

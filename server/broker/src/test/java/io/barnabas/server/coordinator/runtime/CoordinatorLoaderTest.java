@@ -45,7 +45,7 @@ class CoordinatorLoaderTest {
     private static final int BUFFER = 200;
     private static final RecordSerde SERDE = new RecordSerde(GroupRecords::newKey, GroupRecords::newValue);
 
-    private final InMemoryLog log = new InMemoryLog();
+    private InMemoryLog log = new InMemoryLog();
     private final List<String> replayed = new ArrayList<>();
     private final CoordinatorShard shard = new CoordinatorShard() {
         @Override
@@ -77,7 +77,7 @@ class CoordinatorLoaderTest {
         }
     };
     private final CoordinatorLoader loader = new CoordinatorLoader(
-            new TopicPartition("__consumer_offsets", 7), log, shard, SERDE, new GroupLoadReporter(1));
+            new TopicPartition("__consumer_offsets", 7), () -> log, shard, SERDE, new GroupLoadReporter(1));
 
     private static CoordinatorRecord offset(String group, long offset) {
         OffsetCommitKey key = new OffsetCommitKey().setGroup(group).setTopic("t");
@@ -220,6 +220,22 @@ class CoordinatorLoaderTest {
     }
 
     @Test
+    void shouldReadOnInTheCopyAfterAMoveToAnotherDirectory() throws IOException {
+        // Given
+        append(offset("a", 1));
+        loader.load(BUFFER, () -> true);
+
+        // When
+        log = new InMemoryLog();
+        append(offset("a", 1));
+        append(marker(1, ControlRecordType.COMMIT));
+        loader.load(BUFFER, () -> true);
+
+        // Then
+        assertEquals(List.of("0 a=1", "1 committed"), replayed);
+    }
+
+    @Test
     void shouldLoadALogThatEndsAboveItsLastBatch() throws IOException {
         // Given
         append(offset("a", 1));
@@ -257,8 +273,8 @@ class CoordinatorLoaderTest {
 
         // When / Then
         try (LogManager manager = start(dir)) {
-            CoordinatorLoader ofDamaged =
-                    new CoordinatorLoader(tp, manager.getLog(tp).orElseThrow(), shard, SERDE, new GroupLoadReporter(1));
+            CoordinatorLoader ofDamaged = new CoordinatorLoader(
+                    tp, () -> manager.getLog(tp).orElseThrow(), shard, SERDE, new GroupLoadReporter(1));
             assertThrows(CorruptRecordException.class, () -> ofDamaged.load(bufferBytes, () -> true));
         }
     }
