@@ -146,7 +146,7 @@ final class UnifiedLogMove implements LogMove {
         present.repair().passMarkTo(future.repair());
         // The original may have been on the device for months. A power failure must not take that back.
         flush();
-        logManager.replaceCurrentWithFutureLog(present.topicPartition(), () -> onMoved.accept(future));
+        logManager.replaceCurrentWithFutureLog(future, () -> onMoved.accept(future));
         return true;
     }
 

@@ -2,11 +2,14 @@ package io.barnabas.server.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.FileRecords;
@@ -37,6 +40,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Moves of one log between two directories, on a real disk. */
 class LogDirMovesTest {
@@ -164,6 +169,62 @@ class LogDirMovesTest {
         assertEquals(localStart, log.localStartOffset());
         assertEquals(before, contents());
         assertTrue(log.producerBatches(7) >= 0);
+    }
+
+    @Test
+    void shouldNotLetACancelledMoveFinishWithTheCopyOfTheNextOne() {
+        // Given
+        append(0, 3);
+        UnifiedLog original = log;
+        LogMove cancelled = beginMove();
+        copyAll(cancelled);
+
+        // When
+        cancelled.abandon();
+        LogMove next = beginMove();
+
+        // Then
+        assertThrows(ApiException.class, cancelled::maybeFinish);
+        assertSame(original, manager.getLog(TP).orElseThrow());
+        copyAll(next);
+        assertTrue(next.maybeFinish());
+        assertEquals(List.of("0@0", "1@0", "2@0"), contents());
+    }
+
+    @Test
+    void shouldKeepTheOriginalIfTheDirectoryOfTheCopyHasFailed() {
+        // Given
+        append(0, 3);
+        UnifiedLog original = log;
+        LogMove move = beginMove();
+        copyAll(move);
+
+        // When
+        manager.logDir(there.toString()).orElseThrow().takeOffline("Error while flushing", new IOException("EIO"));
+
+        // Then
+        assertThrows(ApiException.class, move::maybeFinish);
+        assertSame(original, manager.getLog(TP).orElseThrow());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 0"})
+    void shouldSetADoubtedTailAsideAlsoAfterAMove(boolean isDoubted, int strays) {
+        // Given
+        append(0, 3);
+        log.updateHighWatermark(1);
+        LogMove move = beginMove();
+        copyAll(move);
+        if (isDoubted) {
+            log.doubtTail();
+        }
+
+        // When
+        assertTrue(move.maybeFinish());
+        log.setAsideFrom(1);
+
+        // Then
+        assertEquals(strays, manager.strays().all().size());
     }
 
     @Test

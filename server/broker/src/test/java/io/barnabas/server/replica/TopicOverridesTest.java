@@ -172,7 +172,7 @@ class TopicOverridesTest {
         TopicPartition partition = new TopicPartition("t", 0);
         create(startLogs(), "t");
         UnifiedLog present = manager.getLog(partition).orElseThrow();
-        manager.createFutureLog(
+        UnifiedLog future = manager.createFutureLog(
                 present,
                 manager.logDirs().stream()
                         .filter(each -> each != present.logDir())
@@ -181,7 +181,7 @@ class TopicOverridesTest {
 
         // When
         store.listener.onConfigChange(ConfigEntity.topic("t"), COMPACTED);
-        manager.replaceCurrentWithFutureLog(partition, () -> {});
+        manager.replaceCurrentWithFutureLog(future, () -> {});
 
         // Then
         assertEquals(COMPACTED, manager.getLog(partition).orElseThrow().config().overrides());

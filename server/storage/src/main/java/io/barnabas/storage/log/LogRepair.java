@@ -267,9 +267,10 @@ public final class LogRepair {
         return hasGaps() || isIncomplete() || withheld || markFailed;
     }
 
-    /** Marks the copy in another log directory as incomplete or withheld if this log is. */
+    /** Marks the copy in another log directory as incomplete, withheld or in doubt if this log is. */
     public void passMarkTo(LogRepair copy) {
         copy.setWithheld(withheld);
+        copy.log.doubtedEnd.set(log.doubtedEnd.get());
         if (isIncomplete()) {
             copy.markIncomplete(incompleteBelow);
         }

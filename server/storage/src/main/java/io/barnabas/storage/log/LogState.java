@@ -13,6 +13,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +32,8 @@ final class LogState {
     final ProducerState producers;
     final LogReader reader;
     final LogOffsets offsets;
+    /** The offset below which records may have been acknowledged, whatever the high watermark says. */
+    final AtomicLong doubtedEnd = new AtomicLong();
     /** See {@link LogTier#wasTiered}. */
     volatile boolean wasTiered;
 

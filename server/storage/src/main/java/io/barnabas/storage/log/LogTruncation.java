@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,9 +35,6 @@ final class LogTruncation {
     private final AtomicInteger truncations = new AtomicInteger();
     private long lowestOffset = Long.MAX_VALUE;
 
-    /** The offset below which records may have been acknowledged, whatever the high watermark says. */
-    private final AtomicLong doubtedEnd = new AtomicLong();
-
     LogTruncation(LogState log, SegmentDeleter deleter, SegmentReplacements replacements) {
         this.log = log;
         this.local = log.local;
@@ -52,7 +48,7 @@ final class LogTruncation {
 
     /** Treats all present records as possibly acknowledged. See {@link PartitionLog#doubtTail}. */
     void doubtTail() {
-        doubtedEnd.set(log.logEndOffset());
+        log.doubtedEnd.set(log.logEndOffset());
     }
 
     /** Moves possibly acknowledged records into a stray directory. See {@link PartitionLog#setAsideFrom}. */
@@ -64,7 +60,7 @@ final class LogTruncation {
             long from = Math.max(offset, start);
             long end = log.logEndOffset();
             long highWatermark = log.highWatermark();
-            if (from >= Math.min(end, Math.max(highWatermark, doubtedEnd.get()))) {
+            if (from >= Math.min(end, Math.max(highWatermark, log.doubtedEnd.get()))) {
                 if (log.offsets.isOnlyRemote(offset)) {
                     // The records stay in the tier. Their leader epochs and producers must leave the log all the same.
                     truncateTo(offset, null);
@@ -292,7 +288,7 @@ final class LogTruncation {
 
     private void onTruncated(long offset) throws IOException {
         lowestOffset = Math.min(lowestOffset, offset);
-        doubtedEnd.accumulateAndGet(offset, Math::min);
+        log.doubtedEnd.accumulateAndGet(offset, Math::min);
         truncations.incrementAndGet();
         log.onTruncated();
         long end = log.logEndOffset();

@@ -121,18 +121,22 @@ final class FutureLogs {
     /**
      * Renames the future log's directory to the partition's name, and removes the log from this collection.
      *
-     * @throws ApiException KAFKA_STORAGE_ERROR when there is none
+     * @throws ApiException KAFKA_STORAGE_ERROR if its move was cancelled, or its directory has failed
      */
-    UnifiedLog promote(TopicPartition tp) {
-        UnifiedLog log = logs.get(tp);
-        if (log == null) {
+    void promote(UnifiedLog log) {
+        TopicPartition tp = log.topicPartition();
+        // A later move may have begun, and its copy is incomplete.
+        if (logs.get(tp) != log) {
             throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "The move of " + tp + " was called off");
+        }
+        // A failed write-back is reported to one flush only, so the move's own flush can have succeeded.
+        if (log.logDir().isOffline()) {
+            throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "Log directory " + log.logDir() + " is offline");
         }
         log.lifecycle().renameDirOfOpenLog(LogFileNames.directoryName(tp));
         // The two volumes write independently. Otherwise a power failure could keep only the deletion of the original.
         flushName(log);
         logs.remove(tp);
-        return log;
     }
 
     /** Makes the deletion of an original durable. If a power failure undid it, the broker would find two logs. */

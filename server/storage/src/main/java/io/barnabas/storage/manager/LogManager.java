@@ -463,17 +463,18 @@ public final class LogManager implements AutoCloseable {
      * partition's name, so that at least one always exists.
      *
      * @param onReplaced run before the log that was present is closed
-     * @throws ApiException KAFKA_STORAGE_ERROR when there is no future log, or its disk failed
+     * @throws ApiException KAFKA_STORAGE_ERROR if its move was cancelled, or its disk failed
      */
-    public void replaceCurrentWithFutureLog(TopicPartition tp, Runnable onReplaced) {
+    public void replaceCurrentWithFutureLog(UnifiedLog future, Runnable onReplaced) {
+        TopicPartition tp = future.topicPartition();
         locks.run(tp, () -> {
-            UnifiedLog present = logs.get(tp);
-            UnifiedLog log = futureLogs.promote(tp);
-            dirs.count(log, logs.put(tp, log));
-            configs.update(log);
+            futureLogs.promote(future);
+            UnifiedLog present = logs.put(tp, future);
+            dirs.count(future, present);
+            configs.update(future);
             onReplaced.run();
             if (present != null) {
-                cleaning.onMoved(present, log);
+                cleaning.onMoved(present, future);
                 deleter.schedule(present);
                 futureLogs.onReplaced(present);
             }
@@ -536,10 +537,7 @@ public final class LogManager implements AutoCloseable {
         checkpoint("log start offsets", LogCheckpoints::writeLogStartOffsets);
     }
 
-    /**
-     * Writes {@code replication-offset-checkpoint}; called every {@code
-     * replica.high.watermark.checkpoint.interval.ms}.
-     */
+    /** Writes {@code replication-offset-checkpoint}; called every {@code replica.high.watermark.checkpoint.interval.ms}. */
     public void checkpointHighWatermarks() {
         checkpoint("high watermarks", LogCheckpoints::writeHighWatermarks);
     }

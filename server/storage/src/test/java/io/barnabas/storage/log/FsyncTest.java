@@ -398,11 +398,12 @@ class FsyncTest {
     @Test
     void shouldFindOnlyTheCopyOfAMovedLog() throws IOException {
         // Given
-        manager.createFutureLog(log, manager.logDir(second.toString()).orElseThrow());
+        UnifiedLog future =
+                manager.createFutureLog(log, manager.logDir(second.toString()).orElseThrow());
         volume.flushAll();
 
         // When
-        manager.replaceCurrentWithFutureLog(TP, () -> {});
+        manager.replaceCurrentWithFutureLog(future, () -> {});
         volume.loseAllUnflushed();
 
         // Then

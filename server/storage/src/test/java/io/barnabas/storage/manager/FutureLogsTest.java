@@ -99,7 +99,7 @@ class FutureLogsTest {
         UnifiedLog copy = logs.append(beginMove(), 0);
 
         // When
-        logs.manager.replaceCurrentWithFutureLog(TP, () -> {});
+        logs.manager.replaceCurrentWithFutureLog(copy, () -> {});
 
         // Then
         assertSame(copy, logs.log());
@@ -112,14 +112,14 @@ class FutureLogsTest {
     void shouldKeepTheLogIfItsMoveIsCancelled() {
         // Given
         UnifiedLog log = logs.log();
-        Path copy = beginMove().directory();
+        UnifiedLog copy = beginMove();
 
         // When
         logs.manager.abandonFutureLog(TP);
 
         // Then
-        assertFalse(Files.exists(copy));
-        assertThrows(ApiException.class, () -> logs.manager.replaceCurrentWithFutureLog(TP, () -> {}));
+        assertFalse(Files.exists(copy.directory()));
+        assertThrows(ApiException.class, () -> logs.manager.replaceCurrentWithFutureLog(copy, () -> {}));
         assertSame(log, logs.log());
     }
 

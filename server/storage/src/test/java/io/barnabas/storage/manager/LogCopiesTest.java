@@ -108,7 +108,7 @@ class LogCopiesTest {
     void shouldSweepALogWhoseDeletionIsUnderWay() throws Exception {
         // Given
         UnifiedLog original = logs.log();
-        logs.manager.createFutureLog(original, logs.dir("b"));
+        UnifiedLog future = logs.manager.createFutureLog(original, logs.dir("b"));
         FutureTask<Void> sweep = new FutureTask<>(() -> {
             copies().sweep(TP.topic(), stray -> {});
             return null;
@@ -116,7 +116,7 @@ class LogCopiesTest {
         Thread thread = new Thread(sweep);
 
         // When the sweep begins before the original has its new name
-        logs.manager.replaceCurrentWithFutureLog(TP, () -> {
+        logs.manager.replaceCurrentWithFutureLog(future, () -> {
             thread.start();
             Await.until("the sweep to wait", () -> thread.getState() == Thread.State.WAITING || sweep.isDone());
         });

@@ -391,7 +391,7 @@ class LogCleanerTest {
             future.appendAsFollower(whole);
             next = future.logEndOffset();
         }
-        manager.replaceCurrentWithFutureLog(TP, () -> {});
+        manager.replaceCurrentWithFutureLog(future, () -> {});
         assertEquals("0\n0\n", checkpoint("a"));
         assertEquals(noted, checkpoint("b"));
         future.updateHighWatermark(future.logEndOffset());
