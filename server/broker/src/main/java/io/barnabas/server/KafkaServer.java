@@ -197,8 +197,7 @@ public final class KafkaServer {
         LogConfig defaults = LogConfig.of(config.topicConfigDefaults());
         logManager = new LogManager(LogSettings.of(config, config.logDirs()), defaults, threads.logScheduler(), time);
         logManager.useThreads(BackgroundThreads::named);
-        // An old copy of ZooKeeper's data may have a shorter retention. The operator checks it before the next start.
-        logManager.limitRetentionTo(log -> isInMetadata(log) && !coordination.isRestored());
+        logManager.limitRetentionTo(this::hasTrustedSettings);
         var read = overrides.start((topic, configs) -> threads.scheduler().execute(() -> {
             // A log that was created while this task waited may have newer settings.
             if (configs.equals(overrides.apply(topic))) {
@@ -224,18 +223,21 @@ public final class KafkaServer {
             cleaner = new LogCleaner(LogSettings.cleaner(config), logManager, BackgroundThreads::cleaner, time);
             logManager.useCleaning(cleaner);
             cleaner.register(monitoring.metrics());
-            cleaner.limitTo(this::isInMetadata);
+            cleaner.limitTo(this::hasTrustedSettings);
             cleaner.start();
         }
         return overrides;
     }
 
     /**
-     * Whether the cluster knows the log's partition under its topic id. If not, ZooKeeper may have lost the topic. The log may then be the
-     * last copy, and the settings under its name are not its own.
+     * Whether retention and compaction may act on the log's settings. If the cluster does not know its partition under its topic id,
+     * ZooKeeper may have lost the topic, and the settings under its name are not its own. An old copy of ZooKeeper's data may have
+     * outdated ones, which the operator checks before the next start.
      */
-    private boolean isInMetadata(UnifiedLog log) {
-        return broker != null && broker.metadataCache().image().hasPartition(log.topicPartition(), log.topicId());
+    private boolean hasTrustedSettings(UnifiedLog log) {
+        return broker != null
+                && broker.metadataCache().image().hasPartition(log.topicPartition(), log.topicId())
+                && !coordination.isRestored();
     }
 
     /**

@@ -203,7 +203,8 @@ final class RemoteRetention {
 
     private Expiry expiry(UnifiedLog log, TierView view, Inventory inventory) {
         LogConfig config = log.config();
-        var limits = config.delete()
+        // An old copy of ZooKeeper's data may have a shorter retention.
+        var limits = config.delete() && !context.broker().coordination().isRestored()
                 ? new Expiry.Limits(config.retentionMs(), config.retentionBytes(), context.copyMs())
                 : new Expiry.Limits(-1, -1, context.copyMs());
         long highWatermark = log.highWatermark();

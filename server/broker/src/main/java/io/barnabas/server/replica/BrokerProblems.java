@@ -355,8 +355,8 @@ public final class BrokerProblems {
         return problem(
                         "Start with an old copy of ZooKeeper's data",
                         "Settings, users and ACLs are those of the copy, and its pending deletions run again. Retention"
-                                + " waits, except in compacted topics, so the disks fill up. Correct retention and"
-                                + " cleanup.policy of topics and brokers, and then restart the broker. See \"If"
+                                + " and compaction wait, so the disks fill up. Any restart ends that, so first correct"
+                                + " retention and cleanup.policy of topics and brokers. Then restart the broker. See \"If"
                                 + " ZooKeeper's own files were put back\" in docs/backup.md.")
                 .setCount(isRestored.getAsBoolean() ? 1 : 0);
     }

@@ -329,6 +329,24 @@ class RemoteRetentionTest {
         assertEquals(List.of(), store.offsets());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"retention.ms", "retention.bytes"})
+    void shouldKeepTheTierAfterAStartOnAnOldCopyOfZooKeeper(String limit) {
+        // Given
+        broker.isZooKeeperOld = true;
+
+        // When
+        broker.setTopic(limit, "0");
+        broker.rounds(5);
+
+        // Then
+        assertEquals(0, broker.log().logStartOffset());
+        assertEquals(List.of(0L, 1L, 2L, 3L), store.offsets());
+        broker.isZooKeeperOld = false;
+        broker.rounds(3);
+        assertEquals(List.of(), store.offsets());
+    }
+
     @Test
     void shouldKeepAndReportTheTierOfATopicWhoseSettingIsOff() {
         // When

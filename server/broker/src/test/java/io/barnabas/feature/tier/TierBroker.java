@@ -72,6 +72,9 @@ final class TierBroker implements AutoCloseable {
     /** ZooKeeper responds when this is complete. */
     CompletableFuture<Void> zooKeeperDelay = CompletableFuture.completedFuture(null);
 
+    /** Whether the broker has started on an old copy of ZooKeeper's data. */
+    boolean isZooKeeperOld;
+
     /** Fails if a broker runs Apache Kafka. */
     CompletableFuture<Void> onlyOurs = CompletableFuture.completedFuture(null);
 
@@ -136,11 +139,11 @@ final class TierBroker implements AutoCloseable {
                 () -> config,
                 cluster.cache,
                 replicas,
-                fake(
-                        ClusterCoordination.class,
-                        (proxy, method, args) -> method.getName().equals("tierRegistry")
-                                ? fake(TierRegistry.class, (registry, check, none) -> onlyOurs)
-                                : zooKeeperDelay.thenApply(nothing -> Map.copyOf(stored))),
+                fake(ClusterCoordination.class, (proxy, method, args) -> switch (method.getName()) {
+                    case "tierRegistry" -> fake(TierRegistry.class, (registry, check, none) -> onlyOurs);
+                    case "isRestored" -> isZooKeeperOld;
+                    default -> zooKeeperDelay.thenApply(nothing -> Map.copyOf(stored));
+                }),
                 cluster.links,
                 id -> id > 0 ? new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "localhost", id) : null,
                 executors,
