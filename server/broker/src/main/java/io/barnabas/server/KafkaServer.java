@@ -329,6 +329,8 @@ public final class KafkaServer {
     }
 
     private void followDynamicSettings() {
+        // An old copy of ZooKeeper's data may differ only in a retention.
+        coordination.configStore().addListener((entity, overrides) -> coordination.recordProgress());
         broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.logs(logManager));
         broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.producers(logManager));
         ifMade(cleaner, made -> broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.cleaner(made)));
