@@ -50,14 +50,16 @@ record DiskSummary(
      */
     record Source(Inventory.Content content, long checkedMs) {
 
-        private Kept kept() {
+        private Kept kept(long lagMs) {
             List<Segment> all = content.segments();
             if (all.isEmpty()) {
                 return new Kept(0, 0, 0, false);
             }
             List<Segment> closed = all.subList(0, all.size() - 1);
-            long dirty = checkedBytes(
-                    closed.stream().filter(segment -> !segment.isCleaned()).toList());
+            long dirty = checkedBytes(closed.stream()
+                    .filter(segment -> !segment.isCleaned())
+                    .takeWhile(segment -> lagMs == 0 || segment.newestMs() < checkedMs - lagMs)
+                    .toList());
             return new Kept(
                     checkedMs - all.get(0).newestMs(),
                     checkedBytes(all.subList(1, all.size())),
@@ -72,7 +74,12 @@ record DiskSummary(
         }
     }
 
-    static DiskSummary of(List<Source> logs, boolean wasCompacted, boolean isComplete) {
+    /**
+     * Summarizes the logs of a topic.
+     *
+     * @param lagMs the {@code min.compaction.lag.ms} of the backup, or 0
+     */
+    static DiskSummary of(List<Source> logs, long lagMs, boolean wasCompacted, boolean isComplete) {
         List<Inventory.Content> contents = logs.stream().map(Source::content).toList();
         return new DiskSummary(
                 contents.stream().mapToLong(Inventory.Content::oldestMs).reduce(Long.MAX_VALUE, Math::min),
@@ -80,7 +87,7 @@ record DiskSummary(
                 steps(contents),
                 contents.stream().mapToLong(Inventory.Content::remoteRecords).sum(),
                 isComplete,
-                logs.stream().map(Source::kept).reduce(new Kept(0, 0, 0, wasCompacted), Kept::max));
+                logs.stream().map(log -> log.kept(lagMs)).reduce(new Kept(0, 0, 0, wasCompacted), Kept::max));
     }
 
     private static long sizeOf(List<Segment> segments) {

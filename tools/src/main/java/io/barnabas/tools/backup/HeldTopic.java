@@ -39,7 +39,7 @@ final class HeldTopic {
         this.replaced = znodes.apply(UnconfirmedZNode.path(name)).map(data -> UnconfirmedZNode.decode(name, data));
         this.disks = znodes.apply(UnconfirmedZNode.disksPath(name))
                 .map(data -> JsonLines.decode(data, DiskSummary.class))
-                .orElseGet(() -> DiskSummary.of(List.of(), false, false));
+                .orElseGet(() -> DiskSummary.of(List.of(), 0, false, false));
         this.settings = release(overrides);
     }
 
@@ -82,7 +82,7 @@ final class HeldTopic {
             parts.add("older values of keys");
         }
         if (mayLoseUnseenRecords()) {
-            parts.add("an unknown amount on lost brokers");
+            parts.add("records that no inventory shows");
         }
         return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(" and ", parts));
     }
@@ -126,7 +126,7 @@ final class HeldTopic {
     }
 
     private boolean mayLoseUnseenRecords() {
-        return !disks.isComplete() && (hasRetention() || hasPolicy("compact"));
+        return !disks.isComplete() && (defaults.byBroker().isEmpty() || hasRetention() || hasPolicy("compact"));
     }
 
     private boolean hasRetention() {

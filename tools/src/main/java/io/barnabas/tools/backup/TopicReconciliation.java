@@ -436,10 +436,12 @@ final class TopicReconciliation {
         known.ifPresent(own -> plan.put(UnconfirmedZNode.path(topic), UnconfirmedZNode.encode(own)));
         overrides.putAll(TopicHold.settingsOf(overrides));
         plan.put(configPath(), ConfigZNode.encode(overrides));
-        boolean wasCompacted = !Tiering.isOn(overrides)
-                && replicas.stream().anyMatch(replica -> replica.log().compacted());
+        // Only remote segments prove that it is not compacted now. The backup's tiering may have been switched off.
+        boolean wasCompacted =
+                !isTiered && replicas.stream().anyMatch(replica -> replica.log().compacted());
         boolean isComplete = leaders.size() == partitions || evidence.lost().isEmpty();
-        plan.put(
-                UnconfirmedZNode.disksPath(topic), JsonLines.encode(DiskSummary.of(leaders, wasCompacted, isComplete)));
+        String lagMs = known.orElse(Map.of()).getOrDefault(LogConfigKeys.MIN_COMPACTION_LAG_MS, "0");
+        DiskSummary summary = DiskSummary.of(leaders, Long.parseLong(lagMs.strip()), wasCompacted, isComplete);
+        plan.put(UnconfirmedZNode.disksPath(topic), JsonLines.encode(summary));
     }
 }

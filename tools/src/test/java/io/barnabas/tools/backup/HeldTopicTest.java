@@ -13,10 +13,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.coordination.znode.UnconfirmedZNode;
+import io.barnabas.metadata.TopicHold;
 import io.barnabas.tools.backup.Inventory.Segment;
 import io.barnabas.tools.backup.Plan.Finding;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -99,6 +101,25 @@ class HeldTopicTest extends PlanFixture {
     }
 
     @Test
+    void shouldNotDoubtACompactionThatWaitsForItsLag() {
+        Map<String, String> lag = Map.of("cleanup.policy", "compact", "min.compaction.lag.ms", "86400000");
+        restore(lag, false, segment(1_000, CHECKED - DAY_MS), segment(1, NOW));
+        assertEquals(List.of(), doubts());
+
+        restore(lag, false, segment(1_000, CHECKED - DAY_MS - 1), segment(1, NOW));
+        assertEquals(1, doubts().size());
+    }
+
+    @Test
+    void shouldNotCallAConfirmationHarmlessInAClusterWithoutInventories() {
+        // MirrorMaker copies the hold to another cluster.
+        HeldTopic topic =
+                new HeldTopic("t", TopicHold.SETTINGS, new BrokerDefaults(Map.of()), path -> Optional.empty());
+
+        assertEquals(Optional.of("records that no inventory shows"), topic.loss(NOW));
+    }
+
+    @Test
     void shouldApplyTheDynamicDefaultsOfTheStrictestBroker() {
         Segment old = segment(1_000, NOW - 30 * DAY_MS);
         restore(Map.of(), false, old);
@@ -122,7 +143,7 @@ class HeldTopicTest extends PlanFixture {
 
         saveTopic(ONE_DAY, on(1), on(2));
         plan();
-        assertLoses("up to 400 remote records and an unknown amount on lost brokers");
+        assertLoses("up to 400 remote records and records that no inventory shows");
         assertEquals(2, doubts().size());
 
         saveTopic(Map.of("retention.ms", "-1"), on(1), on(2));

@@ -292,7 +292,8 @@ class ReconciliationTest extends PlanFixture {
     @ValueSource(booleans = {false, true})
     void shouldSwitchOffTheTieringOfTheBackupOnlyIfTheLogsAreEncrypted(boolean isEncrypted) {
         saveTopic(Map.of("remote.storage.enable", "true"), on(1));
-        var log = new Inventory.Log("t", 0, ID.toString(), new Inventory.End(1, 0, 0, -1), isEncrypted, false, Fixtures.NO_RECORDS, null);
+        var log = new Inventory.Log(
+                "t", 0, ID.toString(), new Inventory.End(1, 0, 0, -1), isEncrypted, false, Fixtures.NO_RECORDS, null);
         disk(1, log, metadata(false));
 
         plan();
@@ -304,14 +305,28 @@ class ReconciliationTest extends PlanFixture {
 
     @Test
     void shouldRebuildATopicThatHasLeftTheTierAsOneThatWasTiered() {
-        var log = new Inventory.Log("t", 0, ID.toString(), new Inventory.End(1, 0, 0, -1), false, true, Fixtures.NO_RECORDS, null);
+        var log = new Inventory.Log(
+                "t", 0, ID.toString(), new Inventory.End(1, 0, 0, -1), false, true, Fixtures.NO_RECORDS, null);
         disk(1, log, metadata(false));
 
         plan();
 
-        assertEquals(Map.of("cleanup.policy", "compact"), TopicHold.release(configs("t"), Map.of()));
+        assertEquals(TopicHold.SETTINGS, configs("t"));
         assertEquals(Map.of(Tiering.LEFT_MS, "0"), extras());
         assertEquals(List.of("t is no longer tiered"), plan.findings(Finding.UNTIERED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldDoubtThePolicyOfATieredTopicWithACompactedLogUnlessItHasRemoteSegments(boolean hasSegments) {
+        saveTopic(Map.of("remote.storage.enable", "true", "cleanup.policy", "delete"), on(1));
+        disk(1, log("t", true, Fixtures.segment(1_000, NOW)), metadata(hasSegments));
+
+        plan();
+
+        assertEquals(
+                hasSegments ? List.of() : List.of("t: It is compacted, or once was. Check its cleanup.policy."),
+                plan.findings(Finding.IN_DOUBT));
     }
 
     @Test
