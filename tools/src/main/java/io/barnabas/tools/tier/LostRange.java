@@ -84,7 +84,8 @@ record LostRange(RemoteSegment segment, long from, long to) {
         Log log = partition.log();
         Stream<RemoteSegment> recorded = partition.segments().all().stream()
                 .filter(each -> each.state() == State.COPY_FINISHED && each.endOffset() >= log.start());
-        List<LostRange> lost = of(log, Stream.concat(recorded, unrecorded.stream()));
+        List<LostRange> lost =
+                of(log, Stream.concat(recorded, unrecorded.stream()).filter(each -> !log.hasDiscarded(each)));
         if (!lost.isEmpty()) {
             long size = lost.stream()
                     .mapToLong(range -> range.segment().sizeBytes())

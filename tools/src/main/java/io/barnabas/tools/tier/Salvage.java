@@ -29,11 +29,14 @@ import java.util.stream.Collectors;
 final class Salvage implements Survey.Action {
     private static final int MAX_PENDING_BYTES = 8 * 1024 * 1024;
     private static final int HEAP_PER_RECORD = 200;
+    private static final String GIVEN_UP = "left out: given up with the tier. To copy them, use --topic-id";
+    private static final String BEFORE_SWITCH = ". Records may have been erased since tiering was switched off";
 
     private final StoreWorkers store;
     private final TierReport report;
     private final TierCluster cluster;
     private final TopicDescription target;
+    private final boolean isNamed;
     private final boolean checksums;
     private final boolean executes;
     private final List<ProducerRecord<byte[], byte[]>> pending = new ArrayList<>();
@@ -44,6 +47,7 @@ final class Salvage implements Survey.Action {
 
     /**
      * @param target null for a plan without one
+     * @param isNamed whether the operator has named the topic's id, and so asks also for what was given up with the tier
      * @throws TerseException if the target has records, or would delete some
      */
     Salvage(
@@ -51,12 +55,14 @@ final class Salvage implements Survey.Action {
             TierReport report,
             TierCluster cluster,
             TopicDescription target,
+            boolean isNamed,
             boolean checksums,
             boolean executes) {
         this.store = store;
         this.report = report;
         this.cluster = cluster;
         this.target = target;
+        this.isNamed = isNamed;
         this.checksums = checksums;
         this.executes = executes;
         if (target != null) {
@@ -100,9 +106,11 @@ final class Salvage implements Survey.Action {
         String state = (executes ? "copied" : "to copy") + ": offsets " + LostRange.offsets(lost) + " of partition "
                 + source.partition();
         for (LostRange range : lost) {
-            report.add(partition, store.keyOf(range.segment()), range.segment().sizeBytes(), state);
+            RemoteSegment segment = range.segment();
+            String warning = partition.log() != null && partition.log().precedesSwitch(segment) ? BEFORE_SWITCH : "";
+            report.add(partition, store.keyOf(segment), segment.sizeBytes(), state + warning);
             offsets += range.to() - range.from() + 1;
-            storedBytes += range.segment().sizeBytes();
+            storedBytes += segment.sizeBytes();
         }
     }
 
@@ -120,10 +128,13 @@ final class Salvage implements Survey.Action {
                 .toList();
         List<RemoteSegment> intact = new ArrayList<>();
         for (Inspection found : store.describe(keys, checksums)) {
-            if (found.segment() != null && store.isStored(partition, found.segment())) {
-                intact.add(found.segment());
-            } else {
+            RemoteSegment segment = found.segment();
+            if (segment == null || !store.isStored(partition, segment)) {
                 report.problem(found.key() + " is damaged or gone, and is left out.");
+            } else if (!isNamed && partition.log() != null && partition.log().hasDiscarded(segment)) {
+                report.add(partition, found.key(), segment.sizeBytes(), GIVEN_UP);
+            } else {
+                intact.add(segment);
             }
         }
         return intact;

@@ -52,7 +52,17 @@ record SurveyedPartition(
 
         /** Whether a segment was given up with the tier. It may have records that were compacted away or erased since. */
         boolean hasGivenUp(RemoteSegment segment) {
-            return isLocal() || segment.eventTimestampMs() < tiering.get().leftMs();
+            return isLocal() || precedesSwitch(segment);
+        }
+
+        /** Whether a segment was copied before the topic's tiering was last switched off. */
+        boolean precedesSwitch(RemoteSegment segment) {
+            return segment.eventTimestampMs() < tiering.get().leftMs();
+        }
+
+        /** Whether the log lacks a segment's records on purpose. A setting that a restore has switched off does not show that. */
+        boolean hasDiscarded(RemoteSegment segment) {
+            return segment.endOffset() < start && precedesSwitch(segment);
         }
 
         /** Whether the segment has this log's records. Logs that have the same epoch at an offset are equal up to it. */

@@ -152,14 +152,15 @@ public final class TierCommand extends AdminTool {
 
     private Survey.Action action(StoreWorkers store, TierReport report, TierCluster cluster, TopicDescription target) {
         long nowMs = System.currentTimeMillis();
+        boolean isNamed = options.topicId != null;
         if (options.verify) {
             return new Verification(store, report, options.checksums);
         }
         if (options.salvage) {
-            return new Salvage(store, report, cluster, target, options.checksums, options.execute);
+            return new Salvage(store, report, cluster, target, isNamed, options.checksums, options.execute);
         }
         return options.orphans
-                ? new Orphans(store, report, options.topicId != null, options.execute, nowMs)
+                ? new Orphans(store, report, isNamed, options.execute, nowMs)
                 : new Rebuild(store, report, cluster, options.checksums, options.execute, nowMs);
     }
 

@@ -55,6 +55,8 @@ class SalvageTest extends TierFixture {
 
     private byte[] snapshot = snapshot(1, -1);
 
+    private boolean isNamed;
+
     @BeforeEach
     void loseTheDisk() {
         cluster.epochs = List.of(new EpochEntry(5, 0));
@@ -121,6 +123,30 @@ class SalvageTest extends TierFixture {
     }
 
     @Test
+    void shouldCopyWhatWasGivenUpWithTheTierOnlyForANamedId() throws Exception {
+        cluster.logStart = 6;
+        finish(segment(1, at(5, 0)));
+        segment(3, at(5, 2));
+        cluster.tiering = new TierCluster.Switch(true, segment(5, at(5, 4)).eventTimestampMs());
+
+        assertEquals("5@4 5@5", salvage(true));
+        assertSaid("left out: given up with the tier");
+        assertFalse(output.contains("erased"), output);
+
+        isNamed = true;
+        assertEquals("5@0 5@1 5@2 5@3 5@4 5@5", salvage(true));
+        assertSaid("may have been erased");
+    }
+
+    @Test
+    void shouldCopyAFormerLogAlthoughTieringWasSwitchedOffAfterItsLoss() throws Exception {
+        cluster.tiering = new TierCluster.Switch(false, segment(1, at(0, 0)).eventTimestampMs() + 1);
+
+        assertEquals("0@0 0@1", salvage(true));
+        assertSaid("may have been erased");
+    }
+
+    @Test
     void shouldCopyAMissingTopicUnlessItsDeletionIsRecorded() throws Exception {
         cluster.hasTopic = false;
         segment(1, at(5, 0));
@@ -165,7 +191,7 @@ class SalvageTest extends TierFixture {
                         .append(1, new byte[1], (byte[]) null)
                         .build());
 
-        run((workers, report) -> new Salvage(workers, report, cluster, target, false, true));
+        run((workers, report) -> new Salvage(workers, report, cluster, target, false, false, true));
 
         assertNull(cluster.produced.get(0).value());
     }
@@ -176,7 +202,7 @@ class SalvageTest extends TierFixture {
         segment(3, at(0, 2));
         assertThrows(IOException.class, () -> salvage(true));
 
-        run((workers, report) -> new Salvage(workers, report, cluster, target, true, true));
+        run((workers, report) -> new Salvage(workers, report, cluster, target, false, true, true));
 
         assertSaid("is damaged or gone, and is left out.");
         assertSaid("Copied 2 records");
@@ -208,7 +234,8 @@ class SalvageTest extends TierFixture {
     private String salvage(boolean executes) throws Exception {
         cluster.produced.clear();
         assertEquals(
-                List.of(), run((workers, report) -> new Salvage(workers, report, cluster, target, false, executes)));
+                List.of(),
+                run((workers, report) -> new Salvage(workers, report, cluster, target, isNamed, false, executes)));
         return cluster.produced.stream()
                 .map(record -> new String(record.value(), UTF_8))
                 .collect(Collectors.joining(" "));

@@ -85,6 +85,20 @@ class VerificationTest extends TierFixture {
     }
 
     @Test
+    void shouldReportRecordsBelowTheLogStartUnlessTheyWereGivenUpWithTheTier() throws Exception {
+        cluster.logStart = 10;
+        long copiedMs = copy(0, 9).eventTimestampMs();
+        cluster.tiering = new TierCluster.Switch(false, 0);
+        verify(false);
+        assertSaid("has lost: the offsets 0 to 9");
+
+        cluster.tiering = new TierCluster.Switch(false, copiedMs + 1);
+        verify(false);
+
+        assertFalse(hasProblems, output);
+    }
+
+    @Test
     void shouldNotReportSegmentsThatBrokersAreAboutToDelete() throws Exception {
         cluster.logStart = 10;
         finish(copy(0, 9));
