@@ -134,9 +134,12 @@ final class Orphans implements Survey.Action {
                     .forEach(each -> orphans.put(store.keyOf(each), Kind.BELOW_LOG_START));
             // A log with a gap may need any segment.
             if (partition.gaps(served.stream()).isEmpty()) {
-                Stream.concat(
-                                unrecorded.stream(),
-                                recorded.values().stream().filter(each -> each.state() == State.COPY_FINISHED))
+                // The listing has no age for a later copy, and a deposed leader would not know its epoch.
+                Stream<RemoteSegment> finished = recorded.values().stream()
+                        .filter(each -> each.state() == State.COPY_FINISHED)
+                        .filter(each -> partition.stored().containsKey(store.keyOf(each))
+                                || nowMs - each.eventTimestampMs() > MIN_AGE_MS);
+                Stream.concat(unrecorded.stream(), finished)
                         .filter(each -> isOfOtherHistory(partition.log(), each, replacements))
                         .forEach(each -> orphans.put(store.keyOf(each), Kind.OTHER_HISTORY));
             }

@@ -1,6 +1,7 @@
 package io.barnabas.tools.tier;
 
 import static io.barnabas.storage.tier.MetadataRecords.partitionFor;
+import static io.barnabas.storage.tier.RemoteSegment.State.COPY_FINISHED;
 import static io.barnabas.storage.tier.RemoteSegment.State.COPY_STARTED;
 import static io.barnabas.storage.tier.RemoteSegment.State.DELETE_FINISHED;
 import static io.barnabas.storage.tier.RemoteSegment.State.DELETE_STARTED;
@@ -136,6 +137,22 @@ class OrphansTest extends TierFixture {
         assertEquals(List.of("0-9 DELETE_STARTED", "0-9 DELETE_FINISHED"), delete(true));
         assertGone(recorded, unrecorded);
         assertKept(own);
+    }
+
+    /** A deposed leader does not know the epoch of its successor. */
+    @Test
+    void shouldKeepACopyThatIsNewerThanTheListingForADay() throws Exception {
+        RemoteSegment[] late = new RemoteSegment[1];
+        cluster.beforeOffsets = () -> {
+            late[0] = record(copy(0, 9, new EpochEntry(1, 0)), COPY_STARTED);
+            cluster.records.add(MetadataRecord.of(late[0].with(COPY_FINISHED, null, 1, nowMs)));
+        };
+        delete(true);
+        assertKept(late[0]);
+
+        store.delete(late[0]);
+        nowMs += TimeUnit.DAYS.toMillis(1) + 1;
+        assertEquals(List.of("0-9 DELETE_STARTED", "0-9 DELETE_FINISHED"), delete(true));
     }
 
     @Test
