@@ -64,6 +64,7 @@ final class StatusReport extends Report {
     private final Map<TopicPartition, Row> rows = new TreeMap<>();
     private final Set<String> problems = new LinkedHashSet<>();
     private final Set<TopicPartition> withForeign = new TreeSet<>();
+    private final Set<String> switchedOff = new TreeSet<>();
 
     StatusReport(PrintStream out, Admin admin, Map<String, String> settings) {
         super(out);
@@ -71,8 +72,12 @@ final class StatusReport extends Report {
         this.settings = settings;
     }
 
-    /** @param areNamed whether the operator has named these topics, and gets a line for each partition */
-    void print(List<TopicDescription> topics, boolean areNamed) {
+    /**
+     * @param topics the tiered ones
+     * @param named the topics for which the operator wants a line for each partition; empty for a summary of all
+     */
+    void print(List<TopicDescription> topics, Set<String> named) {
+        boolean areNamed = !named.isEmpty();
         for (TopicDescription topic : topics) {
             topic.partitions().forEach(each -> {
                 TopicPartition partition = new TopicPartition(topic.name(), each.partition());
@@ -84,9 +89,8 @@ final class StatusReport extends Report {
                                 each.leader() == null ? -1 : each.leader().id()));
             });
         }
-        BrokerResponses<DescribeTierResponseData> responses = await(admin.privateCalls()
-                .describeTier(
-                        areNamed ? topics.stream().map(TopicDescription::name).toList() : null, PER_BROKER));
+        BrokerResponses<DescribeTierResponseData> responses =
+                await(admin.privateCalls().describeTier(areNamed ? List.copyOf(named) : null, PER_BROKER));
         responses.failed().forEach(this::addFailure);
         responses.received().forEach(this::add);
         addOfOtherLeaders(rows.values().stream()
@@ -101,13 +105,14 @@ final class StatusReport extends Report {
             problems.add(
                     "With foreign remote segments: " + some(List.copyOf(withForeign)) + ". " + TierProblems.FOREIGN);
         }
-        if (rows.isEmpty()) {
-            out.println("No topic has remote.storage.enable=true.");
-        } else if (areNamed) {
+        if (areNamed) {
             printPartitions();
+        } else if (rows.isEmpty()) {
+            out.println("No topic has remote.storage.enable=true.");
         } else {
             printTopics();
         }
+        sentences("Not tiered, but still with remote segments", List.copyOf(switchedOff));
         sentences("Problems", List.copyOf(problems));
     }
 
@@ -137,7 +142,9 @@ final class StatusReport extends Report {
                 withForeign.add(partition);
             }
             Row row = rows.get(partition);
-            if (row != null && replica.isLeader() && row.leader == broker) {
+            if (row == null) {
+                switchedOff.add(replica.topic());
+            } else if (replica.isLeader() && row.leader == broker) {
                 row.localBytes = replica.localBytes();
                 row.remoteBytes = replica.remoteBytes();
                 row.remoteSegments = replica.remoteSegments();

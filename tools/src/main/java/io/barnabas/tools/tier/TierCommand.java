@@ -94,9 +94,7 @@ public final class TierCommand extends AdminTool {
                     .forEach(name ->
                             out.println("The topic " + name + " is not tiered: it lacks remote.storage.enable=true."));
         }
-        if (!areNamed || !shown.isEmpty()) {
-            new StatusReport(out, admin, settings).print(shown, areNamed);
-        }
+        new StatusReport(out, admin, settings).print(shown, options.topics);
     }
 
     private KafkaConfig brokerConfig() {

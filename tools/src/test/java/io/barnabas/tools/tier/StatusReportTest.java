@@ -2,6 +2,7 @@ package io.barnabas.tools.tier;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.message.DescribeClusterResponseData;
 import io.barnabas.common.message.DescribeClusterResponseData.DescribeClusterBroker;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StatusReportTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void shouldNameThePartitionsWithForeignSegments(int foreign) throws IOException {
+    void shouldNameForeignSegmentsAndTopicsThatAreLeavingTheTier(int foreign) throws IOException {
         try (ScriptedBroker broker = new ScriptedBroker(Map.of())) {
             // Given
             var node = new MetadataResponseBroker()
@@ -52,6 +53,7 @@ class StatusReportTest {
             String said = bytes.toString(UTF_8);
             assertEquals(0, exitCode, said);
             assertEquals(foreign > 0, said.contains("With foreign remote segments: orders-0."), said);
+            assertTrue(said.contains("Not tiered, but still with remote segments:\n  orders\n"), said);
         }
     }
 }
