@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
  */
 record TierSwitch(TierContext context, ReplicaPoll replicas) implements ConfigCheck {
     private static final String DELETE_THEM = " To give up these records, add " + Tiering.DELETE_ON_DISABLE
-            + "=true. To keep them until their retention ends, set " + Tiering.COPY_DISABLE + "=true instead";
+            + "=true. To keep them, wait with " + Tiering.COPY_DISABLE + "=true until their retention has ended";
 
     /** Any request can switch it off, because AlterConfigs removes the settings that it does not name. */
     @Override
