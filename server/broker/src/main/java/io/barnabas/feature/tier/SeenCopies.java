@@ -6,6 +6,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.feature.tier.StoreCalls.Watch;
 import io.barnabas.feature.tier.rules.TierView;
 import io.barnabas.storage.tier.RemoteSegment;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -53,7 +54,7 @@ final class SeenCopies {
 
     /**
      * Returns the segments to look for, and forgets those that no longer matter. They include the last one below the local start: a backup
-     * lacks the newest segments, so that one shows whether records are gone.
+     * lacks the newest segments, so that one shows whether records are gone. It comes last, so that its failure keeps no local segment.
      */
     List<RemoteSegment> unseen(TierView view, List<RemoteSegment> own) {
         long now = store == null ? Watch.IN_DOUBT : store.period();
@@ -72,6 +73,7 @@ final class SeenCopies {
         missing.retainAll(ids);
         return wanted.stream()
                 .filter(each -> mayExist(each) ? !seen.contains(each.id()) : isLost(view, each))
+                .sorted(Comparator.comparing(each -> each.endOffset() < view.localStartOffset()))
                 .toList();
     }
 

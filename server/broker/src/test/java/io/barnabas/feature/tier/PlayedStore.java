@@ -35,6 +35,8 @@ final class PlayedStore implements StoreCalls, StoreCalls.Watch, RemoteStore {
 
     long period;
     int lookups;
+    /** The start of a segment whose lookups fail. */
+    long unreadableOffset = -1;
 
     int listings;
     int customBytes = 8;
@@ -80,7 +82,7 @@ final class PlayedStore implements StoreCalls, StoreCalls.Watch, RemoteStore {
     public CompletableFuture<Boolean> has(RemoteSegment segment) {
         lookups++;
         return submit(Kind.DELETE, 0, store -> {
-            throwIf(isDown);
+            throwIf(isDown || segment.startOffset() == unreadableOffset);
             return objects.containsKey(segment.id());
         });
     }

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A leader has copied offsets 0 to 3, and still has them on its disk. */
 class SeenCopiesTest {
@@ -130,6 +132,22 @@ class SeenCopiesTest {
                 broker.status().problem());
         assertEquals(4, store.attempts.size());
         assertEquals(0, localStartAfterRetention());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 6", "4, 4"})
+    void shouldWaitForAnUnreadableCopyOnlyIfItsSegmentIsOnTheDisk(long unreadableOffset, long localStart) {
+        broker.deleteLocally();
+        store.period++;
+        store.unreadableOffset = unreadableOffset;
+
+        broker.append(0, 2);
+        broker.rounds(3);
+
+        assertEquals(
+                "Could not check a remote segment: Connection refused.",
+                broker.status().problem());
+        assertEquals(localStart, localStartAfterRetention());
     }
 
     @Test
