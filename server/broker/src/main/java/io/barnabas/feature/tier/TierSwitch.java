@@ -14,6 +14,7 @@ import io.barnabas.metadata.Tiering;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.handler.ConfigCheck;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -134,24 +135,28 @@ record TierSwitch(TierContext context, ReplicaPoll replicas) implements ConfigCh
 
         /**
          * A segment that is being deleted must not count as a copy again. But if a replica needs the tier, for example after a restore of
-         * ZooKeeper, the deletion waits for ever, and switching on is the cure.
+         * ZooKeeper, the deletion in its partition waits for ever, and switching on is the cure.
          */
         CompletableFuture<?> checkPurged() {
-            return countSegments()
-                    .thenCompose(
-                            count -> count == 0
-                                    ? completedFuture(null)
-                                    : replicas.read(id, partitions)
-                                            .thenAccept(
-                                                    replies -> require(
-                                                            replies.stream().anyMatch(Reply::needsTier),
-                                                            "the brokers still have to delete "
-                                                                    + Quantities.count(count, "remote segment")
-                                                                    + ". Try again when kafka-tier.sh --status no longer lists the topic")));
+            return countSegments(partitions)
+                    .thenCompose(count -> count == 0
+                            ? completedFuture(0)
+                            : replicas.read(id, partitions).thenCompose(replies -> countSegments(allLocal(replies))))
+                    .thenAccept(count -> require(
+                            count == 0,
+                            "the brokers still have to delete " + Quantities.count(count, "remote segment")
+                                    + ". Try again when kafka-tier.sh --status no longer lists the topic"));
         }
 
-        private CompletableFuture<Integer> countSegments() {
-            return Futures.values(partitions.stream()
+        /** Returns the partitions of which no replica needs the tier. */
+        private List<TopicPartition> allLocal(List<Reply> replies) {
+            Set<TopicPartition> local = new LinkedHashSet<>(partitions);
+            replies.stream().filter(Reply::needsTier).map(Reply::partition).forEach(local::remove);
+            return List.copyOf(local);
+        }
+
+        private CompletableFuture<Integer> countSegments(List<TopicPartition> of) {
+            return Futures.values(of.stream()
                             .map(partition -> metadata.catchUp(id, partition.partition()))
                             .toList())
                     .thenApply(all ->
@@ -160,7 +165,7 @@ record TierSwitch(TierContext context, ReplicaPoll replicas) implements ConfigCh
 
         /** Returns the log starts with which no replica needs the tier. */
         private CompletableFuture<Map<TopicPartition, Long>> plan(List<Reply> replies) {
-            return countSegments().thenApply(count -> {
+            return countSegments(partitions).thenApply(count -> {
                 require(
                         deletes || count == 0,
                         "it has " + Quantities.count(count, "remote segment") + "." + DELETE_THEM);

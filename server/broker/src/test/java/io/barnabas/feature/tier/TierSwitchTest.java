@@ -241,6 +241,24 @@ class TierSwitchTest {
     }
 
     @Test
+    void shouldSwitchOnForAPartitionThatNeedsTheTierOnlyWhenTheOthersArePurged() {
+        // Given
+        broker.elect(1, 0, 1);
+        broker.append(1, 3);
+        broker.rounds(1);
+        switchOff();
+        assertRefused("still have to delete 2 remote segments", check(PURGING, ON));
+
+        // When
+        follower.setIsEnabled(false);
+        broker.rounds(2);
+
+        // Then
+        assertEquals(List.of(0L, 1L, 2L, 3L), broker.store.offsets());
+        assertDone(check(PURGING, ON));
+    }
+
+    @Test
     void shouldNeedOurBrokersOnlyToBeginSwitchingOff() {
         broker.onlyOurs = CompletableFuture.failedFuture(Errors.INVALID_CONFIG.exception("Apache"));
         Map<String, String> stopped = Map.of(Tiering.TOPIC_SETTING, "true", Tiering.COPY_DISABLE, "true");
@@ -317,6 +335,11 @@ class TierSwitchTest {
         long start =
                 Math.max(follower.logStartOffset(), request.partitions().get(0).logStartOffset());
         follower.setLogStartOffset(start).setLocalStartOffset(Math.max(start, follower.localStartOffset()));
-        return new LeaveTierResponseData().setErrorCode(followerError.code()).setReplicas(List.of(follower));
+        List<LeavingReplica> replicas = request.partitions().stream()
+                .map(wanted -> wanted.partition() == 0
+                        ? follower
+                        : new LeavingReplica().setPartition(wanted.partition()).setIsEnabled(follower.isEnabled()))
+                .toList();
+        return new LeaveTierResponseData().setErrorCode(followerError.code()).setReplicas(replicas);
     }
 }
