@@ -24,6 +24,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a topic's tiered storage may be switched off, or on again (KIP-950).
@@ -180,8 +181,9 @@ record TierSwitch(TierContext context, ReplicaPoll replicas) implements ConfigCh
         private long plan(TopicPartition partition, List<Reply> replies) {
             String damage = metadata.damage(id, partition.partition());
             require(damage == null, "the list of its remote segments may be incomplete. " + damage);
-            long start = highest(replies, LeavingReplica::localStartOffset);
-            long copiedEnd = highest(replies, LeavingReplica::copiedEndOffset);
+            // The others may start later, because each applies the total retention to its own segments.
+            long start = highest(replies.stream().filter(Reply::needsTier), LeavingReplica::localStartOffset);
+            long copiedEnd = highest(replies.stream(), LeavingReplica::copiedEndOffset);
             require(copiedEnd >= 0, partition + " has no leader");
             require(
                     copiedEnd >= start,
@@ -196,8 +198,8 @@ record TierSwitch(TierContext context, ReplicaPoll replicas) implements ConfigCh
             return deletes ? start : 0;
         }
 
-        private static long highest(List<Reply> replies, ToLongFunction<LeavingReplica> offset) {
-            return replies.stream().map(Reply::state).mapToLong(offset).max().orElseThrow();
+        private static long highest(Stream<Reply> replies, ToLongFunction<LeavingReplica> offset) {
+            return replies.map(Reply::state).mapToLong(offset).max().orElse(0);
         }
     }
 }

@@ -127,6 +127,24 @@ class TierSwitchTest {
     }
 
     @Test
+    void shouldSwitchOffAlthoughRetentionHasGoneFurtherOnAFollower() {
+        // Given an empty tier, and a follower whose segments end elsewhere
+        broker.setTopic(Tiering.COPY_DISABLE, "true");
+        broker.setTopic("retention.bytes", "100");
+        broker.rounds(2);
+        follower.setLogStartOffset(4).setLocalStartOffset(5);
+        assertRefused("no remote segment is known for offset 4", check(ON, Map.of()));
+
+        // When
+        follower.setLogStartOffset(5);
+
+        // Then
+        assertDone(prepare(Map.of()));
+        assertDone(prepare(PURGING));
+        assertStarts(4, 4);
+    }
+
+    @Test
     void shouldMoveTheLogStartToTheHighestLocalStartAndThenDeleteAllSegments() {
         // Given
         assertDone(check(ON, PURGING));
