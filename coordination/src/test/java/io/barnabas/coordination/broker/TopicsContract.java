@@ -1,6 +1,7 @@
 package io.barnabas.coordination.broker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Await;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
@@ -14,11 +15,17 @@ import io.barnabas.coordination.TopicAdmin.NewPartitions;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.znode.BrokerIdZNode;
+import io.barnabas.metadata.Tiering;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests topics from their creation to their deletion. */
 abstract class TopicsContract extends ClusterFixture {
@@ -101,6 +108,32 @@ abstract class TopicsContract extends ClusterFixture {
                 brokers.sent().stream()
                         .filter(r -> r instanceof UpdateMetadataRequestData)
                         .count());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {Tiering.COPY_DISABLE, Tiering.DELETE_ON_DISABLE})
+    void shouldCreateATopicThatCanLeaveTheTierOnlyWithoutApachesBrokers(String setting) {
+        // Given
+        ClusterCoordination cluster = join(connect(), new NoRegistrationMemory());
+        Await.value(cluster.registerBroker(broker(0), CLEAN));
+        TopicAdmin admin = cluster.topicAdmin();
+        only(admin.createTopics(List.of(new NewTopic("ours", 1, (short) 1, Map.of(), Map.of(setting, "true"))), false));
+
+        // When
+        Write apache = Write.createEphemeral(BrokerIdZNode.path(1), BrokerIdZNode.encode(broker(1)));
+        Await.value(connect().multi(List.of(apache)));
+        var outcomes = admin.createTopics(
+                List.of(
+                        new NewTopic("on", 1, (short) 1, Map.of(), Map.of(setting, "true")),
+                        new NewTopic("off", 1, (short) 1, Map.of(), Map.of(setting, "false"))),
+                false);
+
+        // Then
+        ApiException refusal = refusal(Map.of("on", outcomes.get("on")));
+        assertEquals(Errors.INVALID_CONFIG, refusal.error());
+        assertTrue(refusal.getMessage().endsWith("while broker 1 runs Apache Kafka."), refusal.getMessage());
+        Await.value(outcomes.get("off"));
+        assertEquals(Set.of("ours", "off"), Set.copyOf(Await.value(connect().children("/brokers/topics"))));
     }
 
     @Test
