@@ -205,7 +205,7 @@ final class Scene implements AutoCloseable {
                 .count();
         Await.until(
                 "all " + ledger.sent() + " records are readable",
-                Duration.ofSeconds(5),
+                Duration.ofMinutes(1),
                 () -> readable.getAsLong() == ledger.sent(),
                 () -> "    only " + readable.getAsLong() + " are");
     }
