@@ -131,10 +131,14 @@ final class BrokerChangeRules {
                 || name.equals("ssl.key.password");
     }
 
-    /** A listener's setting in the defaults would be checked by only one broker, whose own override could conceal it. */
+    /**
+     * A listener's setting in the defaults would be checked by only one broker, whose own override could conceal it. Its limits are
+     * allowed there, as in Apache Kafka.
+     */
     private static boolean isPerBrokerOnly(String name) {
         return ConfigSynonyms.isListenerKey(name)
-                || BrokerConfigDef.DEF
+                ? !ListenerChangeRules.LIMITS.contains(ConfigSynonyms.baseName(name))
+                : BrokerConfigDef.DEF
                         .key(name)
                         .map(ConfigKey::dynamicMode)
                         .filter(mode -> mode == DynamicMode.PER_BROKER)

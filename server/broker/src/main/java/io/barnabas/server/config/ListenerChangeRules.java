@@ -16,9 +16,8 @@ import java.util.TreeSet;
 
 /** Checks changes of the listeners of a running broker (KIP-226). */
 final class ListenerChangeRules {
-    /** Besides {@code ssl.*}, the settings that an existing listener follows. */
-    private static final Set<String> FOLLOWED =
-            Set.of("max.connections", "max.connection.creation.rate", "num.network.threads");
+    /** The limits of a listener. An open listener follows them, like {@code ssl.*}. */
+    static final Set<String> LIMITS = Set.of("max.connections", "max.connection.creation.rate", "num.network.threads");
 
     private ListenerChangeRules() {}
 
@@ -61,7 +60,7 @@ final class ListenerChangeRules {
         config.originals().forEach((name, value) -> {
             if (name.startsWith(prefix)) {
                 String key = name.substring(prefix.length());
-                if (!key.startsWith("ssl.") && !FOLLOWED.contains(key)) {
+                if (!key.startsWith("ssl.") && !LIMITS.contains(key)) {
                     settings.put(key, value);
                 }
             }

@@ -132,6 +132,8 @@ class ConfigChangesTest {
                         + " Set(password.encoder.secret)",
                 "''|+listener.name.x.ssl.key.password=x|INVALID_REQUEST|Cannot update these configs at default cluster"
                         + " level, broker id must be specified: Set(listener.name.x.ssl.key.password)",
+                "''|+listener.name.x.max.connections.per.ip=5|INVALID_REQUEST|Cannot update these configs at default"
+                        + " cluster level, broker id must be specified: Set(listener.name.x.max.connections.per.ip)",
                 "0|+listener.name.x.ssl.client.auth=foo|INVALID_REQUEST|Invalid value foo for configuration"
                         + " ssl.client.auth: String must be one of: required, requested, none",
                 // Apache stores this one in clear text, and it has no effect.
@@ -160,6 +162,21 @@ class ConfigChangesTest {
         assertEquals(5, effective.logRetentionTimeMs());
         assertEquals(99, effective.get(LogConfigs.MESSAGE_MAX_BYTES));
         assertEquals(7 * 3_600_000L, brokers.effective().logRetentionTimeMs());
+    }
+
+    @Test
+    void shouldAcceptTheLimitsOfAListenerAsDefaultsOfAllBrokers() {
+        String prefix = "listener.name.plaintext.";
+        Map<String, String> limits = Map.of(
+                prefix + "max.connections", "5",
+                prefix + "max.connection.creation.rate", "6",
+                prefix + "num.network.threads", "2");
+        BrokerConfigs brokers = BrokerConfigs.of(CONFIG);
+
+        BrokerConfigs changed = brokers.withDefaultOverrides(ConfigChanges.replaceBroker(brokers, 0, "", limits));
+
+        assertEquals(limits, changed.defaultOverrides());
+        assertEquals(5, changed.effective().listenerLimit("PLAINTEXT", "max.connections"));
     }
 
     /** Apache's brokers store our keys like those of a plugin. They are not described, so kafka-configs.sh cannot delete them. */
