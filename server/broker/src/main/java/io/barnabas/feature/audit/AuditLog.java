@@ -120,15 +120,21 @@ final class AuditLog {
         }
     }
 
-    /** Adds an entry, which is folded with the equal ones of this minute. */
+    /** Adds an entry, which is folded with the equal ones of this minute. Another change of its resource ends the folding of a change. */
     void add(Entry entry) {
-        addCommit(entry, Map.of());
+        if (Entry.mayHaveChanged(entry.result())) {
+            String resource =
+                    entry.subject().resourceType() + "\0" + entry.subject().resource();
+            repeatedChanges.add(entry, resource, Map.of(), time.milliseconds());
+        } else {
+            addRoutine(entry, Map.of());
+        }
     }
 
-    /** Adds a commit of offsets, which is folded with the group's other commits of this minute. */
-    void addCommit(Entry entry, Map<String, Long> offsets) {
+    /** Adds an entry that is folded with the equal ones of this minute, whatever happens in between. A commit has offsets. */
+    void addRoutine(Entry entry, Map<String, Long> offsets) {
         (Entry.mayHaveChanged(entry.result()) ? repeatedChanges : repeatedRefusals)
-                .add(entry, offsets, time.milliseconds());
+                .add(entry, null, offsets, time.milliseconds());
     }
 
     /** Counts a change for which no entry could be made. */

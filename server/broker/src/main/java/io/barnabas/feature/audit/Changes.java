@@ -67,9 +67,15 @@ final class Changes {
         add(ResourceType.CLUSTER, ResourceType.CLUSTER_NAME, error, details);
     }
 
+    /** Adds a deletion of records. The partitions of a topic take turns, so it is folded although others come in between. */
+    void addRecordDeletion(String topic, @Nullable Short error, Map<String, ?> details) {
+        Subject subject = Subject.of(api, ResourceType.TOPIC, topic);
+        log.addRoutine(new Entry(Entry.CHANGE, actor, subject, result(error), details), Map.of());
+    }
+
     /** Adds a commit of offsets by partition. */
     void addCommit(String group, String result, Map<String, Long> offsets) {
-        log.addCommit(
+        log.addRoutine(
                 new Entry(Entry.CHANGE, actor, Subject.of(api, ResourceType.GROUP, group), result, Map.of()), offsets);
     }
 }

@@ -27,27 +27,44 @@ final class Repeats {
 
     /** The events of one key since its last entry. */
     private static final class Repeat {
+        private final String key;
         private final Map<String, Long> offsets = new TreeMap<>();
         private @Nullable Entry last;
         private long timeMs;
         private long count;
+
+        Repeat(String key) {
+            this.key = key;
+        }
     }
 
     private final Sink sink;
-    private final Map<String, Repeat> byKey = new LinkedHashMap<>();
+    private final Map<String, Repeat> byScope = new LinkedHashMap<>();
     private long bytes;
 
     Repeats(Sink sink) {
         this.sink = sink;
     }
 
-    /** @param offsets by partition. The entry that is passed on has the latest offset of each partition as its details */
-    synchronized void add(Entry entry, Map<String, Long> offsets, long timeMs) {
+    /**
+     * Passes on an event, or counts it.
+     *
+     * @param resource keeps the events that share it in order, so only consecutive ones are folded; null if the order does not matter
+     * @param offsets by partition. The entry that is passed on has the latest offset of each partition as its details
+     */
+    synchronized void add(Entry entry, @Nullable String resource, Map<String, Long> offsets, long timeMs) {
         String key = entry.key();
-        Repeat repeat = byKey.get(key);
+        String scope = Objects.requireNonNullElse(resource, key);
+        Repeat previous = byScope.get(scope);
+        if (previous != null && !previous.key.equals(key)) {
+            passOn(previous);
+            byScope.remove(scope);
+            bytes -= bytesOf(previous.key);
+        }
+        Repeat repeat = byScope.get(scope);
         if (repeat == null) {
             if (reserve(bytesOf(key))) {
-                byKey.put(key, new Repeat());
+                byScope.put(scope, new Repeat(key));
             }
         } else if (reserve(offsets.keySet().stream()
                 .filter(partition -> !repeat.offsets.containsKey(partition))
@@ -64,12 +81,16 @@ final class Repeats {
 
     /** Passes on the counted repetitions, and forgets the events that had none. */
     synchronized void flush() {
-        byKey.values().removeIf(repeat -> repeat.count == 0);
-        bytes = byKey.keySet().stream().mapToLong(Repeats::bytesOf).sum();
-        byKey.replaceAll((key, repeat) -> {
-            sink.accept(withOffsets(Objects.requireNonNull(repeat.last), repeat.offsets), repeat.timeMs, repeat.count);
-            return new Repeat();
-        });
+        byScope.values().removeIf(repeat -> repeat.count == 0);
+        bytes = byScope.values().stream().mapToLong(each -> bytesOf(each.key)).sum();
+        byScope.values().forEach(this::passOn);
+        byScope.replaceAll((scope, repeat) -> new Repeat(repeat.key));
+    }
+
+    private void passOn(Repeat repeat) {
+        if (repeat.last != null) {
+            sink.accept(withOffsets(repeat.last, repeat.offsets), repeat.timeMs, repeat.count);
+        }
     }
 
     private boolean reserve(long more) {

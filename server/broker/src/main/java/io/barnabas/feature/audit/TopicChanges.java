@@ -105,7 +105,7 @@ final class TopicChanges {
                 var details = offset >= 0 && offset < starts.getOrDefault(new TopicPartition(topic.name(), index), -1L)
                         ? details("effect", false)
                         : details("partition", index, "offset", offset);
-                changes.add(ResourceType.TOPIC, topic.name(), errors.next(topic.name(), index), details);
+                changes.addRecordDeletion(topic.name(), errors.next(topic.name(), index), details);
             }
         }
     }

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.message.CreateTopicsRequestData;
+import io.barnabas.common.message.CreateTopicsRequestData.CreatableTopic;
+import io.barnabas.common.message.CreateTopicsResponseData;
+import io.barnabas.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import io.barnabas.common.message.DeleteGroupsRequestData;
 import io.barnabas.common.message.DeleteGroupsResponseData;
 import io.barnabas.common.message.DeleteGroupsResponseData.DeletableGroupResult;
@@ -16,6 +20,8 @@ import io.barnabas.common.message.DeleteRecordsResponseData;
 import io.barnabas.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResult;
 import io.barnabas.common.message.DeleteRecordsResponseData.DeleteRecordsTopicResult;
 import io.barnabas.common.message.DeleteTopicsRequestData;
+import io.barnabas.common.message.DeleteTopicsResponseData;
+import io.barnabas.common.message.DeleteTopicsResponseData.DeletableTopicResult;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import java.io.IOException;
@@ -121,6 +127,51 @@ class AuditLogTest {
         assertEquals(List.of("before", OVERFLOW, "after", "tomorrow"), entries);
         assertTrue(bytesOf(OVERFLOW) > TestAuditor.MAX_BYTES / 2 && bytesOf(OVERFLOW) <= TestAuditor.MAX_BYTES);
         assertEquals(0, log.lost(OVERFLOW));
+    }
+
+    private void createTopic(String name) {
+        log.serve(
+                "alice",
+                new CreateTopicsRequestData().setTopics(List.of(new CreatableTopic().setName(name))),
+                new CreateTopicsResponseData().setTopics(List.of(new CreatableTopicResult().setName(name))));
+    }
+
+    private void deleteTopic(String name) {
+        log.serve(
+                "bob",
+                new DeleteTopicsRequestData().setTopicNames(List.of(name)),
+                new DeleteTopicsResponseData().setResponses(List.of(new DeletableTopicResult().setName(name))));
+    }
+
+    @Test
+    void shouldWriteARepeatedChangeAtOnceIfItsResourceHasChangedInBetween() throws IOException {
+        createTopic("t");
+        deleteTopic("t");
+        createTopic("t");
+        deleteTopic("t");
+
+        assertEquals(
+                List.of("CreateTopics 1", "DeleteTopics 1", "CreateTopics 1", "DeleteTopics 1"),
+                log.entries(CHANGES, "operation", "count"));
+    }
+
+    @Test
+    void shouldWriteTheCountOfAChangeBeforeTheNextChangeOfItsResource() throws IOException {
+        for (int i = 0; i < 3; i++) {
+            createTopic("t");
+            createTopic("other");
+        }
+        deleteTopic("t");
+        log.endMinute();
+
+        assertEquals(
+                List.of(
+                        "CreateTopics t 1",
+                        "CreateTopics other 1",
+                        "CreateTopics t 2",
+                        "DeleteTopics t 1",
+                        "CreateTopics other 2"),
+                log.entries(CHANGES, "operation", "resource", "count"));
     }
 
     private void deleteRecords(long offset, long lowWatermark) {

@@ -222,9 +222,9 @@ class BrokerAuditorTest {
         assertEquals(
                 List.of(
                         "1 {step=WAITING, remaining=[2, 1], released=false}",
+                        "2 {step=WAITING, remaining=[2, 1], released=false}",
                         "1 {step=RESTARTING, remaining=[2, 1], released=false}",
-                        "1 {step=RESTARTING, remaining=[2, 1], released=true}",
-                        "2 {step=WAITING, remaining=[2, 1], released=false}"),
+                        "1 {step=RESTARTING, remaining=[2, 1], released=true}"),
                 log.entries(CHANGES, "count", "details"));
     }
 
