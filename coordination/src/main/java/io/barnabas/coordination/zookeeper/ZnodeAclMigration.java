@@ -71,6 +71,11 @@ public final class ZnodeAclMigration implements AutoCloseable {
         return ClientSettings.of(config).identified();
     }
 
+    /** Whether the client is {@linkplain #isIdentified identified} by a login with SASL. */
+    public static boolean logsIn(ZooKeeperConfig config) {
+        return ClientSettings.of(config).login();
+    }
+
     /**
      * Connects to ZooKeeper.
      *

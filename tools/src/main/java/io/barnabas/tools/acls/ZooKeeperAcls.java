@@ -6,6 +6,8 @@ import io.barnabas.common.acl.AclBindingFilter;
 import io.barnabas.coordination.AclStore;
 import io.barnabas.coordination.acl.StoreAclStore;
 import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.coordination.znode.ClusterIdZNode;
+import io.barnabas.coordination.zookeeper.ClusterZnodes;
 import io.barnabas.coordination.zookeeper.ZnodeAclMigration;
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
 import io.barnabas.coordination.zookeeper.ZooKeeperConnector;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Predicate;
 
 /** The ACLs in ZooKeeper. They can be changed before the first broker runs, which may need some itself. */
 final class ZooKeeperAcls implements AclService {
@@ -48,7 +51,7 @@ final class ZooKeeperAcls implements AclService {
             settings.putAll(Tool.propertiesFrom(tlsFile));
         }
         settings.putAll(properties);
-        ZooKeeperAcls acls = new ZooKeeperAcls(config(settings));
+        ZooKeeperAcls acls = new ZooKeeperAcls(config(settings, ZooKeeperAcls::isOpenCluster));
         try {
             acls.store.start().get();
             return acls;
@@ -58,7 +61,7 @@ final class ZooKeeperAcls implements AclService {
         }
     }
 
-    static ZooKeeperConfig config(Map<String, String> settings) {
+    static ZooKeeperConfig config(Map<String, String> settings, Predicate<ZooKeeperConfig> isOpenCluster) {
         String connect = settings.getOrDefault("authorizer.zookeeper.url", settings.get("zookeeper.connect"));
         if (connect == null) {
             throw new ToolException(
@@ -72,11 +75,20 @@ final class ZooKeeperAcls implements AclService {
                 security.put(name, value);
             }
         });
-        // As with kafka-configs.sh, new znodes belong to the client if ZooKeeper knows who it is.
+        // New znodes belong to the client if ZooKeeper knows who it is. But TLS needs a certificate by default, and the
+        // brokers of an open cluster may each have another one. They could no longer change these ACLs.
+        var open = new ZooKeeperConfig(connect, TIMEOUT_MS, TIMEOUT_MS, false, security);
         boolean setAcl = settings.containsKey(SET_ACL)
                 ? Boolean.parseBoolean(settings.get(SET_ACL).trim())
-                : ZnodeAclMigration.isIdentified(new ZooKeeperConfig(connect, TIMEOUT_MS, TIMEOUT_MS, false, security));
+                : ZnodeAclMigration.logsIn(open) || (ZnodeAclMigration.isIdentified(open) && !isOpenCluster.test(open));
         return new ZooKeeperConfig(connect, TIMEOUT_MS, TIMEOUT_MS, setAcl, security);
+    }
+
+    private static boolean isOpenCluster(ZooKeeperConfig config) {
+        try (ClusterZnodes znodes = new ClusterZnodes(config)) {
+            var clusterId = znodes.await(znodes.store().exists(ClusterIdZNode.PATH, null));
+            return clusterId.isPresent() && !znodes.isProtected();
+        }
     }
 
     @Override

@@ -24,7 +24,7 @@ class ZooKeeperAclsTest {
     void shouldProtectNewZnodesWithALoginUnlessToldOtherwise(@TempDir Path dir) throws IOException {
         // Given
         Map<String, String> settings = Map.of("zookeeper.connect", "localhost");
-        assertFalse(ZooKeeperAcls.config(settings).setAcl());
+        assertFalse(protects(settings, false));
         Path jaas = Files.writeString(
                 dir.resolve("jaas.conf"),
                 "Client { org.apache.zookeeper.server.auth.DigestLoginModule required username=a password=b; };");
@@ -34,8 +34,22 @@ class ZooKeeperAclsTest {
         Configuration.setConfiguration(null);
 
         // Then
-        assertTrue(ZooKeeperAcls.config(settings).setAcl());
-        assertFalse(ZooKeeperAcls.config(Map.of("zookeeper.connect", "localhost", "zookeeper.set.acl", "false"))
-                .setAcl());
+        assertTrue(protects(settings, true));
+        assertFalse(protects(Map.of("zookeeper.connect", "localhost", "zookeeper.set.acl", "false"), false));
+    }
+
+    @Test
+    void shouldProtectNewZnodesWithACertificateUnlessTheClusterIsOpen() {
+        Map<String, String> settings = Map.of(
+                "zookeeper.connect", "localhost",
+                "zookeeper.ssl.client.enable", "true",
+                "zookeeper.ssl.keystore.location", "admin.p12");
+
+        assertTrue(protects(settings, false));
+        assertFalse(protects(settings, true));
+    }
+
+    private static boolean protects(Map<String, String> settings, boolean isOpenCluster) {
+        return ZooKeeperAcls.config(settings, config -> isOpenCluster).setAcl();
     }
 }
