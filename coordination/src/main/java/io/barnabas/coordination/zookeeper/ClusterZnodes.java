@@ -77,8 +77,8 @@ public final class ClusterZnodes implements AutoCloseable {
     private static final Pattern BUSY =
             Pattern.compile("/brokers/topics/[^/]+/partitions|/consumers|/barnabas/balancer|/latest_producer_id_block");
 
-    /** The folder that is open on purpose, and the znodes of partitions, which are too many for a quick check. */
-    private static final Pattern UNCHECKED = Pattern.compile("/consumers|/brokers/topics/[^/]+/partitions/.*");
+    /** The znodes of topics. Those of their partitions are too many for a quick check. */
+    private static final Pattern TOPIC = Pattern.compile("/brokers/topics/[^/]+");
 
     private static final int MAX_WALKS = 5;
 
@@ -146,22 +146,22 @@ public final class ClusterZnodes implements AutoCloseable {
     }
 
     /**
-     * Finds the znodes that every client may change, although others are protected. It does not see below a znode that this client may not
-     * read.
+     * Finds the znodes that every client may change, although others are protected. It leaves out partitions, transient znodes, and all
+     * below a znode that this client may not read.
      *
      * @return their paths in order; none if no znode is protected
      */
     public List<String> gapsInProtection() {
+        // A server that demands a login refuses one request and ends the session. Others would be repeated in vain.
+        await(store.sync());
         List<String> open = new ArrayList<>();
         boolean isAnyProtected = false;
         Queue<String> todo = new ArrayDeque<>(ROOTS);
+        todo.remove(ZnodeAcls.CONSUMERS);
         while (!todo.isEmpty()) {
             List<CompletableFuture<Optional<Access>>> reads = new ArrayList<>();
             while (!todo.isEmpty() && reads.size() < BATCH) {
-                String path = todo.remove();
-                if (!UNCHECKED.matcher(path).matches()) {
-                    reads.add(StoreFutures.optional(access(path)));
-                }
+                reads.add(StoreFutures.optional(access(todo.remove())));
             }
             for (Access znode :
                     reads.stream().flatMap(read -> await(read).stream()).toList()) {
@@ -179,10 +179,15 @@ public final class ClusterZnodes implements AutoCloseable {
     private record Access(String path, boolean isOpen, List<String> children) {}
 
     private CompletableFuture<Access> access(String path) {
-        CompletableFuture<Access> read = store.describe(path).thenCombine(store.children(path), (znode, children) -> {
+        CompletableFuture<Access> read = store.describe(path).thenCompose(znode -> {
             boolean isOpen = znode.acl().stream()
                     .anyMatch(each -> each.getId().equals(Ids.ANYONE_ID_UNSAFE) && each.getPerms() != Perms.READ);
-            return new Access(path, isOpen, children);
+            boolean isLeaf = znode.stat().getNumChildren() == 0
+                    || TOPIC.matcher(path).matches()
+                    || TRANSIENT.matcher(path + "/").matches();
+            return isLeaf
+                    ? CompletableFuture.completedFuture(new Access(path, isOpen, List.of()))
+                    : store.children(path).thenApply(children -> new Access(path, isOpen, children));
         });
         return StoreFutures.orElse(read, Code.NO_AUTH, new Access(path, false, List.of()));
     }

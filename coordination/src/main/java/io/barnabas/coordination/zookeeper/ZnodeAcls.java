@@ -13,7 +13,7 @@ import org.apache.zookeeper.data.ACL;
  */
 final class ZnodeAcls implements ACLProvider {
     /** The folder that stays open, because consumers of Kafka 0.8 write below it without logging in. */
-    private static final String CONSUMERS = "/consumers";
+    static final String CONSUMERS = "/consumers";
 
     private static final List<String> SENSITIVE =
             List.of("/config/users", "/config/brokers", "/delegation_token/tokens", ErasureZNode.OPEN + "/");

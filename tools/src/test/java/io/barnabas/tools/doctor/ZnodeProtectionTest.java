@@ -1,10 +1,12 @@
 package io.barnabas.tools.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -79,5 +81,36 @@ class ZnodeProtectionTest {
         protect("/alike/cluster", BROKERS, READERS);
 
         assertEquals(Finding.ok("runs"), check("/alike"));
+    }
+
+    @Test
+    void shouldNotReadThePartitionsAndNotifications() throws Exception {
+        create("/large/brokers/topics/t/partitions/0");
+        create("/large/kafka-acl-changes/acl_changes_1");
+        for (String path : List.of("/brokers/topics/t", "/brokers/topics", "/brokers", "/kafka-acl-changes")) {
+            protect("/large" + path, BROKERS, READERS);
+        }
+
+        assertEquals(Finding.ok("runs"), check("/large"));
+    }
+
+    @Test
+    void shouldGiveUpAtOnceOnAZooKeeperThatDemandsALogin() throws Exception {
+        // Given
+        Map<String, String> properties =
+                Map.of("zookeeper.enforce.auth.enabled", "true", "zookeeper.enforce.auth.schemes", "digest");
+        properties.forEach(System::setProperty);
+        try (TestingServer strict = new TestingServer()) {
+            var config = new ZooKeeperConfig(strict.getConnectString(), 30_000, 30_000, false, Map.of());
+
+            // When
+            Finding finding = ZooKeeperStep.protection(config, "runs");
+
+            // Then
+            assertEquals(Finding.Verdict.OK, finding.verdict());
+            assertTrue(finding.advice().toString().contains("SESSIONCLOSEDREQUIRESASLAUTH"), finding::toString);
+        } finally {
+            properties.keySet().forEach(System::clearProperty);
+        }
     }
 }
