@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.ws.rs.container.ContainerRequestContext;
 import javax.ws.rs.container.ContainerResponseContext;
 import javax.ws.rs.container.ContainerResponseFilter;
@@ -56,9 +57,11 @@ public final class ValidationFilter implements DynamicFeature {
     }
 
     static boolean hasVariable(Map<?, ?> settings) {
-        return settings.values().stream().anyMatch(value -> ConfigTransformer.DEFAULT_PATTERN
-                .matcher(String.valueOf(value))
-                .find());
+        return settings.values().stream().anyMatch(ValidationFilter::isVariable);
+    }
+
+    private static boolean isVariable(Object value) {
+        return ConfigTransformer.DEFAULT_PATTERN.matcher(String.valueOf(value)).find();
     }
 
     /**
@@ -79,7 +82,9 @@ public final class ValidationFilter implements DynamicFeature {
             String name =
                     (definition.isObject() ? definition : value).path("name").asText();
             // These names contain an alias, which can come from a variable.
-            if (!settings.containsKey(name) && (name.startsWith("transforms.") || name.startsWith("predicates."))) {
+            boolean mayBeSecret = Stream.of("transforms", "predicates")
+                    .anyMatch(aliases -> name.startsWith(aliases + ".") && isVariable(settings.get(aliases)));
+            if (mayBeSecret && !settings.containsKey(name)) {
                 continue;
             }
             if (value instanceof ObjectNode shown) {

@@ -58,6 +58,18 @@ class ValidationFilterTest {
     }
 
     @Test
+    void shouldNameTheMissingSettingOfATransformationWhoseAliasIsNoVariable() throws IOException {
+        JsonNode response = json(
+                """
+                {"error_count": 1, "configs": [{"value": {"name": "transforms.a.field", "errors": ["Missing"]}}]}
+                """);
+
+        JsonNode shown = ValidationFilter.withoutSecrets(response, Map.of("transforms", "a", "password", "${env:A}"));
+
+        assertEquals("transforms.a.field", shown.at("/configs/0/value/name").asText());
+    }
+
+    @Test
     void shouldHideTheMessageOfAFailedRequest() throws IOException {
         JsonNode response = json("{\"error_code\": 400, \"message\": \"{port=hush} contains no connector type\"}");
 
