@@ -105,7 +105,19 @@ final class FolderStore implements ObjectStore {
         while (!folder.equals(root) && deleteIfEmpty(folder)) {
             folder = requireNonNull(folder.getParent());
         }
-        PlatformFiles.flushDirectory(folder);
+        flushNearest(folder);
+    }
+
+    /** Another deletion may have emptied and removed the folder meanwhile. Then its parent has the change. */
+    private void flushNearest(Path folder) throws IOException {
+        try {
+            PlatformFiles.flushDirectory(folder);
+        } catch (NoSuchFileException e) {
+            if (folder.equals(root)) {
+                throw e;
+            }
+            flushNearest(requireNonNull(folder.getParent()));
+        }
     }
 
     /** A put that loses its new folder to this call fails, and its segment is copied again. */

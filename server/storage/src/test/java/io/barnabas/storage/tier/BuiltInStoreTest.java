@@ -3,6 +3,7 @@ package io.barnabas.storage.tier;
 import static io.barnabas.storage.tier.Checksums.BLOCK_BYTES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,6 +69,25 @@ class BuiltInStoreTest {
         assertEquals(-1, Files.mismatch(files.log(), root.resolve(name + ".log")));
         assertEquals(segment, store.describe(ObjectKey.parse(name + ".log").orElseThrow()));
         assertEquals(segment, store.verify(key));
+    }
+
+    @Test
+    void shouldDeleteTheLastObjectsOfAFolderAtTheSameTime() throws IOException {
+        FolderStore folder = new FolderStore(root);
+        for (int round = 0; round < 500; round++) {
+            Files.createDirectories(root.resolve("a/b"));
+            List<String> keys = List.of("a/b/1", "a/b/2", "a/b/3", "a/b/4");
+            for (String each : keys) {
+                Files.createFile(root.resolve(each));
+            }
+
+            keys.stream()
+                    .map(each -> CompletableFuture.runAsync(() -> assertDoesNotThrow(() -> folder.delete(each))))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+
+            assertFalse(Files.exists(root.resolve("a")));
+        }
     }
 
     @Test
