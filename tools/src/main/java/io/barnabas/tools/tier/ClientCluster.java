@@ -3,6 +3,7 @@ package io.barnabas.tools.tier;
 import static io.barnabas.storage.tier.MetadataRecords.TOPIC;
 
 import io.barnabas.clients.admin.Admin;
+import io.barnabas.clients.admin.CallOptions;
 import io.barnabas.clients.admin.Config;
 import io.barnabas.clients.admin.ConfigResource;
 import io.barnabas.clients.admin.LogDirDescription;
@@ -39,6 +40,8 @@ import java.util.concurrent.TimeUnit;
 
 /** A cluster of either kind of brokers, reached with ordinary clients and standard requests. */
 final class ClientCluster implements TierCluster, AutoCloseable {
+    static final CallOptions PER_BROKER = new CallOptions(10_000);
+
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final int BATCH_BYTES = 512 * 1024;
     private static final int MAX_RECORD_BYTES = 16 * 1024 * 1024;
@@ -299,17 +302,30 @@ final class ClientCluster implements TierCluster, AutoCloseable {
     @Override
     public Switch tiering(TopicDescription topic) {
         return switches.computeIfAbsent(topic.topicId(), id -> {
-            var responses = await(admin.privateCalls().describeTierLeft(id, StatusReport.PER_BROKER));
+            var responses = await(admin.privateCalls().describeTierLeft(id, PER_BROKER));
             if (responses.received().isEmpty() && !responses.failed().isEmpty()) {
                 throw new TerseException("No broker says whether the tiering of " + topic.name() + " was switched off: "
                         + responses.failed().get(responses.failed().firstKey()).getMessage());
             }
             return new Switch(
-                    !TierCommand.tieredAmong(admin, List.of(topic.name())).isEmpty(),
+                    !tieredAmong(admin, List.of(topic.name())).isEmpty(),
                     responses.received().values().stream()
                             .mapToLong(response -> response.leftMs())
                             .reduce(0, Math::max));
         });
+    }
+
+    static List<String> tieredAmong(Admin admin, Collection<String> names) {
+        List<ConfigResource> all = names.stream()
+                .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
+                .toList();
+        return admin.describeConfigs(all).entrySet().stream()
+                .filter(topic -> unless(Errors.UNKNOWN_TOPIC_OR_PARTITION, topic.getValue())
+                        .map(config -> config.get("remote.storage.enable"))
+                        .filter(entry -> Boolean.parseBoolean(entry.value()))
+                        .isPresent())
+                .map(topic -> topic.getKey().name())
+                .toList();
     }
 
     @Override

@@ -2,10 +2,10 @@ package io.barnabas.tools.tier;
 
 import static io.barnabas.common.Quantities.count;
 import static io.barnabas.common.Quantities.duration;
+import static io.barnabas.tools.tier.ClientCluster.PER_BROKER;
 import static io.barnabas.tools.tier.ClientCluster.await;
 
 import io.barnabas.clients.admin.Admin;
-import io.barnabas.clients.admin.CallOptions;
 import io.barnabas.clients.admin.ListOffsetsOptions;
 import io.barnabas.clients.admin.OffsetSpec;
 import io.barnabas.clients.admin.TopicDescription;
@@ -39,7 +39,6 @@ import java.util.stream.Collectors;
 
 /** {@code --status}: the sizes of tiered topics. Our brokers describe them. For Apache's leaders they come from standard requests. */
 final class StatusReport extends Report {
-    static final CallOptions PER_BROKER = new CallOptions(10_000);
     private static final long UNKNOWN = -1;
 
     /** A partition. Each number may be {@link #UNKNOWN}. */

@@ -1,6 +1,7 @@
 package io.barnabas.tools.tier;
 
 import static io.barnabas.tools.tier.ClientCluster.await;
+import static io.barnabas.tools.tier.ClientCluster.tieredAmong;
 import static io.barnabas.tools.tier.ClientCluster.unless;
 
 import io.barnabas.cli.Syntax;
@@ -24,7 +25,6 @@ import io.barnabas.tools.admin.AdminTool;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -197,7 +197,7 @@ public final class TierCommand extends AdminTool {
 
     /** The garbage of a clone is the data of its original. */
     private static void requireDeletionsOfBrokers(Admin admin) {
-        await(admin.privateCalls().describeTier(List.of(), StatusReport.PER_BROKER)).received().values().stream()
+        await(admin.privateCalls().describeTier(List.of(), ClientCluster.PER_BROKER)).received().values().stream()
                 .flatMap(response -> response.problems().stream())
                 .filter(problem -> problem.startsWith(TierProblems.DELETIONS_SUSPENDED))
                 .findFirst()
@@ -219,19 +219,6 @@ public final class TierCommand extends AdminTool {
         List<String> tiered = tieredAmong(admin, await(admin.listTopics(false)).keySet());
         return admin.describeTopics(tiered).values().stream()
                 .flatMap(topic -> unless(Errors.UNKNOWN_TOPIC_OR_PARTITION, topic).stream())
-                .toList();
-    }
-
-    static List<String> tieredAmong(Admin admin, Collection<String> names) {
-        List<ConfigResource> all = names.stream()
-                .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
-                .toList();
-        return admin.describeConfigs(all).entrySet().stream()
-                .filter(topic -> unless(Errors.UNKNOWN_TOPIC_OR_PARTITION, topic.getValue())
-                        .map(config -> config.get("remote.storage.enable"))
-                        .filter(entry -> Boolean.parseBoolean(entry.value()))
-                        .isPresent())
-                .map(topic -> topic.getKey().name())
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.feature.tier;
 
+import io.barnabas.common.Uuid;
 import io.barnabas.feature.tier.rules.Inventory;
 import io.barnabas.feature.tier.rules.Lineage;
 import io.barnabas.feature.tier.rules.TierView;
@@ -17,19 +18,23 @@ final class FormerLog {
     private static final long NEVER = Long.MAX_VALUE;
 
     private final TierContext context;
+    private final Uuid topicId;
+    private final int partition;
     private volatile long dueMs = Long.MIN_VALUE;
     private volatile boolean isInStore;
 
-    FormerLog(TierContext context) {
+    FormerLog(TierContext context, Uuid topicId, int partition) {
         this.context = context;
+        this.topicId = topicId;
+        this.partition = partition;
     }
 
     /** Returns the finding with its cure. It may ask the store, and a later call then has the result. */
     @Nullable
-    String check(TieredReplica leader, TierView view, Inventory inventory) {
+    String check(int leaderEpoch, TierView view, Inventory inventory) {
         if (inventory.foreign().stream()
-                .anyMatch(each -> each.endOffset() >= view.logStartOffset()
-                        && Lineage.lastEpochOf(each) >= leader.leaderEpoch())) {
+                .anyMatch(each ->
+                        each.endOffset() >= view.logStartOffset() && Lineage.lastEpochOf(each) >= leaderEpoch)) {
             return "Remote segments of a former log have leader epochs that this log uses again. New records could look"
                     + " copied, and be deleted. Stop the producers, save the old records with kafka-tier.sh --salvage,"
                     + " and create the topic anew.";
@@ -43,7 +48,7 @@ final class FormerLog {
             return null;
         }
         if (context.loop().nowMs() >= dueMs) {
-            askStore(leader, epochs.get(0).epoch());
+            askStore(epochs.get(0).epoch());
         }
         return isInStore
                 ? "The log has started again at offset 0, as after the loss of a disk. The store still has records of the"
@@ -51,18 +56,16 @@ final class FormerLog {
                 : null;
     }
 
-    private void askStore(TieredReplica leader, int firstEpoch) {
+    private void askStore(int firstEpoch) {
         long nextMs = context.loop().nowMs() + RECHECK_MS;
         dueMs = NEVER;
-        var unused = context.store()
-                .oldestSegment(leader.topicId(), leader.topicPartition().partition())
-                .whenComplete((oldest, thrown) -> {
-                    if (thrown == null) {
-                        isInStore = oldest.filter(each -> Lineage.lastEpochOf(each) < firstEpoch)
-                                .isPresent();
-                    }
-                    // A failing store has its own report.
-                    dueMs = thrown != null || isInStore ? nextMs : NEVER;
-                });
+        var unused = context.store().oldestSegment(topicId, partition).whenComplete((oldest, thrown) -> {
+            if (thrown == null) {
+                isInStore = oldest.filter(each -> Lineage.lastEpochOf(each) < firstEpoch)
+                        .isPresent();
+            }
+            // A failing store has its own report.
+            dueMs = thrown != null || isInStore ? nextMs : NEVER;
+        });
     }
 }

@@ -117,7 +117,7 @@ final class TieredReplica {
         this.topicId = topicId;
         this.role = partition.state();
         this.copies = new SeenCopies(context.store(), context.lookups());
-        this.formerLog = new FormerLog(context);
+        this.formerLog = new FormerLog(context, topicId, log.topicPartition().partition());
     }
 
     UnifiedLog log() {
@@ -226,7 +226,7 @@ final class TieredReplica {
                 : 0;
         String problem = problem(view, inventory);
         if (problem == null && leads() && !view.lacksEpochs() && !isPurging()) {
-            problem = formerLog.check(this, view, inventory);
+            problem = formerLog.check(leaderEpoch(), view, inventory);
         }
         report(new Survey(Inventory.bytes(inventory.own()), inventory.own().size(), foreign, problem));
         if (leads()) {
