@@ -177,9 +177,12 @@ class ReassignIT {
         admin.awaitInSync("orders", 2);
         List<String> elected =
                 tool("kafka-leader-election.sh", 0, "--election-type", "preferred", "--all-topic-partitions");
-        assertTrue(
-                elected.get(0).startsWith("Successfully completed leader election (PREFERRED) for partitions"),
-                elected::toString);
+        // Apache's controller sometimes elects without responding. The tool's retry then finds nothing to do.
+        if (!elected.isEmpty() || cluster.broker(1).product() == Product.BARNABAS) {
+            assertTrue(
+                    elected.get(0).startsWith("Successfully completed leader election (PREFERRED) for partitions"),
+                    elected::toString);
+        }
         admin.awaitLeader("orders", 0, 2);
     }
 
