@@ -56,6 +56,10 @@ public final class LogLoader {
     private Checkpoint checkpoint;
     private List<String> names;
     private Set<Long> unindexed;
+
+    /** Those of them whose indexes this load has deleted, and has said so. */
+    private final Set<Long> discarded = new HashSet<>();
+
     private LeaderEpochFileCache epochs;
     private ProducerState producers;
     private LogTopicId topicId;
@@ -197,7 +201,7 @@ public final class LogLoader {
         }
         LostEpochs.restore(segments, checkpoint.logStartOffset(), checkpoint.recoveryPoint(), epochs, ident);
         for (LogSegment segment : toIndex) {
-            recovery.rebuildIndexes(segment);
+            recovery.rebuildIndexes(segment, !discarded.contains(segment.baseOffset()));
         }
         long logEndOffset = recovery.recover(progress);
         boolean wasTiered = config.brokerHasTier() && restoreTierEpochs(logEndOffset);
@@ -328,6 +332,7 @@ public final class LogLoader {
             segment.txnIndex().deleteIfExists();
             segment.txnIndex().clear();
             indexed.remove(segment.baseOffset());
+            discarded.add(segment.baseOffset());
         }
         Set<Long> unindexed = new HashSet<>(baseOffsets);
         unindexed.removeAll(indexed);

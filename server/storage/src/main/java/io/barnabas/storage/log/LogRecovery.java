@@ -117,14 +117,20 @@ final class LogRecovery {
                 && unflushed(checkpoint.recoveryPoint()).contains(segment);
     }
 
-    /** Rebuilds a missing index, unless {@link #recover} reads the segment anyway. */
-    void rebuildIndexes(LogSegment segment) throws IOException {
+    /**
+     * Rebuilds a missing index, unless {@link #recover} reads the segment anyway.
+     *
+     * @param isLost false if the load has deleted it. That is no error, because Apache's broker leaves our checksums outdated
+     */
+    void rebuildIndexes(LogSegment segment, boolean isLost) throws IOException {
         if (segment.size() > 0 && !isRecovered(segment)) {
-            LOG.error(
-                    "{} Could not find offset index file corresponding to log file {}, recovering segment and "
-                            + "rebuilding index files...",
-                    ident,
-                    segment.logFile());
+            if (isLost) {
+                LOG.error(
+                        "{} Could not find offset index file corresponding to log file {}, recovering segment and "
+                                + "rebuilding index files...",
+                        ident,
+                        segment.logFile());
+            }
             LogSegment next = segments.higher(segment.baseOffset());
             if (next != null && producers.snapshots().file(next.baseOffset()).isPresent()) {
                 // The snapshot knows more. Compaction may have removed the end of a transaction from the segment.

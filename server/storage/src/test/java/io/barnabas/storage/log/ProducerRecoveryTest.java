@@ -1,6 +1,7 @@
 package io.barnabas.storage.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.record.ControlRecordType;
@@ -8,10 +9,14 @@ import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.apache.log4j.Logger;
+import org.apache.log4j.SimpleLayout;
+import org.apache.log4j.WriterAppender;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,11 +141,20 @@ class ProducerRecoveryTest {
         }
         log.close();
         Files.writeString(checksums, outdated);
+        StringWriter logged = new StringWriter();
+        WriterAppender appender = new WriterAppender(new SimpleLayout(), logged);
+        Logger.getLogger("kafka.log.LogLoader").addAppender(appender);
 
         // When
-        UnifiedLog again = fixture.loadClean(CONFIG, 8L);
+        UnifiedLog again;
+        try {
+            again = fixture.loadClean(CONFIG, 8L);
+        } finally {
+            Logger.getLogger("kafka.log.LogLoader").removeAppender(appender);
+        }
 
         // Then
+        assertFalse(logged.toString().contains("ERROR"), logged::toString);
         assertEquals(List.of(6L, 7L), LogFixture.offsets(again, 4L));
         assertEquals(8L, again.lastStableOffset());
         assertTrue(append(again, 9L, 0, 1).duplicate());
