@@ -41,6 +41,9 @@ class MirrorMakerIT {
 
     @Test
     void shouldCopyTopicsAndOffsetsOfGroupsInBothDirections() throws Exception {
+        // Otherwise the first start would install it while the test waits for the copies.
+        RunningProcess install = Installation.start(work, "install-component.sh", "connect");
+        assertEquals(0, install.awaitExit(Duration.ofMinutes(10)), install::transcript);
         try (BrokerOfProduct apache =
                         BrokerOfProduct.start(Product.APACHE, folder("a"), "auto.create.topics.enable=true");
                 BrokerOfProduct ours =
