@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -129,9 +130,23 @@ class FolderStoreIT {
             Files.delete(mount);
             Files.move(data, mount);
             second.process().awaitLine("has passed its test", LIMIT);
-            create(cluster).get();
-            turnOn(cluster, "local").get();
+            awaitAccepted(cluster, () -> create(cluster));
+            awaitAccepted(cluster, () -> turnOn(cluster, "local"));
         }
+    }
+
+    /** Both brokers run on one machine, so broker 1 has lacked the folder too. If it has noticed, it tests it again at its own time. */
+    private static void awaitAccepted(TieredCluster cluster, Supplier<KafkaFuture<Void>> request) {
+        cluster.await("broker 1 can use the store", () -> {
+            try {
+                request.get().get();
+                return true;
+            } catch (ExecutionException e) {
+                String reason = e.getCause().getMessage();
+                assertTrue(reason.contains("broker 1 cannot use its store") && !reason.contains("broker 2"), reason);
+                return false;
+            }
+        });
     }
 
     private static void fill(TieredCluster cluster) {
