@@ -42,7 +42,7 @@
     <tests.integration.minutes>15</tests.integration.minutes>
     <!-- JUnit tags. "thorough" and each profile of tests/pom.xml run only the tests with their own tag. -->
     <tests.only />
-    <tests.optional>soak,rolls,comparison,plugins,vault</tests.optional>
+    <tests.optional>soak,rolls,comparison,plugins,vault,containers,kubernetes</tests.optional>
     <tests.without>thorough,${tests.optional}</tests.without>
 
     <!-- The slow checks, which the profile "thorough" switches on. -->

@@ -30,6 +30,7 @@
     <module>testkit</module>
     <module>conformance</module>
     <module>stack</module>
+    <module>containers</module>
     <module>release</module>
     <module>runner</module>
   </modules>
@@ -108,6 +109,24 @@
       <id>vault</id>
       <properties>
         <tests.only>vault</tests.only>
+        <tests.without />
+      </properties>
+    </profile>
+    <profile>
+      <!-- All targets of the Dockerfile, Testcontainers and the compose files, in a Docker engine of their own: mvn verify -Pcontainers -->
+      <id>containers</id>
+      <properties>
+        <tests.only>containers</tests.only>
+        <tests.integration.minutes>60</tests.integration.minutes>
+        <tests.without />
+      </properties>
+    </profile>
+    <profile>
+      <!-- Our Helm chart and the pods of Bitnami's charts, in a Kubernetes of their own: mvn verify -Pkubernetes -->
+      <id>kubernetes</id>
+      <properties>
+        <tests.only>kubernetes</tests.only>
+        <tests.integration.minutes>60</tests.integration.minutes>
         <tests.without />
       </properties>
     </profile>
