@@ -99,7 +99,6 @@
     <netty.version>4.2.21.Final</netty.version>
     <!-- The last release that runs on JDK 17. -->
     <opensearch.version>2.19.6</opensearch.version>
-    <pico.version>2.1.1</pico.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.33.6</protobuf.version>
     <reload4j.version>1.2.27</reload4j.version>

@@ -400,13 +400,6 @@
           <type>pom</type>
           <scope>provided</scope>
         </dependency>
-        <dependency>
-          <groupId>org.webjars.npm</groupId>
-          <artifactId>picocss__pico</artifactId>
-          <version>${pico.version}</version>
-          <type>pom</type>
-          <scope>provided</scope>
-        </dependency>
         <!-- For the SBOM: the components that are installed on first use. Their libraries are in SBOMs of their own. -->
         <dependency>
           <groupId>io.barnabas.components</groupId>

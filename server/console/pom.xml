@@ -113,15 +113,6 @@
                     <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
                   </fileMappers>
                 </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>picocss__pico</artifactId>
-                  <version>${pico.version}</version>
-                  <includes>**/css/pico.classless.min.css</includes>
-                  <fileMappers>
-                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
-                  </fileMappers>
-                </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.outputDirectory}/io/barnabas/console/assets</outputDirectory>
             </configuration>

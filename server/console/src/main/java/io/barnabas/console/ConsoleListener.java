@@ -37,7 +37,10 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.BrokerView;
 import io.barnabas.server.HttpListener;
 import io.barnabas.server.config.HttpListenerConfig;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.SchemaRegistryConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
+import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.link.BrokerClient;
@@ -48,9 +51,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -140,7 +145,7 @@ public final class ConsoleListener implements HttpListener {
     private void addConsole(BrokerView broker, BrokerClient brokers, PartitionOffsets offsets, PageThreads threads) {
         Supplier<MetadataImage> metadata = broker.broker().metadataCache()::image;
         String name = broker.config().get(BarnabasConfigs.CLUSTER_NAME);
-        Templates templates = new Templates(name.isEmpty() ? broker.clusterId() : name, prefix);
+        Templates templates = new Templates(name.isEmpty() ? broker.clusterId() : name, prefix, turnedOff(broker.config()));
         ClusterGroups groups =
                 new ClusterGroups(brokers, metadata, broker.broker().groupCoordinator()::partitionFor, broker.time());
         boolean actions = broker.config().get(BarnabasConfigs.HTTP_ACTIONS);
@@ -177,6 +182,22 @@ public final class ConsoleListener implements HttpListener {
             changes.put(ActionPages.CONFIRM, threads.site(changing::confirm));
         }
         pages.forEach((path, page) -> sites.put(path, threads.site(page)));
+    }
+
+    private static Set<Section> turnedOff(KafkaConfig config) {
+        Set<Section> off = EnumSet.noneOf(Section.class);
+        Map.of(
+                        Section.SCHEMAS, SchemaRegistryConfig.of(config).servers().isEmpty(),
+                        Section.CONNECTORS, config.get(BarnabasConfigs.CONNECT_URL).isEmpty(),
+                        Section.ACLS, config.get(SecurityConfigs.AUTHORIZER_CLASS_NAME).isEmpty(),
+                        Section.AUDIT, config.get(BarnabasConfigs.AUDIT_LOG_DIR).isEmpty(),
+                        Section.ACTIONS, !config.get(BarnabasConfigs.HTTP_ACTIONS))
+                .forEach((section, isOff) -> {
+                    if (isOff) {
+                        off.add(section);
+                    }
+                });
+        return off;
     }
 
     private static PooledAuthorizer authorizer(BrokerView broker) {

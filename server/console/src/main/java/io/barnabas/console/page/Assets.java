@@ -1,5 +1,6 @@
 package io.barnabas.console.page;
 
+import io.barnabas.common.AppInfo;
 import io.barnabas.http.Response;
 import io.barnabas.http.Site;
 import java.io.IOException;
@@ -10,18 +11,22 @@ import java.util.Map;
 
 /** The style sheets and scripts of the pages. They have no secrets, so they need no login. */
 public final class Assets {
+    /** A part of the files' addresses, so that browsers load them again after an upgrade. */
+    public static final String VERSION = AppInfo.barnabasCommit();
+
     private static final String FOLDER = "/io/barnabas/console/assets/";
     private static final String SCRIPT = "text/javascript; charset=utf-8";
     private static final String STYLE = "text/css; charset=utf-8";
-    /** By file name. All but the first three are from other projects. */
+    /** By file name. The minified ones are from other projects. */
     private static final Map<String, String> TYPES = Map.of(
             "console.js", SCRIPT,
             "console.css", STYLE,
+            "theme.js", SCRIPT,
             "icon.svg", "image/svg+xml",
+            "icons.svg", "image/svg+xml",
             "htmx.min.js", SCRIPT,
             "uPlot.iife.min.js", SCRIPT,
-            "uPlot.min.css", STYLE,
-            "pico.classless.min.css", STYLE);
+            "uPlot.min.css", STYLE);
 
     private Assets() {}
 

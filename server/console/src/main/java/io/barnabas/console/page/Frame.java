@@ -1,22 +1,44 @@
 package io.barnabas.console.page;
 
 import io.barnabas.console.access.User;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * The data for the layout around the content of every page.
  *
  * @param title of the page
- * @param section the entry of the navigation that the page belongs to
+ * @param section the entry of the sidebar that the page belongs to
  * @param user the user who views the page
  * @param brokerId the broker that has made it
  * @param cluster its name or id, which {@link Templates} adds
+ * @param off the features that are turned off on this broker, which {@link Templates} adds
  */
-public record Frame(String title, Section section, User user, int brokerId, String cluster) {
+public record Frame(String title, Section section, User user, int brokerId, String cluster, Set<Section> off) {
     public Frame(String title, Section section, User user, int brokerId) {
-        this(title, section, user, brokerId, "");
+        this(title, section, user, brokerId, "", Set.of());
     }
 
-    Frame in(String name) {
-        return new Frame(title, section, user, brokerId, name);
+    Frame in(String name, Set<Section> turnedOff) {
+        return new Frame(title, section, user, brokerId, name, turnedOff);
+    }
+
+    /** Whether this broker allows changes. */
+    public boolean hasActions() {
+        return !off.contains(Section.ACTIONS);
+    }
+
+    /** The entries of the features that are on, by their heading. */
+    public Map<String, List<Section>> sidebar() {
+        Map<String, List<Section>> groups = new LinkedHashMap<>();
+        for (Section entry : Section.values()) {
+            if (entry.group() != null && !off.contains(entry)) {
+                groups.computeIfAbsent(entry.group(), name -> new ArrayList<>()).add(entry);
+            }
+        }
+        return groups;
     }
 }

@@ -7,16 +7,16 @@ import io.barnabas.http.Response;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Set;
 
 /** Renders the templates in {@code src/main/jte}, which were compiled with this module. They escape all values. */
 public final class Templates {
     /**
-     * Browsers load nothing from elsewhere, run no script in a page, and show the console in no foreign page. The style sheet
-     * contains its icons as data.
+     * Browsers load nothing from elsewhere, run no script in a page, and show the console in no foreign page.
      */
     private static final Map<String, String> HEADERS = Map.of(
             "Content-Security-Policy",
-            "default-src 'self'; img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'self';"
+            "default-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self';"
                     + " frame-ancestors 'none'",
             "Referrer-Policy",
             "same-origin");
@@ -28,14 +28,19 @@ public final class Templates {
             TemplateEngine.createPrecompiled(null, ContentType.Html, null, "io.barnabas.console.templates");
     private final String cluster;
     private final PathPrefix prefix;
+    private final Set<Section> off;
 
-    /** For a cluster without a name, and a console at the root. */
+    /** For a cluster without a name, and a console at the root with all features. */
     public Templates() {
-        this("", PathPrefix.NONE);
+        this("", PathPrefix.NONE, Set.of());
     }
 
-    /** @param cluster its name or id, which every page shows */
-    public Templates(String cluster, PathPrefix prefix) {
+    /**
+     * @param cluster its name or id, which every page shows
+     * @param off the features that are turned off, in the order of the sidebar
+     */
+    public Templates(String cluster, PathPrefix prefix, Set<Section> off) {
+        this.off = off;
         this.cluster = cluster;
         this.prefix = prefix;
     }
@@ -48,7 +53,7 @@ public final class Templates {
      */
     public Response render(String template, Frame frame, Object page) {
         StringOutput html = new StringOutput();
-        engine.render(template + ".jte", Map.of("frame", frame.in(cluster), "page", page), html);
+        engine.render(template + ".jte", Map.of("frame", frame.in(cluster, off), "page", page), html);
         byte[] bytes = prefix.addTo(html.toString()).getBytes(StandardCharsets.UTF_8);
         ByteArrayInputStream rest = new ByteArrayInputStream(bytes);
         return new Response(200, "text/html; charset=utf-8", HEADERS, out -> {

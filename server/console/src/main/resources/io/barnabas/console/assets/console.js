@@ -1,6 +1,6 @@
 "use strict";
 /*
- * Graphs, live parts and copying of commands. All pages work without it.
+ * Graphs, live parts, the search box, the theme and copying of commands. All pages work without it.
  *
  * <table class="graph"> becomes a graph with one line per column. With class="graph each", every column gets a small graph of
  * its own. The first column has <time datetime="...">. Other cells have a plain number, or nothing if the value is unknown. The
@@ -14,9 +14,13 @@ const TIME_STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 180, 360, 720, 1440].map((minu
 const PREFIXES = ["", "k", "M", "G", "T", "P"];
 /** The graphs on the page by their element. */
 const charts = new Map();
+const systemIsDark = matchMedia("(prefers-color-scheme: dark)");
 
-function cssValue(name) {
-  return getComputedStyle(document.documentElement).getPropertyValue(name).trim();
+/** A colour of the style sheet in the current theme, as rgb(...). A canvas knows neither variables nor light-dark(). */
+function color(variable) {
+  const probe = document.getElementById("top");
+  probe.style.color = `var(${variable})`;
+  return getComputedStyle(probe).color;
 }
 
 /** A number with about three digits: 1.25 k, 35 MB, 120 ms. */
@@ -52,12 +56,12 @@ function readColumns(table) {
 }
 
 function lineOf(name, values, index, unit, isAlone) {
-  const color = cssValue(`--series-${(index % COLORS) + 1}`);
+  const stroke = color(`--series-${(index % COLORS) + 1}`);
   const latest = values.at(-1);
   return {
     label: name,
-    stroke: color,
-    fill: isAlone ? `${color}1f` : undefined,
+    stroke,
+    fill: isAlone ? stroke.replace(")", ", 0.12)") : undefined,
     width: 1.5,
     points: { show: values.length < 3 },
     // There is no index while the mouse is elsewhere.
@@ -73,11 +77,11 @@ function addChart(parent, title, names, columns, height, unit) {
   caption.append(...title.cloneNode(true).childNodes);
   figure.append(caption);
   parent.append(figure);
-  const axis = { stroke: cssValue("--pico-muted-color"), ticks: { show: false }, font: "11px system-ui, sans-serif" };
-  const grid = { stroke: cssValue("--pico-muted-border-color"), width: 1 };
+  const axis = { stroke: color("--muted"), ticks: { show: false }, font: "11px system-ui, sans-serif" };
+  const grid = { stroke: color("--border"), width: 1 };
   const [times, ...lines] = columns;
   const chart = new uPlot({
-    width: figure.clientWidth,
+    width: caption.clientWidth,
     height,
     cursor: { y: false, sync: { key: "time" } },
     scales: {
@@ -154,6 +158,7 @@ function addCopyButtons() {
   document.querySelectorAll("pre:not(:has(button))").forEach((command) => {
     const button = document.createElement("button");
     button.type = "button";
+    button.className = "plain";
     button.textContent = "Copy";
     button.addEventListener("click", async () => {
       await navigator.clipboard.writeText(command.querySelector("code").textContent.trim());
@@ -168,27 +173,82 @@ function dropOldMessages() {
   document.querySelectorAll("#rows > tr:nth-child(n + 501)").forEach((row) => row.remove());
 }
 
+/** A wide table scrolls by itself. The keyboard can scroll only what it can focus. */
+function wrapTables() {
+  document.querySelectorAll("main :not(.scroll) > table:not(.graph, .u-legend), main > table:not(.graph)").forEach((table) => {
+    const scroll = document.createElement("div");
+    scroll.className = "scroll";
+    table.before(scroll);
+    scroll.append(table);
+  });
+  for (const scroll of document.querySelectorAll(".scroll")) {
+    if (scroll.scrollWidth > scroll.clientWidth) scroll.tabIndex = 0;
+  }
+}
+
 function onNewContent() {
+  wrapTables();
   dropOldMessages();
   drawGraphs();
   addCopyButtons();
 }
 
-/** Live parts stay as they are while nobody sees them, and while somebody selects text in them. */
+/** Live parts stay as they are while nobody sees them, and while somebody selects text or has opened a form in them. */
 function pauseLivePart(event) {
   const isTimer = event.detail.requestConfig.triggeringEvent === undefined;
   const selection = getSelection();
   const isSelecting = !selection.isCollapsed && event.target.contains(selection.anchorNode);
-  if (isTimer && (document.hidden || isSelecting)) event.preventDefault();
+  const isEditing = event.target.querySelector("details.form[open], :is(input, select, textarea):focus");
+  if (isTimer && (document.hidden || isSelecting || isEditing)) event.preventDefault();
+}
+
+/** A refresh replaces the link that has the focus. Without this, the keyboard would begin again at the top of the page. */
+function keepFocus(event) {
+  const { target } = event.detail;
+  if (!target.id || !target.contains(document.activeElement)) return;
+  const stops = () => [...document.getElementById(target.id).querySelectorAll("a, button, summary, [tabindex]")];
+  const index = stops().indexOf(document.activeElement);
+  const restore = () => {
+    if (document.activeElement === document.body) (stops()[index] ?? stops().at(-1))?.focus({ preventScroll: true });
+  };
+  document.addEventListener("htmx:afterSwap", restore, { once: true });
+}
+
+/** "/" goes to the search box, the arrows go through its suggestions, and Escape closes them. */
+function onKey(event) {
+  const stops = [...document.querySelectorAll("#jump :is(input, a)")];
+  const index = stops.indexOf(event.target);
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (event.key === "/" && !event.target.matches("input, textarea, select") && !event.ctrlKey && !event.metaKey) {
+    stops[0].focus();
+  } else if (index >= 0 && step) {
+    stops.at((index + step) % stops.length).focus();
+  } else if (index >= 0 && event.key === "Escape") {
+    stops[0].focus();
+    document.getElementById("suggestions").replaceChildren();
+  } else {
+    return;
+  }
+  event.preventDefault();
+}
+
+/** A choice that equals the system's theme is not stored, so that the page follows the system again. */
+function switchTheme() {
+  const { style } = document.documentElement;
+  style.colorScheme = style.colorScheme ? "" : systemIsDark.matches ? "light" : "dark";
+  localStorage.setItem("barnabas-theme", style.colorScheme);
+  redrawGraphs();
 }
 
 onNewContent();
-// On a phone, the menu is one row that scrolls.
-const currentEntry = document.querySelector('header [aria-current="page"]');
-currentEntry.closest("ul").scrollLeft = currentEntry.offsetLeft + (currentEntry.offsetWidth - innerWidth) / 2;
-matchMedia("(prefers-color-scheme: dark)").addEventListener("change", redrawGraphs);
+systemIsDark.addEventListener("change", redrawGraphs);
+document.getElementById("theme").addEventListener("click", switchTheme);
+document.addEventListener("keydown", onKey);
+document.addEventListener("htmx:beforeSwap", keepFocus);
 document.addEventListener("htmx:afterSwap", onNewContent);
 document.addEventListener("htmx:beforeRequest", pauseLivePart);
 document.addEventListener("htmx:afterRequest", (event) => {
+  // The search box cancels its own requests.
+  if (event.target.closest("#jump")) return;
   document.getElementById("stale").hidden = event.detail.successful;
 });

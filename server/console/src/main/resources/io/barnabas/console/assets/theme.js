@@ -1,0 +1,3 @@
+"use strict";
+/* Applies the chosen theme before the page is drawn. Without a choice, the page follows the system. */
+document.documentElement.style.colorScheme = localStorage.getItem("barnabas-theme") ?? "";
