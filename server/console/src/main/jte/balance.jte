@@ -26,7 +26,7 @@
         <pre><code>${page.command("--mode suggest")}</code></pre>
       @elseif(page.actions())
         <form action="${status.paused() ? "/actions/resume-balancer" : "/actions/pause-balancer"}">
-          <button>${status.paused() ? "Resume" : "Pause"}</button>
+          <button class="plain">${status.paused() ? "Resume" : "Pause"}</button>
         </form>
       @elseif(status.paused())
         <p>Running moves finish, and no new one starts. To continue:</p>
@@ -59,7 +59,7 @@
             <thead><tr><th>Partition</th><th>Why its leader stays</th></tr></thead>
             <tbody>
             @for(var each : blocked)
-              <tr><td>${each.topic()}-${each.partition()}</td><td>${each.reason()}</td></tr>
+              <tr><td>${each.topic()}-${each.partition()}</td><td class="text">${each.reason()}</td></tr>
             @endfor
             </tbody>
           </table>

@@ -4,20 +4,30 @@
 @import io.barnabas.console.page.Frame
 @param Frame frame
 @param Brokers page
+!{var by = page.by();}
 @template.layout(frame = frame, content = @`
-  <section id="live" hx-get="/brokers" hx-trigger="every 5s" hx-select="#live" hx-swap="outerHTML">
-    <h1>Brokers</h1>
+  <section id="live" hx-get="${Brokers.address(page.sort())}" hx-trigger="every 5s" hx-select="#live" hx-swap="outerHTML">
+    <div class="title">
+      <h1>Brokers</h1>
+      @if(page.actions())
+        <a class="button" href="/actions/leaders" title="Gives each broker back the partitions that it led before its restart">Elect preferred leaders</a>
+      @endif
+    </div>
     <table class="brokers">
       <thead><tr>
-        <th>Broker</th><th class="number">Leads</th><th class="number">Replicas</th><th class="number">Not in sync</th>
-        <th>Address</th><th>Disks</th><th>Details</th>
-        @if(page.actions())<th></th>@endif
+        @template.th(by = by, column = "id", title = "Broker")
+        @template.th(by = by, column = "leaders", title = "Leads")
+        @template.th(by = by, column = "replicas", title = "Replicas")
+        @template.th(by = by, column = "out-of-sync", title = "Not in sync")
+        @template.th(by = by, column = "address", title = "Address")
+        @template.th(by = by, column = "disks", title = "Disks")
+        <th><span class="unseen">Links</span></th>
       </tr></thead>
       <tbody>
-      @for(var broker : page.brokers())
-        <tr>
-          <td rowspan="${broker.problems().isEmpty() ? 1 : 2}">
-            <strong>${broker.id()}</strong> @if(!broker.role().isEmpty())<small>${broker.role()}</small>@endif
+      @for(var broker : by.sort(page.brokers()))
+        <tr id="broker-${broker.id()}">
+          <td class="short" rowspan="${broker.problems().isEmpty() ? 1 : 2}">
+            <strong>${broker.id()}</strong> @if(!broker.role().isEmpty())<mark class="neutral">${broker.role()}</mark>@endif
             @if(page.balancer().drained().contains(broker.id()))<mark>drained</mark>@endif
             @if(page.balancer().demoted().contains(broker.id()))<mark>demoted</mark>@endif
             @if(!broker.isRunning())
@@ -27,7 +37,7 @@
           <td class="number">${Format.count(broker.load().leaders())}</td>
           <td class="number">${Format.count(broker.load().replicas())}</td>
           <td class="number">@if(broker.load().outOfSync() > 0)<mark>${Format.count(broker.load().outOfSync())}</mark>@else${"0"}@endif</td>
-          <td>
+          <td class="text">
             @if(broker.isRunning())
               ${broker.address()} @if(!broker.rack().isEmpty())<small>rack ${broker.rack()}</small>@endif
             @endif
@@ -42,8 +52,8 @@
                     ${disk.path()} <mark class="bad">failed</mark>
                   @elseif(disk.isKnown())
                     <small>${disk.path()}</small>
-                    <meter min="0" max="100" high="90" value="${disk.usedPercent()}" title="${disk.usedPercent()} % used"></meter>
                     <small>${Format.bytes(disk.usableBytes())} of ${Format.bytes(disk.totalBytes())} free</small>
+                    <meter min="0" max="100" high="90" value="${disk.usedPercent()}" aria-label="Used space" title="${disk.usedPercent()} % used"></meter>
                   @else
                     <small>${disk.path()}, size unknown</small>
                   @endif
@@ -51,16 +61,16 @@
               @endfor
             @endif
           </td>
-          <td>
+          <td class="actions">
             @if(broker.id() == page.self())
-              <a href="#self">below</a>
+              <a href="#self">Details</a>
             @elseif(broker.console() != null)
-              <a href="${broker.console()}">its console</a>
+              <a href="${broker.console()}">Its console</a>
+            @endif
+            @if(page.actions())
+              @template.demote(broker = broker.id(), demoted = page.balancer().demoted().contains(broker.id()))
             @endif
           </td>
-          @if(page.actions())
-            <td>@template.demote(broker = broker.id(), demoted = page.balancer().demoted().contains(broker.id()))</td>
-          @endif
         </tr>
         @if(!broker.problems().isEmpty())
           <tr>
@@ -78,15 +88,16 @@
       </tbody>
     </table>
 
-    @template.restarts(result = page.restarts(), user = frame.user(), commands = page.commands(), nowMs = page.nowMs())
-
-    @template.zookeeper(servers = page.zooKeeper())
+    <div class="columns">
+      <section>@template.restarts(result = page.restarts(), user = frame.user(), commands = page.commands(), nowMs = page.nowMs())</section>
+      <section>@template.zookeeper(servers = page.zooKeeper())</section>
+    </div>
 
     <h2>Reassignments</h2>
     @if(page.moves() == null)
-      <p>The controller does not answer.</p>
+      <p role="alert">The controller does not answer.</p>
     @elseif(page.moveCount() == 0)
-      <p>No partition moves to other brokers.</p>
+      <p class="empty">No partition moves to other brokers.</p>
     @else
       <p>${Format.count(page.moveCount())} partitions move to other brokers.</p>
       <table>
@@ -97,7 +108,7 @@
             <td>${move.partition().toString()}</td>
             <td>${move.to()}</td>
             <td>${move.from()}</td>
-            <td><progress max="100" value="${move.percent()}"></progress> <small>${Format.bytes(move.copiedBytes())} of ${Format.bytes(move.bytes())}</small></td>
+            <td><progress aria-label="Copied" max="100" value="${move.percent()}"></progress> <small>${Format.bytes(move.copiedBytes())} of ${Format.bytes(move.bytes())}</small></td>
           </tr>
         @endfor
         </tbody>
@@ -110,14 +121,14 @@
       <thead><tr><th>Software</th><th class="number">Connections</th><th>Version</th></tr></thead>
       <tbody>
       @for(var client : page.clients())
-        <tr><td>${client.software()}</td><td class="number">${Format.count(client.connections())}</td><td>${client.isKnown() ? client.version() : "other brokers, and old clients"}</td></tr>
+        <tr><td>${client.software()}</td><td class="number">${Format.count(client.connections())}</td><td class="text">${client.isKnown() ? client.version() : "other brokers, and old clients"}</td></tr>
       @endfor
       </tbody>
     </table>
 
     <h2>Slow requests to broker ${page.self()}</h2>
     @if(page.slowRequests().isEmpty())
-      <p>No request took longer than <code>barnabas.slow.request.ms</code>.</p>
+      <p class="empty">No request took longer than <code>barnabas.slow.request.ms</code>.</p>
     @else
       <table>
         <thead><tr><th>Ended</th><th class="number">Time</th><th>Request</th><th>Client id</th><th>Phases</th></tr></thead>
@@ -127,8 +138,8 @@
             <td><time datetime="${Format.iso(slow.endMs())}">${Format.ago(page.nowMs() - slow.endMs())}</time></td>
             <td class="number">${Format.count(slow.totalMs())} ms</td>
             <td>${slow.api()}</td>
-            <td>${slow.clientId()}</td>
-            <td><small>${slow.phases()}</small></td>
+            <td class="text">${slow.clientId()}</td>
+            <td class="text"><small>${slow.phases()}</small></td>
           </tr>
         @endfor
         </tbody>

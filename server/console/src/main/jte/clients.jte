@@ -7,7 +7,7 @@
 !{var query = page.query();}
 @template.layout(frame = frame, content = @`
   <h1>Clients</h1>
-  <nav aria-label="Lists">
+  <nav class="tabs" aria-label="Lists">
     <a href="/clients" aria-current="${query.outdated() ? "false" : "true"}">By load</a>
     <a href="/clients?outdated=true" aria-current="${query.outdated() ? "true" : "false"}">Too old for Kafka 4</a>
   </nav>
@@ -21,37 +21,41 @@
         @endfor
       </select>
     </label>
-    <input type="hidden" name="sort" value="${query.sort().toString()}">
+    <input type="hidden" name="sort" value="${query.sort()}">
     @if(query.outdated())<input type="hidden" name="outdated" value="true">@endif
-    <input type="submit" value="Show">
+    <button class="plain">Show</button>
   </form>
   <section id="live" hx-get="${page.address()}" hx-trigger="every 10s" hx-select="#live" hx-swap="outerHTML">
     @for(var warning : page.list().warnings())
       <p><mark>${warning}</mark></p>
     @endfor
     @if(page.rows().rows().isEmpty())
-      <p>${query.outdated() && query.search().isEmpty() ? "No request was seen that Kafka 4 would refuse." : "No client was found."}</p>
+      <p class="empty">${query.outdated() && query.search().isEmpty() ? "No request was seen that Kafka 4 would refuse." : "No client was found."}</p>
     @else
-      <table class="clients">
+      <table>
         <thead><tr>
-          @for(var field : query.fields())<th>${field.title()}</th>@endfor
-          @for(var measure : query.measures())
-            <th class="number">@if(measure == query.sort())${measure.title()}@else<a href="${query.sortedBy(measure)}">${measure.title()}</a>@endif</th>
+          @for(var field : query.fields())
+            @template.th(by = page.by(), column = field.toString(), title = field.title())
           @endfor
-          <th class="number">Seen</th>
-          @if(query.outdated())<th>Refused</th>@endif
-          <th>Topics</th>
+          @for(var measure : query.measures())
+            @template.th(by = page.by(), column = measure.toString(), title = measure.title())
+          @endfor
+          @template.th(by = page.by(), column = "seen", title = "Seen")
+          @if(query.outdated())
+            @template.th(by = page.by(), column = "refused", title = "Refused")
+          @endif
+          @template.th(by = page.by(), column = "topics", title = "Topics")
         </tr></thead>
         <tbody>
         @for(var row : page.rows().rows())
           <tr>
-            @for(var field : query.fields())<td>${row.text(field)}</td>@endfor
+            @for(var field : query.fields())<td class="text">${row.text(field)}</td>@endfor
             @for(var measure : query.measures())
-              <td class="number">${row.text(measure)}@if(measure == ClientMeasure.ERRORS && row.lastError() != null) <small>${row.lastError()}</small>@endif</td>
+              <td class="number">${row.text(measure)}@if(measure == ClientMeasure.ERRORS && row.lastError() != null) <small class="line">${row.lastError()}</small>@endif</td>
             @endfor
             <td class="number">${row.lastSeenText()}</td>
-            @if(query.outdated())<td>${row.outdatedText()}</td>@endif
-            <td>${row.topicsText(3)}</td>
+            @if(query.outdated())<td class="text">${row.outdatedText()}</td>@endif
+            <td class="text">${row.topicsText(3)}</td>
           </tr>
         @endfor
         </tbody>

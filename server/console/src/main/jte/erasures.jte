@@ -8,7 +8,7 @@
     <h1>Erasures</h1>
     @for(var open : page.open())
       <article class="problem">
-        <h3>Erasure ${open.erasure().id().toString()} has been open for ${Format.duration(Math.max(0, page.nowMs() - open.erasure().createdMs()))}</h3>
+        <h2>Erasure ${open.erasure().id().toString()} has been open for ${Format.duration(Math.max(0, page.nowMs() - open.erasure().createdMs()))}</h2>
         @if(open.unsigned().isEmpty())
           <p>All replicas have signed. The brokers confirm their receipts.</p>
         @else
@@ -21,20 +21,29 @@
     @if(page.problem() != null)
       <p role="alert">${page.problem()}</p>
     @elseif(page.all().rows().isEmpty())
-      <p>There is no erasure in the topics that you may describe. <code>bin/kafka-erase.sh</code> removes all records with a key from every replica.</p>
+      <p class="empty">There is no erasure in the topics that you may describe. <code>bin/kafka-erase.sh</code> removes all records with a key from every replica.</p>
     @else
       <table>
-        <thead><tr><th>Id</th><th>State</th><th>Topics</th><th class="number">Keys</th><th>Reference</th><th>Requested by</th><th>Requested</th><th class="number">Ended after</th></tr></thead>
+        <thead><tr>
+          @template.th(by = page.by(), column = "id", title = "Id")
+          @template.th(by = page.by(), column = "state", title = "State")
+          @template.th(by = page.by(), column = "topics", title = "Topics")
+          @template.th(by = page.by(), column = "keys", title = "Keys")
+          @template.th(by = page.by(), column = "reference", title = "Reference")
+          @template.th(by = page.by(), column = "user", title = "Requested by")
+          @template.th(by = page.by(), column = "requested", title = "Requested")
+          @template.th(by = page.by(), column = "took", title = "Ended after")
+        </tr></thead>
         <tbody>
         @for(var erasure : page.all().rows())
           <tr>
             <td>${erasure.id().toString()}</td>
             <td><mark class="${erasure.state().equals("done") ? "good" : erasure.state().equals("open") ? "" : "bad"}">${erasure.state()}</mark></td>
-            <td>${Format.cut(String.join(", ", erasure.topics()), 200)}</td>
+            <td class="text">${Format.cut(String.join(", ", erasure.topics()), 200)}</td>
             <td class="number">${Format.count(erasure.keys())}</td>
-            <td>${erasure.reference()}</td>
-            <td>${erasure.principal()}</td>
-            <td><time datetime="${Format.iso(erasure.createdMs())}">${Format.ago(page.nowMs() - erasure.createdMs())}</time></td>
+            <td class="text">${erasure.reference()}</td>
+            <td class="text">${erasure.principal()}</td>
+            <td class="number"><time datetime="${Format.iso(erasure.createdMs())}">${Format.ago(page.nowMs() - erasure.createdMs())}</time></td>
             <td class="number">${erasure.endedMs() < 0 ? "" : Format.duration(Math.max(0, erasure.endedMs() - erasure.createdMs()))}</td>
           </tr>
         @endfor

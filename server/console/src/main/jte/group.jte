@@ -1,3 +1,4 @@
+@import io.barnabas.console.page.Format
 @import io.barnabas.console.page.Frame
 @import io.barnabas.console.groups.GroupPage.Group
 @param Frame frame
@@ -5,101 +6,10 @@
 !{boolean share = page.type().equals("share");}
 !{boolean hasTargets = page.type().equals("consumer");}
 @template.layout(frame = frame, content = @`
-  <section id="live" hx-get="${page.address()}" hx-trigger="every 5s" hx-select="#live" hx-swap="outerHTML">
+  <div class="title">
     <h1>${share ? "Share" : "Consumer"} group ${page.id()}</h1>
-    @if(!page.explanation().isEmpty())
-      <p>${page.explanation()}</p>
-    @endif
-    <dl class="facts">
-      <div><dt>Type</dt><dd>${page.type()}</dd></div>
-      <div><dt>State</dt><dd>${page.state()}</dd></div>
-      <div><dt>Lag</dt><dd>${page.lag()}<small>messages</small></dd></div>
-      <div><dt>Time lag</dt><dd>${page.timeLag().isEmpty() ? "unknown" : page.timeLag()}<small>oldest unread message</small></dd></div>
-      <div><dt>Members</dt><dd>${page.memberCount()}</dd></div>
-      <div><dt>Coordinator</dt><dd>broker ${page.coordinator()}</dd></div>
-    </dl>
-    @if(!page.members().isEmpty())
-      <h2>Members</h2>
-      <table>
-        <thead><tr>
-          <th>Client id</th>
-          <th class="number">Lag</th>
-          <th>Partitions</th>
-          @if(hasTargets)
-            <th>Target</th>
-          @endif
-          <th>Host</th>
-          <th>Member id</th>
-        </tr></thead>
-        <tbody>
-        @for(var member : page.members())
-          <tr>
-            <td>${member.clientId()}</td>
-            <td class="number">${member.lag()}</td>
-            <td>${member.partitions()}</td>
-            @if(hasTargets)
-              <td>${member.target()}</td>
-            @endif
-            <td>${member.host()}</td>
-            <td><small>${member.id()}</small></td>
-          </tr>
-        @endfor
-        </tbody>
-      </table>
-    @endif
-    @if(!page.partitions().rows().isEmpty())
-      <h2>Partitions</h2>
-      <table>
-        <thead><tr>
-          <th><a href="${page.byPartition()}">Partition</a></th>
-          <th class="number"><a href="${page.byLag()}">Lag</a></th>
-          <th class="number">Time lag</th>
-          <th class="number">${share ? "Start offset" : "Committed"}</th>
-          <th class="number">End</th>
-          <th>${share ? "" : "Client id"}</th>
-          <th></th>
-        </tr></thead>
-        <tbody>
-        @for(var partition : page.partitions().rows())
-          <tr>
-            <td>
-              @if(partition.exists())
-                <a href="/topic?name=${partition.topic()}">${partition.topic()}</a>
-              @else
-                ${partition.topic()}
-              @endif
-              ${partition.partition()}
-            </td>
-            <td class="number">${partition.lag()}</td>
-            <td class="number">${partition.timeLag()}</td>
-            <td class="number">${partition.committed()}</td>
-            <td class="number">${partition.end()}</td>
-            <td>${share ? "" : partition.reader()}</td>
-            <td>
-              @if(!partition.problem().isEmpty())
-                <mark>${partition.problem()}</mark>
-              @endif
-            </td>
-          </tr>
-        @endfor
-        </tbody>
-      </table>
-      @template.paging(slice = page.partitions())
-    @endif
-    @if(!page.settings().isEmpty())
-      <h2>Settings</h2>
-      <table>
-        <tbody>
-        @for(var setting : page.settings())
-          <tr><td>${setting.name()}</td><td>${setting.value() == null || setting.value().isEmpty() ? "none" : setting.value()}</td></tr>
-        @endfor
-        </tbody>
-      </table>
-    @endif
-  </section>
-  @if(!page.resetTopics().isEmpty())
-    <section>
-      <details>
+    @if(!page.resetTopics().isEmpty())
+      <details class="form">
         <summary>Reset offsets</summary>
         <form action="/actions/offsets">
           <input type="hidden" name="group" value="${page.id()}">
@@ -123,7 +33,108 @@
           <button>Show what will change</button>
         </form>
       </details>
-    </section>
-  @endif
-  @template.deletegroup(page = page)
+    @endif
+    @if(page.canBeDeleted())
+      <form action="/actions/delete-group">
+        <input type="hidden" name="group" value="${page.id()}">
+        <button class="destructive">Delete the group</button>
+      </form>
+    @endif
+  </div>
+  <section id="live" hx-get="${page.address()}" hx-trigger="every 5s" hx-select="#live" hx-swap="outerHTML">
+    @if(!page.explanation().isEmpty())
+      <p>${page.explanation()}</p>
+    @endif
+    <dl class="facts">
+      <div><dt>Type</dt><dd>${page.type()}</dd></div>
+      <div><dt>State</dt><dd>${page.state()}</dd></div>
+      <div><dt>Lag</dt><dd>${page.lag()}<small>messages</small></dd></div>
+      <div><dt>Time lag</dt><dd>${page.timeLag().isEmpty() ? "unknown" : page.timeLag()}<small>oldest unread message</small></dd></div>
+      <div><dt>Members</dt><dd>${page.memberCount()}</dd></div>
+      <div><dt>Coordinator</dt><dd>broker ${page.coordinator()}</dd></div>
+    </dl>
+    @if(!page.members().isEmpty())
+      <h2>Members</h2>
+      <table>
+        <thead><tr>
+          @template.th(by = page.membersBy(), column = "client", title = "Client id")
+          @template.th(by = page.membersBy(), column = "lag", title = "Lag")
+          @template.th(by = page.membersBy(), column = "partitions", title = "Partitions")
+          @if(hasTargets)
+            @template.th(by = page.membersBy(), column = "target", title = "Target")
+          @endif
+          @template.th(by = page.membersBy(), column = "host", title = "Host")
+          @template.th(by = page.membersBy(), column = "id", title = "Member id")
+        </tr></thead>
+        <tbody>
+        @for(var member : page.members())
+          <tr>
+            <td>${member.clientId()}</td>
+            <td class="number">${member.lag().text()}</td>
+            <td class="text">${member.partitions()}</td>
+            @if(hasTargets)
+              <td class="text">${member.target()}</td>
+            @endif
+            <td>${member.host()}</td>
+            <td class="text"><small>${member.id()}</small></td>
+          </tr>
+        @endfor
+        </tbody>
+      </table>
+    @endif
+    @if(!page.partitions().rows().isEmpty())
+      <h2>Partitions</h2>
+      <table>
+        <thead><tr>
+          @template.th(by = page.partitionsBy(), column = "topic", title = "Topic")
+          @template.th(by = page.partitionsBy(), column = "partition", title = "Partition")
+          @template.th(by = page.partitionsBy(), column = "lag", title = "Lag")
+          @template.th(by = page.partitionsBy(), column = "time", title = "Time lag")
+          @template.th(by = page.partitionsBy(), column = "committed", title = share ? "Start offset" : "Committed")
+          @template.th(by = page.partitionsBy(), column = "end", title = "End")
+          @if(!share)
+            @template.th(by = page.partitionsBy(), column = "client", title = "Client id")
+          @endif
+          <th><span class="unseen">Problem</span></th>
+        </tr></thead>
+        <tbody>
+        @for(var partition : page.partitions().rows())
+          <tr>
+            <td>
+              @if(partition.exists())
+                <a href="/topic?name=${partition.topic()}">${partition.topic()}</a>
+              @else
+                ${partition.topic()}
+              @endif
+            </td>
+            <td class="number">${partition.partition()}</td>
+            <td class="number">${Format.known(partition.lag())}</td>
+            <td class="number">${partition.timeLag().text()}</td>
+            <td class="number">${Format.known(partition.committed())}</td>
+            <td class="number">${Format.known(partition.end())}</td>
+            @if(!share)
+              <td class="text">${partition.reader()}</td>
+            @endif
+            <td>
+              @if(!partition.problem().isEmpty())
+                <mark>${partition.problem()}</mark>
+              @endif
+            </td>
+          </tr>
+        @endfor
+        </tbody>
+      </table>
+      @template.paging(slice = page.partitions())
+    @endif
+    @if(!page.settings().isEmpty())
+      <h2>Settings</h2>
+      <table>
+        <tbody>
+        @for(var setting : page.settings())
+          <tr><td>${setting.name()}</td><td>${setting.value() == null || setting.value().isEmpty() ? "none" : setting.value()}</td></tr>
+        @endfor
+        </tbody>
+      </table>
+    @endif
+  </section>
 `)

@@ -4,21 +4,27 @@
 @param Groups page
 @template.layout(frame = frame, content = @`
   <h1>Consumer groups</h1>
-  <form role="search" action="/groups">
+  <form role="search" aria-label="Consumer groups" action="/groups">
     <input type="search" name="search" value="${page.search()}" placeholder="Part of the name" aria-label="Part of the name">
     <input type="hidden" name="state" value="${page.state()}">
-    <button>Search</button>
+    <button class="plain">Search</button>
   </form>
-  <section id="live" hx-get="${page.address()}" hx-trigger="every 5s" hx-select="#live" hx-swap="outerHTML">
+  <section id="live" hx-get="${page.address()}" hx-trigger="every ${page.refreshS()}s" hx-select="#live" hx-swap="outerHTML">
     @for(var problem : page.problems())
       <article class="problem">${problem}</article>
     @endfor
-    <p>
+    <nav class="choices" aria-label="State">
       @for(var state : page.states())
-        <a href="${state.address()}" aria-current="${state.isSelected() ? "true" : "false"}">${state.state()}</a> ${state.count()}
+        <a href="${state.address()}" aria-current="${state.isSelected() ? "true" : "false"}">${state.state()} <small>${state.count()}</small></a>
       @endfor
-    </p>
-    @template.grouptable(rows = page.rows().rows())
-    @template.paging(slice = page.rows())
+    </nav>
+    @if(!page.rows().rows().isEmpty())
+      @template.grouptable(rows = page.rows().rows(), by = page.by())
+      @template.paging(slice = page.rows())
+    @elseif(page.search().isEmpty() && page.state().isEmpty())
+      <p class="empty">There are no consumer groups. A group appears when a consumer with a <code>group.id</code> subscribes to a topic.</p>
+    @else
+      <p class="empty">No group was found.</p>
+    @endif
   </section>
 `)

@@ -26,7 +26,7 @@
 <body>
 <nav id="sidebar" aria-label="Pages" popover>
   <a class="skip" href="#top">Skip to the content</a>
-  <a class="brand" href="/"><img src="/assets/icon.svg" alt="" width="28" height="28">Barnabas</a>
+  <a class="brand" href="/"><img src="/assets/icon.svg" alt="">Barnabas</a>
   @for(var group : frame.sidebar().entrySet())
     @if(!group.getKey().isEmpty())
       <p>${group.getKey()}</p>

@@ -22,7 +22,7 @@
           <td class="${areRunning ? "" : "number"}">nothing</td><td></td>
         @else
           @if(areRunning)
-            <td><progress max="${move.bytes()}" value="${move.copiedBytes()}"></progress> <small>${Format.bytes(move.copiedBytes())} of ${Format.bytes(move.bytes())}</small></td>
+            <td><progress aria-label="Copied" max="${move.bytes()}" value="${move.copiedBytes()}"></progress> <small>${Format.bytes(move.copiedBytes())} of ${Format.bytes(move.bytes())}</small></td>
           @else
             <td class="number">${Format.bytes(move.bytes())}</td>
           @endif
@@ -34,7 +34,7 @@
             @if(!move.logDirs().get(i).isEmpty())<small>to ${move.logDirs().get(i)} of broker ${move.to().get(i)}</small>@endif
           @endfor
         </td>
-        <td>${move.reason()}</td>
+        <td class="text">${move.reason()}</td>
       </tr>
     @endfor
     </tbody>

@@ -11,7 +11,7 @@
     <th>Broker</th><th class="legend"><span class="now">now</span> <span class="after">after the plan</span> <span>mean</span></th>
     <th class="number">Now</th><th class="number">After</th>
     <th class="number">Replicas</th><th class="number">Preferred leaders</th><th class="number">Writes to them</th>
-    @if(page.actions())<th></th><th></th>@endif
+    @if(page.actions())<th><span class="unseen">Actions</span></th>@endif
   </tr></thead>
   <tbody>
   @for(var broker : plan.brokers())
@@ -27,12 +27,12 @@
       <td class="number">${Format.count(broker.now().leaders())} &rarr; ${Format.count(broker.after().leaders())}</td>
       <td class="number">${Format.bytes(broker.now().writeRate())}/s &rarr; ${Format.bytes(broker.after().writeRate())}/s</td>
       @if(page.actions())
-        <td>
+        <td class="actions">
           @if(!plan.drained().contains(broker.brokerId()) || broker.now().replicas() > 0)
             <a href="/actions/drain?broker=${broker.brokerId()}" aria-label="Drain broker ${broker.brokerId()}">Drain</a>
           @endif
+          @template.demote(broker = broker.brokerId(), demoted = plan.demoted().contains(broker.brokerId()))
         </td>
-        <td>@template.demote(broker = broker.brokerId(), demoted = plan.demoted().contains(broker.brokerId()))</td>
       @endif
     </tr>
   @endfor
@@ -67,7 +67,7 @@
   <p><mark>Note</mark> ${note}</p>
 @endfor
 @if(plan.plannedMoves() == 0)
-  <p>The balancer plans no ${plan.running().isEmpty() ? "" : "further "}moves.</p>
+  <p class="empty">The balancer plans no ${plan.running().isEmpty() ? "" : "further "}moves.</p>
 @else
   <p>${BalancePage.total(plan)}</p>
   @if(plan.mode().equals("suggest") && !plan.task().equals("balance"))

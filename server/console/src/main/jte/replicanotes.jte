@@ -7,7 +7,7 @@
   <thead><tr><th>Partition</th><th class="number">Broker</th><th>Reason</th></tr></thead>
   <tbody>
   @for(var note : notes.subList(0, shown))
-    <tr><td>${note.partition()}</td><td class="number">${note.brokerId()}</td><td>${note.reason()}</td></tr>
+    <tr><td>${note.partition()}</td><td class="number">${note.brokerId()}</td><td class="text">${note.reason()}</td></tr>
   @endfor
   </tbody>
 </table>

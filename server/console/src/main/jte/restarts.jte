@@ -22,7 +22,7 @@
     @for(var check : report.response().checks())
       !{var verdict = report.verdict(check, false);}
       <tr>
-        <td><strong>${check.brokerId()}</strong></td>
+        <td class="short"><strong>${check.brokerId()}</strong></td>
         <td>
           @if(!report.isRegistered(check.brokerId()))
             not running
@@ -34,7 +34,7 @@
             <mark class="bad">never</mark>
           @endif
         </td>
-        <td>@for(var line : report.reasons(check, user::maySeeTopic, 10))<div>${line}</div>@endfor</td>
+        <td class="text">@for(var line : report.reasons(check, user::maySeeTopic, 10))<div>${line}</div>@endfor</td>
       </tr>
     @endfor
     </tbody>

@@ -81,7 +81,7 @@
     @if(page.readers().rows().isEmpty())
       <p>No group was found that reads this topic.</p>
     @else
-      @template.grouptable(rows = page.readers().rows())
+      @template.grouptable(rows = page.readers().rows(), by = io.barnabas.console.groups.GroupTable.sorting("", sort -> page.address()))
     @endif
     <h2>Partitions</h2>
     <table>

@@ -8,7 +8,7 @@
   @for(var server : servers)
     <tr>
       <td>${server.address()}</td>
-      <td>@if(server.responds())${server.role()}@else<mark class="bad">${server.role()}</mark>@endif <small>${server.reason()}</small></td>
+      <td class="text">@if(server.responds())${server.role()}@else<mark class="bad">${server.role()}</mark>@endif <small>${server.reason()}</small></td>
     </tr>
   @endfor
   </tbody>

@@ -21,11 +21,13 @@ import io.barnabas.console.integration.SchemaLibraries;
 import io.barnabas.console.metrics.MetricsPage;
 import io.barnabas.console.overview.ClusterPages;
 import io.barnabas.console.page.Assets;
+import io.barnabas.console.page.ErrorPages;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.PageThreads;
 import io.barnabas.console.page.PathPrefix;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Templates;
+import io.barnabas.console.search.SearchPage;
 import io.barnabas.console.settings.SettingsPages;
 import io.barnabas.console.topics.TopicPages;
 import io.barnabas.http.HostNames;
@@ -145,7 +147,8 @@ public final class ConsoleListener implements HttpListener {
     private void addConsole(BrokerView broker, BrokerClient brokers, PartitionOffsets offsets, PageThreads threads) {
         Supplier<MetadataImage> metadata = broker.broker().metadataCache()::image;
         String name = broker.config().get(BarnabasConfigs.CLUSTER_NAME);
-        Templates templates = new Templates(name.isEmpty() ? broker.clusterId() : name, prefix, turnedOff(broker.config()));
+        Templates templates =
+                new Templates(name.isEmpty() ? broker.clusterId() : name, prefix, turnedOff(broker.config()));
         ClusterGroups groups =
                 new ClusterGroups(brokers, metadata, broker.broker().groupCoordinator()::partitionFor, broker.time());
         boolean actions = broker.config().get(BarnabasConfigs.HTTP_ACTIONS);
@@ -158,6 +161,7 @@ public final class ConsoleListener implements HttpListener {
         pages.putAll(IntegrationPages.of(broker.config(), broker.brokerId(), templates));
         pages.putAll(new SettingsPages(brokers, metadata, authorizer(broker), broker.brokerId(), templates).pages());
         pages.put(Section.GROUPS.path(), new GroupsPage(groups, offsets, broker.brokerId(), templates));
+        pages.put(Section.SEARCH.path(), new SearchPage(metadata, groups, broker.brokerId(), templates));
         pages.put(Section.AUDIT.path(), new AuditPage(brokers, metadata, broker.brokerId(), templates));
         pages.put(GroupPage.PATH, new GroupPage(groups, offsets, actions, broker.brokerId(), templates));
         pages.put(
@@ -181,15 +185,20 @@ public final class ConsoleListener implements HttpListener {
             changes.put(ActionPages.PRODUCE, threads.site(pages.remove(ActionPages.PRODUCE)));
             changes.put(ActionPages.CONFIRM, threads.site(changing::confirm));
         }
-        pages.forEach((path, page) -> sites.put(path, threads.site(page)));
+        pages.forEach(
+                (path, page) -> sites.put(path, threads.site(new ErrorPages(page, broker.brokerId(), templates))));
     }
 
     private static Set<Section> turnedOff(KafkaConfig config) {
         Set<Section> off = EnumSet.noneOf(Section.class);
         Map.of(
-                        Section.SCHEMAS, SchemaRegistryConfig.of(config).servers().isEmpty(),
-                        Section.CONNECTORS, config.get(BarnabasConfigs.CONNECT_URL).isEmpty(),
-                        Section.ACLS, config.get(SecurityConfigs.AUTHORIZER_CLASS_NAME).isEmpty(),
+                        Section.SCHEMAS,
+                                SchemaRegistryConfig.of(config).servers().isEmpty(),
+                        Section.CONNECTORS,
+                                config.get(BarnabasConfigs.CONNECT_URL).isEmpty(),
+                        Section.ACLS,
+                                config.get(SecurityConfigs.AUTHORIZER_CLASS_NAME)
+                                        .isEmpty(),
                         Section.AUDIT, config.get(BarnabasConfigs.AUDIT_LOG_DIR).isEmpty(),
                         Section.ACTIONS, !config.get(BarnabasConfigs.HTTP_ACTIONS))
                 .forEach((section, isOff) -> {

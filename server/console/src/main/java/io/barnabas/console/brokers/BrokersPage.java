@@ -11,10 +11,12 @@ import io.barnabas.console.cluster.Disks.Disk;
 import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.cluster.ProblemsClient;
 import io.barnabas.console.cluster.ReplicaSizes;
+import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
+import io.barnabas.console.page.Sorting;
 import io.barnabas.console.page.Templates;
 import io.barnabas.coordination.zookeeper.ZooKeeperRoles;
 import io.barnabas.http.Request;
@@ -65,11 +67,23 @@ public final class BrokersPage implements Page {
             PartitionSurvey.Load load,
             List<Disk> disks,
             List<BrokerProblem> problems,
-            String console) {}
+            String console) {
+        /** How full its fullest disk is; null if that is not known. */
+        Integer fullestPercent() {
+            return disks == null
+                    ? null
+                    : disks.stream()
+                            .filter(Disk::isKnown)
+                            .map(disk -> (int) disk.usedPercent())
+                            .max(Integer::compare)
+                            .orElse(null);
+        }
+    }
 
     /**
      * The content of the page.
      *
+     * @param sort the parameter with the order of the brokers
      * @param balancer its status, with the drained and the demoted brokers
      * @param actions whether this broker allows actions
      * @param moves null if the controller does not answer
@@ -79,6 +93,7 @@ public final class BrokersPage implements Page {
      * @param slowRequests of this broker
      */
     public record Brokers(
+            String sort,
             int self,
             List<BrokerRow> brokers,
             DescribeBalancerResponseData balancer,
@@ -91,7 +106,22 @@ public final class BrokersPage implements Page {
             List<ZooKeeperRoles.Server> zooKeeper,
             RestartChecks.Result restarts,
             Commands commands,
-            long nowMs) {}
+            long nowMs) {
+        /** The order of the brokers. */
+        public Sorting<BrokerRow> by() {
+            return new Sorting<BrokerRow>(sort.isEmpty() ? "id" : sort, Brokers::address)
+                    .id("id", BrokerRow::id)
+                    .number("leaders", row -> row.load().leaders())
+                    .number("replicas", row -> row.load().replicas())
+                    .number("out-of-sync", row -> row.load().outOfSync())
+                    .text("address", BrokerRow::address)
+                    .number("disks", BrokerRow::fullestPercent);
+        }
+
+        public static String address(String sort) {
+            return Address.of(Section.BROKERS.path(), Sorting.SORT, sort);
+        }
+    }
 
     public BrokersPage(
             BrokerView broker,
@@ -122,6 +152,7 @@ public final class BrokersPage implements Page {
                 "brokers",
                 new Frame("Brokers", Section.BROKERS, user, broker.brokerId()),
                 new Brokers(
+                        request.parameter(Sorting.SORT),
                         broker.brokerId(),
                         rows(metadata, request.tls() == null ? "http://" : "https://"),
                         balancer.status(),

@@ -9,6 +9,7 @@ import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Slice;
+import io.barnabas.console.page.Sorting;
 import io.barnabas.console.page.Templates;
 import io.barnabas.feature.clients.ClientField;
 import io.barnabas.feature.clients.ClientList;
@@ -41,11 +42,11 @@ public final class ClientsPage implements Page {
      *
      * @param group the field by which clients are added up; null for none
      */
-    public record Query(String search, ClientMeasure sort, ClientField group, boolean outdated) {
+    public record Query(String search, String sort, ClientField group, boolean outdated) {
         static Query of(Request request) {
             return new Query(
                     Objects.requireNonNullElse(request.parameter("search"), "").strip(),
-                    named(ClientMeasure.values(), request.parameter("sort")).orElse(ClientMeasure.TIME),
+                    request.parameter(Sorting.SORT),
                     named(ClientField.values(), request.parameter("group")).orElse(null),
                     "true".equals(request.parameter("outdated")));
         }
@@ -64,9 +65,15 @@ public final class ClientsPage implements Page {
             return outdated ? List.of(ClientMeasure.REQUESTS) : List.of(ClientMeasure.values());
         }
 
-        /** The address of this list in another order. */
-        public String sortedBy(ClientMeasure measure) {
-            return new Query(search, measure, group, outdated).address(null);
+        Sorting<ClientLoad> sorting() {
+            var by = new Sorting<ClientLoad>(
+                    sort.isEmpty() ? ClientMeasure.TIME.toString() : sort,
+                    value -> new Query(search, value, group, outdated).address(null));
+            fields().forEach(field -> by.text(field.toString(), row -> row.text(field)));
+            measures().forEach(measure -> by.number(measure.toString(), row -> row.value(measure)));
+            return by.id("seen", ClientLoad::idleMs)
+                    .text("refused", ClientLoad::outdatedText)
+                    .text("topics", row -> row.topicsText(1));
         }
 
         String address(String from) {
@@ -74,8 +81,8 @@ public final class ClientsPage implements Page {
                     Section.CLIENTS.path(),
                     "search",
                     search,
-                    "sort",
-                    sort.toString(),
+                    Sorting.SORT,
+                    sort,
                     "group",
                     Objects.toString(group, null),
                     "outdated",
@@ -99,7 +106,8 @@ public final class ClientsPage implements Page {
      *
      * @param address of this page with its parameters
      */
-    public record Clients(String address, Query query, ClientList list, Slice<ClientLoad> rows) {}
+    public record Clients(
+            String address, Query query, Sorting<ClientLoad> by, ClientList list, Slice<ClientLoad> rows) {}
 
     public ClientsPage(BrokerClient brokers, Supplier<MetadataImage> metadata, int brokerId, Templates templates) {
         this.brokers = brokers;
@@ -112,12 +120,13 @@ public final class ClientsPage implements Page {
     public Response show(Request request, User user) {
         Query query = Query.of(request);
         ClientList list = describe(query.outdated(), user);
-        List<ClientLoad> rows = list.rows(query.fields(), query::selects, query.sort());
+        Sorting<ClientLoad> by = query.sorting();
+        List<ClientLoad> rows = by.sort(list.rows(query.fields(), query::selects, ClientMeasure.TIME));
         String from = request.parameter(Slice.FROM);
         return templates.render(
                 "clients",
                 new Frame(Section.CLIENTS.title(), Section.CLIENTS, user, brokerId),
-                new Clients(query.address(from), query, list, Slice.of(rows, from, query::address)));
+                new Clients(query.address(from), query, by, list, Slice.of(rows, from, query::address)));
     }
 
     private ClientList describe(boolean outdated, User user) {

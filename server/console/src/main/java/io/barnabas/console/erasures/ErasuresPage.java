@@ -15,6 +15,7 @@ import io.barnabas.console.page.Page;
 import io.barnabas.console.page.ReplicaNote;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Slice;
+import io.barnabas.console.page.Sorting;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
@@ -49,6 +50,7 @@ public final class ErasuresPage implements Page {
             String address,
             String problem,
             List<Open> open,
+            Sorting<DescribedErasure> by,
             Slice<DescribedErasure> all,
             long nowMs,
             Commands commands) {}
@@ -79,19 +81,34 @@ public final class ErasuresPage implements Page {
                 .map(erasure -> new Open(erasure, unsigned(erasure)))
                 .toList();
         String from = request.parameter(Slice.FROM);
+        String sort = request.parameter(Sorting.SORT);
+        Sorting<DescribedErasure> by = sorting(sort);
         return templates.render(
                 "erasures",
                 new Frame(Section.ERASURES.title(), Section.ERASURES, user, brokerId),
                 new Erasures(
-                        Address.of(PATH, Slice.FROM, from),
+                        Address.of(PATH, Sorting.SORT, sort, Slice.FROM, from),
                         response.errorCode() == Errors.NONE.code()
                                 ? null
                                 : "The erasures are not known: this broker answers with "
                                         + Errors.forCode(response.errorCode()) + ". Check its connection to ZooKeeper.",
                         open,
-                        Slice.of(all, from, index -> Address.of(PATH, Slice.FROM, index)),
+                        by,
+                        Slice.of(by.sort(all), from, index -> Address.of(PATH, Sorting.SORT, sort, Slice.FROM, index)),
                         time.milliseconds(),
                         commands.get()));
+    }
+
+    private static Sorting<DescribedErasure> sorting(String sort) {
+        return new Sorting<DescribedErasure>(sort, value -> Address.of(PATH, Sorting.SORT, value))
+                .text("id", erasure -> erasure.id().toString())
+                .text("state", DescribedErasure::state)
+                .text("topics", erasure -> String.join(", ", erasure.topics()))
+                .number("keys", DescribedErasure::keys)
+                .text("reference", DescribedErasure::reference)
+                .text("user", DescribedErasure::principal)
+                .number("requested", DescribedErasure::createdMs)
+                .number("took", erasure -> erasure.endedMs() < 0 ? null : erasure.endedMs() - erasure.createdMs());
     }
 
     private DescribeErasuresResponseData request(Uuid id) {

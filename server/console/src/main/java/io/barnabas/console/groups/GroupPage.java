@@ -11,6 +11,7 @@ import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Slice;
+import io.barnabas.console.page.Sorting;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** One group of any type: its members, and how far it is in each partition. */
@@ -30,8 +32,9 @@ public final class GroupPage implements Page {
     /** The parameter with the group's id. */
     private static final String NAME = "name";
 
-    private static final String SORT = "sort";
-    private static final String BY_LAG = "lag";
+    /** The parameter with the order of the members. */
+    private static final String MEMBERS = "members";
+
     private static final int MAX_MEMBERS = 100;
     private static final List<String> SHARE_SETTINGS = List.of(
             "errors.deadletterqueue.topic.name",
@@ -67,10 +70,10 @@ public final class GroupPage implements Page {
      * @param id that it keeps after a restart (static membership), otherwise the one from the coordinator
      * @param target the partitions that it will have after the rebalance
      */
-    public record MemberRow(String clientId, String host, String id, String partitions, String target, String lag) {}
+    public record MemberRow(String clientId, String host, String id, String partitions, String target, Lag lag) {}
 
     /**
-     * How far the group is in a partition. Values that are not known are empty.
+     * How far the group is in a partition. Numbers that are not known are null.
      *
      * @param exists whether the topic still has the partition
      * @param reader the client id of the member that consumes the partition; not shown for a share group
@@ -79,10 +82,10 @@ public final class GroupPage implements Page {
             String topic,
             int partition,
             boolean exists,
-            String committed,
-            String end,
-            String lag,
-            String timeLag,
+            Long committed,
+            Long end,
+            Long lag,
+            Lag timeLag,
             String reader,
             String problem) {}
 
@@ -90,7 +93,6 @@ public final class GroupPage implements Page {
      * The content of the page.
      *
      * @param address of this page with its parameters
-     * @param byPartition the address that sorts partitions by name, and {@code byLag} by their lag
      * @param explanation of the state, with advice if nobody reads
      * @param memberCount can be larger than the number of rows
      * @param settings the most important ones of a share group, if the user may see them
@@ -99,8 +101,8 @@ public final class GroupPage implements Page {
     public record Group(
             String id,
             String address,
-            String byPartition,
-            String byLag,
+            Sorting<MemberRow> membersBy,
+            Sorting<PartitionRow> partitionsBy,
             int coordinator,
             String type,
             String state,
@@ -222,39 +224,62 @@ public final class GroupPage implements Page {
             List<Member> members,
             Map<TopicPartition, Position> positions) {
         String id = group.id();
-        String sort = request.parameter(SORT);
+        String sort = request.parameter(Sorting.SORT);
+        String memberSort = request.parameter(MEMBERS);
         String from = request.parameter(Slice.FROM);
-        Comparator<Position> order = sort.equals(BY_LAG)
-                ? Comparator.comparingLong(
-                                (Position position) -> position.offset().lag())
-                        .reversed()
-                : Comparator.comparing(position -> position.offset().partition());
-        List<Position> sorted = positions.values().stream().sorted(order).toList();
-        List<GroupOffset> counted = counted(sorted.stream());
+        List<GroupOffset> counted = counted(positions.values().stream());
         Map<GroupOffset, Long> lagsMs = groups.timeLagsMs(List.of(counted));
+        Sorting<MemberRow> membersBy = membersBy(memberSort, value -> address(id, sort, value, from));
+        Sorting<PartitionRow> partitionsBy = partitionsBy(sort, value -> address(id, value, memberSort, ""));
+        List<MemberRow> memberRows = membersBy.sort(
+                members.stream().map(member -> row(member, positions)).toList());
+        List<PartitionRow> partitionRows = partitionsBy.sort(positions.values().stream()
+                .map(position -> row(position, lagsMs))
+                .toList());
         return new Group(
                 id,
-                Address.of(PATH, NAME, id, SORT, sort, Slice.FROM, from),
-                address(id),
-                Address.of(PATH, NAME, id, SORT, BY_LAG),
+                address(id, sort, memberSort, from),
+                membersBy,
+                partitionsBy,
                 groups.coordinator(id),
                 group.type(),
                 group.state(),
                 members.size() < group.members().size()
                         ? "The members are hidden, because they read a topic that you may not describe."
                         : explanation(group.state()),
-                Lag.of(counted),
-                Lag.time(counted, lagsMs),
+                Lag.of(counted).text(),
+                Lag.time(counted, lagsMs).text(),
                 Format.count(group.members().size()),
-                members.stream()
-                        .limit(MAX_MEMBERS)
-                        .map(member -> row(member, positions))
-                        .toList(),
-                Slice.of(sorted, from, index -> Address.of(PATH, NAME, id, SORT, sort, Slice.FROM, index))
-                        .map(position -> row(position, lagsMs)),
+                memberRows.subList(0, Math.min(memberRows.size(), MAX_MEMBERS)),
+                Slice.of(partitionRows, from, index -> address(id, sort, memberSort, index)),
                 settings(group, user),
                 actions && group.members().isEmpty() && !group.isShareGroup() ? topics(positions) : List.of(),
                 actions && group.state().equals("Empty"));
+    }
+
+    private static String address(String id, String sort, String memberSort, String from) {
+        return Address.of(PATH, NAME, id, Sorting.SORT, sort, MEMBERS, memberSort, Slice.FROM, from);
+    }
+
+    private static Sorting<MemberRow> membersBy(String sort, UnaryOperator<String> address) {
+        return new Sorting<MemberRow>(sort, address)
+                .text("client", MemberRow::clientId)
+                .number("lag", row -> row.lag().value())
+                .text("partitions", MemberRow::partitions)
+                .text("target", MemberRow::target)
+                .text("host", MemberRow::host)
+                .text("id", MemberRow::id);
+    }
+
+    private static Sorting<PartitionRow> partitionsBy(String sort, UnaryOperator<String> address) {
+        return new Sorting<PartitionRow>(sort.isEmpty() ? "topic" : sort, address)
+                .text("topic", PartitionRow::topic)
+                .id("partition", PartitionRow::partition)
+                .number("lag", PartitionRow::lag)
+                .number("time", row -> row.timeLag().value())
+                .number("committed", PartitionRow::committed)
+                .number("end", PartitionRow::end)
+                .text("client", PartitionRow::reader);
     }
 
     private static String explanation(String state) {
@@ -307,14 +332,14 @@ public final class GroupPage implements Page {
                 offset.partition().partition(),
                 position.exists(),
                 known(offset.committed()),
-                position.end() == null ? "" : Format.count(position.end()),
+                position.end(),
                 known(offset.lag()),
                 Lag.time(List.of(offset), lagsMs),
                 position.reader(),
                 position.problem());
     }
 
-    private static String known(long number) {
-        return number == GroupOffset.UNKNOWN ? "" : Format.count(number);
+    private static Long known(long number) {
+        return number == GroupOffset.UNKNOWN ? null : number;
     }
 }

@@ -6,6 +6,8 @@ import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
 import io.barnabas.console.access.User;
 import io.barnabas.console.page.Format;
+import io.barnabas.console.page.Slice;
+import io.barnabas.console.page.Sorting;
 import io.barnabas.server.link.PartitionOffsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Makes the rows of a table of consumer groups, with their members and lag. */
@@ -25,9 +28,8 @@ public final class GroupTable {
     private final ClusterGroups groups;
     private final PartitionOffsets offsets;
 
-    /** A group. Members and lags are empty if they are unknown, or the user may not see them. */
-    public record Row(
-            String id, String address, String type, String state, String members, String lag, String timeLag) {}
+    /** A group. Members are null and lags are empty if they are unknown, or the user may not see them. */
+    public record Row(String id, String address, String type, String state, Integer members, Lag lag, Lag timeLag) {}
 
     /**
      * The groups that read a topic.
@@ -42,8 +44,35 @@ public final class GroupTable {
         this.offsets = offsets;
     }
 
+    /** The columns of the template {@code grouptable}. The parameters are those of {@link Sorting}. */
+    public static Sorting<Row> sorting(String value, UnaryOperator<String> address) {
+        return new Sorting<Row>(value, address)
+                .text("name", Row::id)
+                .number("lag", row -> row.lag().value())
+                .number("time", row -> row.timeLag().value())
+                .number("members", Row::members)
+                .text("state", Row::state)
+                .text("type", Row::type);
+    }
+
+    /** A part of the sorted groups. Members and lags are read for all of them only if the order depends on them. */
+    Slice<Row> slice(List<ListedGroup> listed, Sorting<Row> by, String from, UnaryOperator<String> address, User user) {
+        if (needsAll(by)) {
+            return Slice.of(by.sort(rows(listed, user)), from, address);
+        }
+        Map<String, ListedGroup> byId = new HashMap<>();
+        listed.forEach(group -> byId.put(group.groupId(), group));
+        Slice<ListedGroup> part = Slice.of(by.sort(rows(listed, Map.of(), Map.of())), from, address)
+                .map(row -> byId.get(row.id()));
+        return new Slice<>(rows(part.rows(), user), part.range(), part.previous(), part.next());
+    }
+
+    static boolean needsAll(Sorting<Row> by) {
+        return by.isBy("lag", "time", "members");
+    }
+
     /** One row for each group, with its lag in the topics that the user may describe. */
-    List<Row> rows(List<ListedGroup> listed, User user) {
+    private List<Row> rows(List<ListedGroup> listed, User user) {
         Map<String, GroupDescription> described = groups.describe(ids(visible(listed, user)));
         return rows(listed, described, committed(described.keySet(), user::maySeeTopic));
     }
@@ -116,11 +145,9 @@ public final class GroupTable {
                     // Older brokers have only one type, and do not name it.
                     group.groupType().isEmpty() ? GroupDescription.CLASSIC : group.groupType(),
                     now == null || !now.exists() ? group.groupState() : now.state(),
-                    now == null || !now.exists()
-                            ? ""
-                            : Format.count(now.members().size()),
-                    read == null ? "" : Lag.of(read),
-                    read == null ? "" : Lag.time(read, lagsMs)));
+                    now == null || !now.exists() ? null : now.members().size(),
+                    read == null ? Lag.UNKNOWN : Lag.of(read),
+                    read == null ? Lag.UNKNOWN : Lag.time(read, lagsMs)));
         }
         return rows;
     }

@@ -8,6 +8,7 @@ import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Slice;
+import io.barnabas.console.page.Sorting;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
@@ -17,9 +18,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** The consumer groups of the cluster. Members and lag are read only for those that the page shows. */
+/** The consumer groups of the cluster. */
 public final class GroupsPage implements Page {
     private static final String PATH = Section.GROUPS.path();
     private static final String SEARCH = "search";
@@ -44,13 +46,16 @@ public final class GroupsPage implements Page {
      * The content of the page.
      *
      * @param address of this page with its parameters
+     * @param refreshS longer if each refresh reads the offsets of many groups
      * @param problems why groups are missing, one sentence each
      */
     public record Groups(
             String address,
+            int refreshS,
             String search,
             String state,
             List<StateCount> states,
+            Sorting<GroupTable.Row> by,
             Slice<GroupTable.Row> rows,
             List<String> problems) {}
 
@@ -69,18 +74,23 @@ public final class GroupsPage implements Page {
                 .filter(group -> group.groupId().toLowerCase(Locale.ROOT).contains(wanted))
                 .toList();
         String from = request.parameter(Slice.FROM);
-        Slice<ListedGroup> slice = Slice.of(
-                found.stream()
-                        .filter(group -> state.isEmpty() || group.groupState().equals(state))
-                        .toList(),
-                from,
-                index -> Address.of(PATH, SEARCH, search, STATE, state, Slice.FROM, index));
+        String sort = request.parameter(Sorting.SORT);
+        UnaryOperator<String> address =
+                index -> Address.of(PATH, SEARCH, search, STATE, state, Sorting.SORT, sort, Slice.FROM, index);
+        Sorting<GroupTable.Row> by = GroupTable.sorting(
+                sort.isEmpty() ? "name" : sort,
+                value -> Address.of(PATH, SEARCH, search, STATE, state, Sorting.SORT, value));
+        List<ListedGroup> inState = found.stream()
+                .filter(group -> state.isEmpty() || group.groupState().equals(state))
+                .toList();
         return new Groups(
-                Address.of(PATH, SEARCH, search, STATE, state, Slice.FROM, from),
+                address.apply(from),
+                GroupTable.needsAll(by) && inState.size() > Slice.ROWS ? 60 : 5,
                 search,
                 state,
                 states(found, search, state),
-                new Slice<>(table.rows(slice.rows(), user), slice.range(), slice.previous(), slice.next()),
+                by,
+                table.slice(inState, by, from, address, user),
                 GroupTable.problems(listing));
     }
 

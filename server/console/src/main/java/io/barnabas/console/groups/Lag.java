@@ -6,12 +6,16 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Formats the lag of a group in several partitions as text. */
-final class Lag {
-    private Lag() {}
+/**
+ * The lag of a group in several partitions.
+ *
+ * @param value in messages or milliseconds, to sort by; null if it is unknown
+ */
+public record Lag(Long value, String text) {
+    static final Lag UNKNOWN = new Lag(null, "");
 
     /** The sum of all partitions. If the lag is not known in all of them, it is a lower limit. */
-    static String of(Collection<GroupOffset> offsets) {
+    static Lag of(Collection<GroupOffset> offsets) {
         long sum = 0;
         boolean complete = true;
         for (GroupOffset offset : offsets) {
@@ -21,19 +25,19 @@ final class Lag {
                 sum += offset.lag();
             }
         }
-        return complete ? Format.count(sum) : "at least " + Format.count(sum);
+        return new Lag(sum, (complete ? "" : "at least ") + Format.count(sum));
     }
 
-    /** The largest time lag of the partitions. If it is not known in all of them, it is a lower limit, or empty. */
-    static String time(Collection<GroupOffset> offsets, Map<GroupOffset, Long> lagsMs) {
+    /** The largest time lag of the partitions. If it is not known in all of them, it is a lower limit, or unknown. */
+    static Lag time(Collection<GroupOffset> offsets, Map<GroupOffset, Long> lagsMs) {
         LongSummaryStatistics known = offsets.stream()
                 .filter(lagsMs::containsKey)
                 .mapToLong(lagsMs::get)
                 .summaryStatistics();
         boolean complete = !offsets.isEmpty() && known.getCount() == offsets.size();
         if (known.getMax() < TimeUnit.SECONDS.toMillis(1)) {
-            return complete ? "0 s" : "";
+            return complete ? new Lag(0L, "0 s") : UNKNOWN;
         }
-        return (complete ? "" : "at least ") + Format.duration(known.getMax());
+        return new Lag(known.getMax(), (complete ? "" : "at least ") + Format.duration(known.getMax()));
     }
 }

@@ -20,6 +20,11 @@ public final class Format {
         return Quantities.count(number);
     }
 
+    /** A count, or nothing for null. */
+    public static String known(Long number) {
+        return number == null ? "" : count(number);
+    }
+
     /** See {@link Quantities#count(long, String)}. */
     public static String count(long number, String thing) {
         return Quantities.count(number, thing);

@@ -51,6 +51,7 @@ class RestartChecksTest {
 
     private String show() {
         var page = new BrokersPage.Brokers(
+                "",
                 1,
                 List.of(),
                 new DescribeBalancerResponseData(),

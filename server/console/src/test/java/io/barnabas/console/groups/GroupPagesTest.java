@@ -70,6 +70,19 @@ class GroupPagesTest {
     }
 
     @Test
+    void shouldSortAllGroupsAndNotOnlyThePage() {
+        for (int i = 0; i < 100; i++) {
+            cluster.group("a" + i, 1, Map.of(READ, (long) i));
+        }
+
+        assertFalse(Html.visible(groups.show(Html.request(), user)).contains("billing"));
+        for (String sort : List.of("lag", "members", "-name", "-state")) {
+            String page = Html.visible(groups.show(Html.request("sort", sort), user));
+            assertTrue(page.contains("Type billing 1,002,500 42 s 1 Stable"), page);
+        }
+    }
+
+    @Test
     void shouldShowALowerLimitIfALeaderDoesNotAnswer() {
         cluster.silent.add(2);
         String page = Html.visible(groups.show(Html.request(), user));
@@ -86,7 +99,7 @@ class GroupPagesTest {
         assertEquals(
                 List.of("billing", "new"),
                 readers.rows().stream().map(GroupTable.Row::id).toList());
-        assertEquals("2,500", readers.rows().get(0).lag());
+        assertEquals("2,500", readers.rows().get(0).lag().text());
         assertEquals(List.of(), readers.problems());
     }
 
@@ -104,11 +117,12 @@ class GroupPagesTest {
 
     @Test
     void shouldNameTheClusterAndTheVersion() {
-        GroupsPage named =
-                new GroupsPage(cluster.groups, cluster.offsets, 1, new Templates("shop & co", PathPrefix.NONE, Set.of()));
+        GroupsPage named = new GroupsPage(
+                cluster.groups, cluster.offsets, 1, new Templates("shop & co", PathPrefix.NONE, Set.of()));
         String html = Html.of(named.show(Html.request(), user));
         assertTrue(html.contains("<title>Consumer groups - shop &amp; co</title>"), html);
-        assertTrue(html.contains("<strong>shop &amp; co</strong> Barnabas " + AppInfo.barnabasVersion()), html);
+        assertTrue(html.contains("<a href=\"/\">shop &amp; co</a>"), html);
+        assertTrue(html.contains("Barnabas " + AppInfo.barnabasVersion()), html);
     }
 
     @Test

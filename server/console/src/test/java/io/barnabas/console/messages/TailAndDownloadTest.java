@@ -192,7 +192,7 @@ class TailAndDownloadTest {
         assertFalse(second.contains("left out"), second);
         assertTrue(third.contains("flood-50") && third.contains("left out") && !third.contains("new-"), third);
         assertFalse(fourth.contains("flood-"), fourth);
-        assertFalse(Html.of(show("after", "0-100", "tail", "" + Tail.MAX_STEPS)).contains("hx-get"));
+        assertFalse(Html.of(show("after", "0-100", "tail", "" + Tail.MAX_STEPS)).contains("hx-get=\"/messages"));
     }
 
     @Test

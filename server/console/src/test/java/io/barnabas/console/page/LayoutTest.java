@@ -1,0 +1,43 @@
+package io.barnabas.console.page;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.console.access.FakeUser;
+import io.barnabas.http.Request;
+import io.barnabas.http.Response;
+import java.net.InetAddress;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class LayoutTest {
+    private final Templates templates =
+            new Templates("shop", PathPrefix.NONE, EnumSet.of(Section.SCHEMAS, Section.ACTIONS));
+
+    @Test
+    void shouldListFeaturesThatAreOffApart() {
+        String text = Html.of(error("text/html")).replaceAll("<[^>]*>", " ").replaceAll("\\s+", " ");
+
+        assertTrue(text.contains("Data Topics Consumer groups Connectors Cluster"), text);
+        assertTrue(text.contains("Erasures Turned off Schemas Actions"), text);
+    }
+
+    @Test
+    void shouldShowAnErrorInTheLayoutOnlyToABrowser() {
+        Response page = error("text/html,application/xhtml+xml");
+
+        assertEquals(404, page.status());
+        assertEquals("Not found There is no topic &lt;b&gt;.", Html.visible(page));
+        assertTrue(page.headers().containsKey("Content-Security-Policy"));
+        assertEquals("There is no topic <b>.", Html.of(error("*/*")).strip());
+    }
+
+    private Response error(String accepted) {
+        var request = new Request(
+                "GET", "/topic", Map.of(), Map.of("Accept", accepted)::get, InetAddress.getLoopbackAddress(), null);
+        return new ErrorPages((any, user) -> Response.text(404, "There is no topic <b>."), 1, templates)
+                .show(request, FakeUser.without("alice", Set.of()));
+    }
+}
