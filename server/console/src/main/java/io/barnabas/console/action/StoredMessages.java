@@ -18,6 +18,8 @@ final class StoredMessages {
     /** Without the partitions whose leaders do not respond. */
     private final Map<TopicPartition, Log> logs = new TreeMap<>();
 
+    private final Map<TopicPartition, Long> bytesOfReplicas = new HashMap<>();
+
     /** @param bytes of its largest replica; 0 if no replica reports its size, or if some messages are only in tiered storage */
     record Log(TopicPartition partition, long start, long end, long bytes) {
         /** An upper limit: compaction and transactions leave gaps between offsets. */
@@ -29,7 +31,7 @@ final class StoredMessages {
     /**
      * A part of the messages.
      *
-     * @param bytes an estimate, for one replica
+     * @param bytes an estimate, for all replicas, like the size of a topic
      * @param unknownPartitions those whose messages could not be counted
      */
     record Amount(long messages, long bytes, int unknownPartitions) {
@@ -58,6 +60,7 @@ final class StoredMessages {
         Map<TopicPartition, Long> ends = offsets.find(partitions, PartitionOffsets.LATEST);
         Map<TopicPartition, Long> bytes = new HashMap<>();
         replicas.join().forEach(replica -> bytes.merge(replica.partition(), replica.bytes(), Math::max));
+        replicas.join().forEach(replica -> bytesOfReplicas.merge(replica.partition(), replica.bytes(), Long::sum));
         starts.join().forEach((tp, start) -> {
             if (ends.containsKey(tp)) {
                 boolean isLocal = localStarts.join().getOrDefault(tp, start) <= start;
@@ -116,7 +119,8 @@ final class StoredMessages {
                 unknown++;
             } else if (count > 0) {
                 messages += count;
-                bytes += Math.round((double) log.bytes() * count / log.messages());
+                long size = log.bytes() == 0 ? 0 : bytesOfReplicas.get(log.partition());
+                bytes += Math.round((double) size * count / log.messages());
             }
         }
         return new Amount(messages, bytes, unknown);

@@ -49,7 +49,7 @@ class PreviewsTest {
     private static final Pattern TOKEN = Pattern.compile("name=\"token\" value=\"([^\"]+)\"");
     private static final HexFormat HEX = HexFormat.of();
 
-    private final FakeCluster cluster = new FakeCluster(1)
+    private final FakeCluster cluster = new FakeCluster(1, 2)
             .topic("__consumer_offsets", List.of(1))
             .topic("orders", List.of(1))
             .topic("other", List.of(1));
@@ -362,6 +362,13 @@ class PreviewsTest {
         topics.overrides.clear();
 
         assertShows("have changed since the preview", confirm(preview));
+    }
+
+    @Test
+    void shouldCountAllReplicasInTheSizeOfADeletedTopic() {
+        cluster.topic("orders", List.of(1, 2));
+        appendFourAges();
+        assertShows("It has up to 4 messages (about 8 kB)", preview("delete-topic"));
     }
 
     @Test
