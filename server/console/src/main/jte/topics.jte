@@ -1,62 +1,93 @@
 @import io.barnabas.console.cluster.TopicEncryption.State
 @import io.barnabas.console.page.Format
 @import io.barnabas.console.page.Frame
+@import io.barnabas.console.page.TopicTab
+@import io.barnabas.console.topics.TopicsPage.Query
 @import io.barnabas.console.topics.TopicsPage.Topics
 @param Frame frame
 @param Topics page
+!{Query query = page.query();}
 @template.layout(frame = frame, content = @`
-  <h1>Topics</h1>
-  <form role="search" action="/topics">
-    <input type="search" name="search" value="${page.search()}" placeholder="Part of the name" aria-label="Part of the name">
-    <input type="submit" value="Search">
+  <div class="title">
+    <h1>Topics</h1>
+    @if(frame.hasActions())
+      <details class="form">
+        <summary>@template.icon(name = "add")Create a topic</summary>
+        <form action="/actions/topic">
+          <label>Name <input name="name" required maxlength="249" pattern="[a-zA-Z0-9._\-]+"></label>
+          <label>Partitions <input name="partitions" type="number" min="1" placeholder="default of the brokers"></label>
+          <label>Replication factor <input name="replicas" type="number" min="1" placeholder="default of the brokers"></label>
+          <label class="wide">Settings, one on each line <textarea name="settings" rows="3" placeholder="retention.ms=86400000"></textarea></label>
+          <button>Show what will change</button>
+        </form>
+      </details>
+    @endif
+  </div>
+  <form role="search" aria-label="Topics" action="/topics">
+    <input type="search" name="search" value="${query.search()}" placeholder="Part of the name" aria-label="Part of the name">
+    <input type="hidden" name="sort" value="${query.sort()}">
+    <button class="plain">Search</button>
   </form>
   <section id="live" hx-get="${page.address()}" hx-trigger="every 10s" hx-select="#live" hx-swap="outerHTML">
-    @if(page.isTroubledOnly())
-      <p>Only topics with partitions that need attention. <a href="${page.other()}">Show all</a></p>
-    @elseif(!page.troubled().isEmpty())
-      <p><a href="${page.other()}"><mark>${page.troubled()}</mark></a></p>
+    @if(page.troubled() > 0 || query.isTroubledOnly())
+      <nav class="choices" aria-label="Filter">
+        <a href="${new Query(query.search(), false, query.sort()).address("")}" aria-current="${query.isTroubledOnly() ? "false" : "true"}">${Format.count(page.found(), "topic")}</a>
+        <a href="${new Query(query.search(), true, query.sort()).address("")}" aria-current="${query.isTroubledOnly() ? "true" : "false"}">@template.icon(name = "problem") ${Format.count(page.troubled(), "topic")} ${page.troubled() == 1 ? "needs" : "need"} attention</a>
+      </nav>
     @endif
-    <table>
-      <thead><tr>
-        <th>@if(page.byName() == null)Topic@else<a href="${page.byName()}">Topic</a>@endif</th>
-        <th class="number">@if(page.bySize() == null)Size@else<a href="${page.bySize()}">Size</a>@endif</th>
-        <th class="number">Rate</th>
-        <th class="number">Messages</th>
-        <th class="number">Partitions</th>
-        <th class="number">Replicas</th>
-      </tr></thead>
-      <tbody>
-      @for(var topic : page.rows().rows())
-        <tr>
-          <td>
-            <a href="${topic.address()}">${topic.name()}</a>
-            @if(topic.encrypted() == State.YES)
-              <mark class="good">encrypted</mark>
-            @elseif(topic.encrypted() == State.PARTLY)
-              <mark>partly encrypted</mark>
-            @endif
-            @if(topic.tier() != null)
-              <mark class="good">tiered: ${Format.bytes(topic.tier().remoteBytes())} remote</mark>
-              @if(topic.tier().isStalled())
-                <mark>copying is stalled</mark>
+    @if(page.found() == 0 && query.search().isEmpty())
+      <p class="empty">There are no topics that you may see.@if(!frame.hasActions()) To create one here, <a href="/actions">turn actions on</a>.@endif</p>
+    @elseif(page.rows().rows().isEmpty())
+      <p class="empty">No topic was found.</p>
+    @else
+      <table>
+        <thead><tr>
+          @template.th(by = page.by(), column = "name", title = "Topic")
+          @template.th(by = page.by(), column = "size", title = "Size")
+          @template.th(by = page.by(), column = "messages", title = "Messages")
+          @template.th(by = page.by(), column = "rate", title = "Rate")
+          @template.th(by = page.by(), column = "partitions", title = "Partitions")
+          @template.th(by = page.by(), column = "replication", title = "Replication factor")
+        </tr></thead>
+        <tbody>
+        @for(var topic : page.rows().rows())
+          <tr>
+            <td>
+              <%-- The partitions explain a problem, and the messages do not. --%>
+              <a href="${topic.health().isGood() ? TopicTab.home(topic.name(), frame.user()) : TopicTab.PARTITIONS.address(topic.name())}">${topic.name()}</a>
+              @if(topic.encrypted() == State.YES)
+                <mark class="good">encrypted</mark>
+              @elseif(topic.encrypted() == State.PARTLY)
+                <mark>partly encrypted</mark>
               @endif
+              @if(topic.tier() != null)
+                <mark class="good">tiered: ${Format.bytes(topic.tier().remoteBytes())} remote</mark>
+                @if(topic.tier().isStalled())
+                  <mark>copying is stalled</mark>
+                @endif
+              @endif
+              @if(topic.health().leaderless() > 0)
+                <mark class="bad">${topic.health().leaderless()} without a leader</mark>
+              @endif
+              @if(topic.health().underReplicated() > 0)
+                <mark>${topic.health().underReplicated()} with missing replicas</mark>
+              @endif
+            </td>
+            @if(topic.content() == null)
+              <td colspan="3"></td>
+            @else
+              <td class="number">${Format.bytes(topic.content().bytesOfReplicas())}</td>
+              <td class="number">${Format.count(topic.content().records())}</td>
+              <td class="number">${Format.rate(topic.content().recordsPerSecond())}</td>
             @endif
-            @if(topic.health().leaderless() > 0)
-              <mark class="bad">${topic.health().leaderless()} without a leader</mark>
-            @endif
-            @if(topic.health().underReplicated() > 0)
-              <mark>${topic.health().underReplicated()} with missing replicas</mark>
-            @endif
-          </td>
-          <td class="number">${topic.size()}</td>
-          <td class="number">${topic.rate()}</td>
-          <td class="number">${topic.records()}</td>
-          <td class="number">${topic.partitions()}</td>
-          <td class="number">${topic.replicas()}</td>
-        </tr>
-      @endfor
-      </tbody>
-    </table>
-    @template.paging(slice = page.rows())
+            <td class="number"><a href="${TopicTab.PARTITIONS.address(topic.name())}">${Format.count(topic.partitions())}</a></td>
+            <td class="number">${topic.replicationFactor()}</td>
+          </tr>
+        @endfor
+        </tbody>
+      </table>
+      @template.paging(slice = page.rows())
+      <p><small>Size counts all replicas on the brokers' disks. Rate is messages per second in the last minute.</small></p>
+    @endif
   </section>
 `)

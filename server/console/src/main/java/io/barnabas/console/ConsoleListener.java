@@ -8,7 +8,6 @@ import io.barnabas.console.access.PooledAuthorizer;
 import io.barnabas.console.action.ActionPages;
 import io.barnabas.console.action.ActionsPage;
 import io.barnabas.console.audit.AuditPage;
-import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.console.groups.CoordinatedGroups;
 import io.barnabas.console.groups.GroupLag;
@@ -157,16 +156,14 @@ public final class ConsoleListener implements HttpListener {
         ClusterPages cluster = closeLater(new ClusterPages(broker, brokers, offsets, groups, history, templates));
         pages.putAll(cluster.pages());
         SchemaDecoder schemas = SchemaDecoder.of(broker.config(), broker.time());
-        pages.putAll(TopicPages.of(broker, brokers, offsets, groups, history, schemas, templates));
+        pages.putAll(TopicPages.of(broker, brokers, offsets, groups, history, schemas, authorizer(broker), templates));
         pages.putAll(IntegrationPages.of(broker.config(), broker.brokerId(), templates));
         pages.putAll(new SettingsPages(brokers, metadata, authorizer(broker), broker.brokerId(), templates).pages());
         pages.put(Section.GROUPS.path(), new GroupsPage(groups, offsets, broker.brokerId(), templates));
         pages.put(Section.SEARCH.path(), new SearchPage(metadata, groups, broker.brokerId(), templates));
         pages.put(Section.AUDIT.path(), new AuditPage(brokers, metadata, broker.brokerId(), templates));
         pages.put(GroupPage.PATH, new GroupPage(groups, offsets, actions, broker.brokerId(), templates));
-        pages.put(
-                Section.ACTIONS.path(),
-                new ActionsPage(actions, new TopicSettings(brokers, broker.brokerId()), broker.brokerId(), templates));
+        pages.put(Section.ACTIONS.path(), new ActionsPage(broker.brokerId(), templates));
         if (actions) {
             ActionPages changing = new ActionPages(
                     broker.time(),

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 /** The checks that actions share. Each one throws an {@link ActionException} if it fails. */
-final class Checks {
+public final class Checks {
     /** For requests. Less than the broker client waits, so that a broker that works answers in any case. */
     static final int TIMEOUT_MS = 4_000;
 
@@ -44,8 +44,13 @@ final class Checks {
         return topic;
     }
 
+    /** Whether all actions refuse this topic, so that pages offer none. */
+    public static boolean isInternal(String topic) {
+        return INTERNAL.matcher(topic).matches();
+    }
+
     static void notInternal(String topic) {
-        if (INTERNAL.matcher(topic).matches()) {
+        if (isInternal(topic)) {
             throw new ActionException(topic + " is an internal topic. The console does not change it.");
         }
     }

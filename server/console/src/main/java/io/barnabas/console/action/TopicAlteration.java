@@ -3,8 +3,6 @@ package io.barnabas.console.action;
 import io.barnabas.common.Time;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
-import io.barnabas.common.config.ConfigDef;
-import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.message.CreatePartitionsRequestData;
 import io.barnabas.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import io.barnabas.common.message.CreatePartitionsResponseData;
@@ -17,21 +15,17 @@ import io.barnabas.common.message.IncrementalAlterConfigsResponseData.AlterConfi
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.TopicSettings;
-import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.SettingText;
+import io.barnabas.console.page.TopicTab;
 import io.barnabas.http.Request;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
-import io.barnabas.server.config.keys.DeadLetterConfigs;
-import io.barnabas.server.config.keys.EncryptedTopicConfigs;
-import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.handler.Auditor.Subject;
 import io.barnabas.server.link.BrokerClient;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -43,10 +37,6 @@ final class TopicAlteration {
     private static final byte SET = 0;
     private static final byte DELETE = 1;
     private static final int MAX_VALUE_IN_TITLE = 100;
-
-    /** The settings that Apache Kafka lacks. Their defaults are not among those of a broker, unless they are set. */
-    private static final List<ConfigDef> OWN_SETTINGS =
-            List.of(SchemaConfigs.TOPIC, DeadLetterConfigs.TOPIC, EncryptedTopicConfigs.TOPIC);
 
     private final Supplier<MetadataImage> metadata;
     private final BrokerClient brokers;
@@ -110,7 +100,7 @@ final class TopicAlteration {
                         SettingText.of(name, before.getOrDefault(name, byDefault)),
                         wanted,
                         SettingText.of(name, byDefault))),
-                Address.of("/topic", "name", topic.name()),
+                TopicTab.SETTINGS.address(topic.name()),
                 confirming -> {
                     Checks.sameTopic(metadata.get(), confirming, api, AclOperation.ALTER_CONFIGS, topic);
                     if (!Checks.settings(settings, topic.name()).equals(before)
@@ -124,12 +114,7 @@ final class TopicAlteration {
     }
 
     private String defaultOf(String name) {
-        return Optional.ofNullable(defaults.get().get(name))
-                .or(() -> OWN_SETTINGS.stream()
-                        .flatMap(settings -> settings.key(name).stream())
-                        .findFirst()
-                        .map(ConfigKey::defaultText))
-                .orElse("");
+        return TopicSettings.defaultOf(name, defaults.get());
     }
 
     private void alter(String topic, AlterableConfig change, boolean validateOnly) {
@@ -165,7 +150,7 @@ final class TopicAlteration {
                         "Many keys then go to other partitions than before, so consumers can get new messages of a key before old ones."),
                 List.of(),
                 List.of(),
-                Address.of("/topic", "name", topic.name()),
+                TopicTab.PARTITIONS.address(topic.name()),
                 confirming -> {
                     Checks.sameTopic(metadata.get(), confirming, api, AclOperation.ALTER, topic);
                     extend(topic.name(), count, false);

@@ -1,17 +1,31 @@
 package io.barnabas.console.cluster;
 
+import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.message.DescribeConfigsRequestData;
 import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import io.barnabas.common.message.DescribeConfigsResponseData;
 import io.barnabas.server.config.ConfigSource;
+import io.barnabas.server.config.keys.DeadLetterConfigs;
+import io.barnabas.server.config.keys.EncryptedTopicConfigs;
+import io.barnabas.server.config.keys.SchemaConfigs;
+import io.barnabas.server.config.keys.TopicConfigDef;
 import io.barnabas.server.link.BrokerClient;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Asks for the settings of topics and groups, and for those of brokers, which contain their defaults. Thread-safe. */
 public final class TopicSettings {
+    /** All settings of topics by name, with those that Apache Kafka lacks. */
+    public static final Map<String, ConfigKey<?>> KEYS = Stream.of(
+                    TopicConfigDef.DEF, SchemaConfigs.TOPIC, DeadLetterConfigs.TOPIC, EncryptedTopicConfigs.TOPIC)
+            .<ConfigKey<?>>flatMap(settings -> settings.keys().values().stream())
+            .collect(Collectors.toUnmodifiableMap(ConfigKey::name, key -> key));
+
     private static final int MAX_VERSION = 1;
     private static final byte TOPIC = 2;
     private static final byte BROKER = 4;
@@ -33,9 +47,14 @@ public final class TopicSettings {
      * @param source where it was set, as the id of a {@link ConfigSource}
      */
     public record Setting(String name, String value, byte source) {
+        /** Whether the topic itself sets it. */
+        public boolean isOfTopic() {
+            return source == ConfigSource.DYNAMIC_TOPIC_CONFIG.id();
+        }
+
         /** The source for people. */
         public String setFor() {
-            if (source == ConfigSource.DYNAMIC_TOPIC_CONFIG.id()) {
+            if (isOfTopic()) {
                 return "this topic";
             } else if (source == ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG.id()) {
                 return "all brokers";
@@ -49,6 +68,17 @@ public final class TopicSettings {
         Map<String, String> values = new HashMap<>();
         settings.forEach(setting -> values.put(setting.name(), setting.value()));
         return values;
+    }
+
+    /**
+     * The value that a topic has unless it sets one; empty if there is none.
+     *
+     * @param defaults of topics on this broker. The settings that Apache Kafka lacks are not among them, unless they are set
+     */
+    public static String defaultOf(String name, Map<String, String> defaults) {
+        return Optional.ofNullable(defaults.get(name))
+                .or(() -> Optional.ofNullable(KEYS.get(name)).map(ConfigKey::defaultText))
+                .orElse("");
     }
 
     /** Asks any broker for all its own settings. The result is empty if there is no answer. It does not fail. */

@@ -42,7 +42,7 @@ public final class TopicStatistics {
      * The content of a partition, or the sum of several ones.
      *
      * @param bytes of the largest replica, without its remote segments
-     * @param bytesOfReplicas of all replicas together
+     * @param bytesOfReplicas of all replicas together. Pages call only this "Size"
      * @param start offset of the first record
      * @param end offset after the last record
      * @param recordsPerSecond in the last minute, by the time stamps of the records
@@ -66,18 +66,26 @@ public final class TopicStatistics {
 
     /** Blocks for some seconds if a broker does not answer. Partitions without an answer are missing. */
     public Map<TopicPartition, Content> read(Collection<TopicImage> topics) {
+        List<TopicPartition> partitions = partitions(topics);
+        CompletableFuture<Map<TopicPartition, Long>> starts = offsets.send(partitions, PartitionOffsets.EARLIEST);
+        CompletableFuture<Map<TopicPartition, Long>> recent = offsets.send(partitions, windowStartMs());
+        CompletableFuture<Map<TopicPartition, Long>> ends = offsets.send(partitions, PartitionOffsets.LATEST);
+        Map<TopicPartition, long[]> bytes = bytes(sizes.request(partitions).join());
+        return join(bytes, starts.join(), recent.join(), ends.join());
+    }
+
+    private static List<TopicPartition> partitions(Collection<TopicImage> topics) {
         List<TopicPartition> partitions = new ArrayList<>();
         for (TopicImage topic : topics) {
             for (PartitionImage state : topic.partitions()) {
                 partitions.add(new TopicPartition(topic.name(), state.partitionIndex()));
             }
         }
-        CompletableFuture<Map<TopicPartition, Long>> starts = offsets.send(partitions, PartitionOffsets.EARLIEST);
-        CompletableFuture<Map<TopicPartition, Long>> recent =
-                offsets.send(partitions, time.milliseconds() - TimeUnit.SECONDS.toMillis(WINDOW_S));
-        CompletableFuture<Map<TopicPartition, Long>> ends = offsets.send(partitions, PartitionOffsets.LATEST);
-        Map<TopicPartition, long[]> bytes = bytes(sizes.request(partitions).join());
-        return join(bytes, starts.join(), recent.join(), ends.join());
+        return partitions;
+    }
+
+    private long windowStartMs() {
+        return time.milliseconds() - TimeUnit.SECONDS.toMillis(WINDOW_S);
     }
 
     private static Map<TopicPartition, Content> join(
@@ -114,6 +122,35 @@ public final class TopicStatistics {
         Map<String, Content> sums = new HashMap<>();
         read(topics).forEach((partition, content) -> sums.merge(partition.topic(), content, Content::plus));
         return sums;
+    }
+
+    /** Only {@link Content#bytesOfReplicas} of {@link #readSums}, for all topics of the cluster. */
+    public Map<String, Long> readAllSizes() {
+        Map<String, Long> bytes = new HashMap<>();
+        sizes.requestAll().join().forEach(size -> bytes.merge(size.partition().topic(), size.bytes(), Long::sum));
+        return bytes;
+    }
+
+    /** Only {@link Content#records} of {@link #readSums}. */
+    public Map<String, Long> countAll(Collection<TopicImage> topics) {
+        return countSince(topics, PartitionOffsets.EARLIEST);
+    }
+
+    /** Only the number of records from which {@link #readSums} calculates the rate. */
+    public Map<String, Long> countRecent(Collection<TopicImage> topics) {
+        return countSince(topics, windowStartMs());
+    }
+
+    private Map<String, Long> countSince(Collection<TopicImage> topics, long timeMs) {
+        Map<TopicPartition, Long> firsts = offsets.find(partitions(topics), timeMs);
+        Map<String, Long> counts = new HashMap<>();
+        firsts.keySet().forEach(partition -> counts.put(partition.topic(), 0L));
+        // Most partitions of a large cluster have no recent records. Their ends are not needed.
+        firsts.values().removeIf(first -> first == PartitionOffsets.NONE);
+        offsets.find(firsts.keySet(), PartitionOffsets.LATEST)
+                .forEach((partition, end) ->
+                        counts.merge(partition.topic(), Math.max(0, end - firsts.get(partition)), Long::sum));
+        return counts;
     }
 
     /** Begins to read the state of tiered storage. See {@link TierClient#request}. */

@@ -33,7 +33,8 @@ public final class IntegrationPages {
                         templates));
     }
 
-    private static JsonSource registry(KafkaConfig config) {
+    /** Null if the broker has no schema registry. */
+    public static JsonSource registry(KafkaConfig config) {
         SchemaRegistryConfig registry = SchemaRegistryConfig.of(config);
         return registry.servers().isEmpty()
                 ? null

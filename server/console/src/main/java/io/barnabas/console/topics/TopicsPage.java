@@ -1,17 +1,16 @@
 package io.barnabas.console.topics;
 
 import io.barnabas.console.access.User;
-import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.cluster.TopicEncryption;
 import io.barnabas.console.cluster.TopicStatistics;
 import io.barnabas.console.cluster.TopicStatistics.Content;
 import io.barnabas.console.cluster.TopicTier;
 import io.barnabas.console.page.Address;
-import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Slice;
+import io.barnabas.console.page.Sorting;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
@@ -19,120 +18,87 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The topics of the cluster. Sizes and rates are read only for those that the page shows. */
+/** The topics of the cluster. Only the figure by which they are sorted is read for all. The others are read for one page. */
 public final class TopicsPage implements Page {
     private static final String PATH = Section.TOPICS.path();
     private static final String SEARCH = "search";
-    private static final String SORT = "sort";
-    private static final String BY_SIZE = "size";
     private static final String TROUBLED = "troubled";
-
-    /** Topics of Kafka itself are the last ones. */
-    private static final Comparator<TopicImage> BY_NAME = Comparator.comparing(
-                    (TopicImage topic) -> topic.name().startsWith("__"))
-            .thenComparing(TopicImage::name);
 
     private final Supplier<MetadataImage> metadata;
     private final TopicStatistics statistics;
-    private final ReplicaSizes sizes;
     private final int brokerId;
     private final Templates templates;
 
-    public TopicsPage(
-            Supplier<MetadataImage> metadata,
-            TopicStatistics statistics,
-            ReplicaSizes sizes,
-            int brokerId,
-            Templates templates) {
+    public TopicsPage(Supplier<MetadataImage> metadata, TopicStatistics statistics, int brokerId, Templates templates) {
         this.metadata = metadata;
         this.statistics = statistics;
-        this.sizes = sizes;
         this.brokerId = brokerId;
         this.templates = templates;
     }
 
     /**
-     * A topic. Numbers are empty if they are unknown.
+     * A topic.
      *
      * @param tier null unless it is known to be tiered
+     * @param content null if it is unknown
      */
     public record TopicRow(
             String name,
-            String address,
             int partitions,
-            int replicas,
+            int replicationFactor,
             PartitionHealth health,
             TopicEncryption.State encrypted,
             TopicTier tier,
-            String size,
-            String records,
-            String rate) {}
+            Content content) {}
+
+    /**
+     * The parameters of the page.
+     *
+     * @param isTroubledOnly whether it shows only topics that have a partition without a leader or with missing replicas
+     */
+    public record Query(String search, boolean isTroubledOnly, String sort) {
+        /** @param from the index of the first row; empty for 0 */
+        public String address(String from) {
+            return Address.of(
+                    PATH, SEARCH, search, TROUBLED, isTroubledOnly ? "true" : "", Sorting.SORT, sort, Slice.FROM, from);
+        }
+    }
 
     /**
      * The content of the page.
      *
      * @param address of this page with its parameters
-     * @param byName address of the same topics by name; null if this is it
-     * @param bySize address of the same topics with the largest ones first; null if this is it
-     * @param troubled says how many topics have a partition without a leader or with missing replicas; empty if none has
-     * @param isTroubledOnly whether the page shows only these
-     * @param other address of the page that shows only these, or all
+     * @param found the number of topics that match the search
+     * @param troubled the number of those that need attention
      */
     public record Topics(
-            String address,
-            String search,
-            String byName,
-            String bySize,
-            String troubled,
-            boolean isTroubledOnly,
-            String other,
-            Slice<TopicRow> rows) {}
+            String address, Query query, int found, int troubled, Sorting<TopicImage> by, Slice<TopicRow> rows) {}
 
     @Override
     public Response show(Request request, User user) {
-        return templates.render(
-                "topics", new Frame(Section.TOPICS.title(), Section.TOPICS, user, brokerId), topics(request, user));
-    }
-
-    private Topics topics(Request request, User user) {
         MetadataImage image = metadata.get();
-        String search = request.parameter(SEARCH).strip();
-        List<TopicImage> found = find(image, search, user);
+        Query query =
+                new Query(request.parameter(SEARCH).strip(), request.isTrue(TROUBLED), request.parameter(Sorting.SORT));
+        List<TopicImage> found = find(image, query.search(), user);
         List<TopicImage> troubled = found.stream()
                 .filter(topic -> !PartitionHealth.of(topic, image).isGood())
                 .toList();
-        boolean isTroubledOnly = request.isTrue(TROUBLED);
-        String only = isTroubledOnly ? "true" : "";
-        boolean isBySize = request.parameter(SORT).equals(BY_SIZE);
-        String sort = isBySize ? BY_SIZE : "";
-        List<TopicImage> sorted = new ArrayList<>(isTroubledOnly ? troubled : found);
-        sorted.sort(isBySize ? bySize() : BY_NAME);
-        return new Topics(
-                Address.of(PATH, SEARCH, search, TROUBLED, only, SORT, sort, Slice.FROM, request.parameter(Slice.FROM)),
-                search,
-                isBySize ? Address.of(PATH, SEARCH, search, TROUBLED, only) : null,
-                isBySize ? null : Address.of(PATH, SEARCH, search, TROUBLED, only, SORT, BY_SIZE),
-                troubled.isEmpty()
-                        ? ""
-                        : Format.count(troubled.size()) + (troubled.size() == 1 ? " topic needs" : " topics need")
-                                + " attention",
-                isTroubledOnly,
-                Address.of(PATH, SEARCH, search, TROUBLED, isTroubledOnly ? "" : "true", SORT, sort),
-                rows(
-                        image,
-                        Slice.of(
-                                sorted,
-                                request.parameter(Slice.FROM),
-                                from -> Address.of(
-                                        PATH, SEARCH, search, TROUBLED, only, SORT, sort, Slice.FROM, from))));
+        List<TopicImage> listed = query.isTroubledOnly() ? troubled : found;
+        Sorting<TopicImage> by = sorting(query, listed);
+        String from = request.parameter(Slice.FROM);
+        Slice<TopicRow> rows = rows(image, Slice.of(by.sort(listed), from, query::address));
+        return templates.render(
+                "topics",
+                new Frame(Section.TOPICS.title(), Section.TOPICS, user, brokerId),
+                new Topics(query.address(from), query, found.size(), troubled.size(), by, rows));
     }
 
+    /** In the order of their names, which equal rows keep. */
     private static List<TopicImage> find(MetadataImage image, String search, User user) {
         String wanted = search.toLowerCase(Locale.ROOT);
         List<TopicImage> found = new ArrayList<>();
@@ -141,15 +107,28 @@ public final class TopicsPage implements Page {
                 found.add(topic);
             }
         });
+        found.sort(Comparator.comparing(TopicsPage::sortName));
         return found;
     }
 
-    /** The largest topics first. This needs the sizes of all. */
-    private Comparator<TopicImage> bySize() {
-        Map<String, Long> bytes = new HashMap<>();
-        sizes.requestAll().join().forEach(size -> bytes.merge(size.partition().topic(), size.bytes(), Long::sum));
-        return Comparator.comparing((TopicImage topic) -> -bytes.getOrDefault(topic.name(), 0L))
-                .thenComparing(BY_NAME);
+    /** Puts Kafka's own topics last: a tilde follows all characters that a name can have. */
+    private static String sortName(TopicImage topic) {
+        return topic.name().startsWith("__") ? "~" + topic.name() : topic.name();
+    }
+
+    private Sorting<TopicImage> sorting(Query query, List<TopicImage> topics) {
+        Sorting<TopicImage> by = new Sorting<>(
+                query.sort().isEmpty() ? "name" : query.sort(),
+                sort -> new Query(query.search(), query.isTroubledOnly(), sort).address(""));
+        Map<String, Long> sizes = by.isBy("size") ? statistics.readAllSizes() : Map.of();
+        Map<String, Long> recent = by.isBy("rate") ? statistics.countRecent(topics) : Map.of();
+        Map<String, Long> messages = by.isBy("messages") ? statistics.countAll(topics) : Map.of();
+        return by.text("name", TopicsPage::sortName)
+                .number("size", topic -> sizes.get(topic.name()))
+                .number("rate", topic -> recent.get(topic.name()))
+                .number("messages", topic -> messages.get(topic.name()))
+                .number("partitions", TopicImage::partitionCount)
+                .number("replication", PartitionsTab::replicationFactor);
     }
 
     private Slice<TopicRow> rows(MetadataImage image, Slice<TopicImage> topics) {
@@ -157,19 +136,13 @@ public final class TopicsPage implements Page {
         Map<String, Content> contents = statistics.readSums(topics.rows());
         Map<String, TopicEncryption> encryption = statistics.readEncryption(topics.rows());
         Map<String, TopicTier> tiers = TopicTier.of(tierResponses.join().values());
-        return topics.map(topic -> {
-            Content content = contents.get(topic.name());
-            return new TopicRow(
-                    topic.name(),
-                    Address.of(TopicPage.PATH, TopicPage.NAME, topic.name()),
-                    topic.partitionCount(),
-                    TopicPage.replicas(topic),
-                    PartitionHealth.of(topic, image),
-                    encryption.get(topic.name()).state(),
-                    tiers.get(topic.name()),
-                    content == null ? "" : Format.bytes(content.bytesOfReplicas()),
-                    content == null ? "" : Format.count(content.records()),
-                    content == null ? "" : Format.rate(content.recordsPerSecond()));
-        });
+        return topics.map(topic -> new TopicRow(
+                topic.name(),
+                topic.partitionCount(),
+                PartitionsTab.replicationFactor(topic),
+                PartitionHealth.of(topic, image),
+                encryption.get(topic.name()).state(),
+                tiers.get(topic.name()),
+                contents.get(topic.name())));
     }
 }

@@ -21,6 +21,8 @@ import io.barnabas.common.message.DescribeTierResponseData;
 import io.barnabas.common.message.DescribeTierResponseData.TieredReplica;
 import io.barnabas.common.message.ListOffsetsRequestData;
 import io.barnabas.common.message.ListOffsetsResponseData;
+import io.barnabas.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
+import io.barnabas.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.access.FakeUser;
 import io.barnabas.console.access.User;
@@ -32,21 +34,36 @@ import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.cluster.TopicStatistics;
 import io.barnabas.console.groups.GroupTable;
 import io.barnabas.console.history.FakeHistory;
+import io.barnabas.console.history.History;
 import io.barnabas.console.history.Measure;
 import io.barnabas.console.page.Html;
+import io.barnabas.console.page.PathPrefix;
+import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Templates;
+import io.barnabas.console.page.TopicTab;
 import io.barnabas.server.config.ConfigSource;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.link.PartitionOffsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicPagesTest {
     private static final User ADMIN = FakeUser.without("admin", Set.of());
     private static final int BYTES = 1_000;
+    private static final History HISTORY = FakeHistory.of(Map.of(
+            Measure.TOPIC_MESSAGES, Map.of("orders", 51.0, "salaries", 52.0),
+            Measure.GROUP_LAG, Map.of("billing", 61.0, "payroll", 62.0)));
 
     private final FakeCluster cluster = new FakeCluster(1, 2, 3);
     private final ReplicaSizes sizes = new ReplicaSizes(cluster.brokers, cluster.metadata::image);
@@ -57,25 +74,29 @@ class TopicPagesTest {
             new TierClient(cluster.brokers, cluster.metadata::image),
             Time.SYSTEM);
 
+    private Templates templates = new Templates();
+
     TopicPagesTest() {
         cluster.sendResponse(DescribeLogDirsRequestData.class, this::sizes);
     }
 
-    /** Each replica has the same size. */
+    /** Each replica has the same size, except those of the topic c. */
     private DescribeLogDirsResponseData sizes(DescribeLogDirsRequestData request) {
+        Map<String, List<Integer>> asked = new HashMap<>();
+        if (request.topics() == null) {
+            cluster.logs.keySet().forEach(tp -> asked.computeIfAbsent(tp.topic(), name -> new ArrayList<>())
+                    .add(tp.partition()));
+        } else {
+            request.topics().forEach(topic -> asked.put(topic.topic(), topic.partitions()));
+        }
         List<DescribeLogDirsTopic> topics = new ArrayList<>();
-        cluster.metadata.image().forEachTopic(topic -> {
-            if (request.topics() == null
-                    || request.topics().stream().anyMatch(asked -> asked.topic().equals(topic.name()))) {
-                topics.add(new DescribeLogDirsTopic()
-                        .setName(topic.name())
-                        .setPartitions(topic.partitions().stream()
-                                .map(partition -> new DescribeLogDirsPartition()
-                                        .setPartitionIndex(partition.partitionIndex())
-                                        .setPartitionSize(BYTES))
-                                .toList()));
-            }
-        });
+        asked.forEach((topic, partitions) -> topics.add(new DescribeLogDirsTopic()
+                .setName(topic)
+                .setPartitions(partitions.stream()
+                        .map(partition -> new DescribeLogDirsPartition()
+                                .setPartitionIndex(partition)
+                                .setPartitionSize(topic.equals("c") ? 5 * BYTES : BYTES))
+                        .toList())));
         return new DescribeLogDirsResponseData().setResults(List.of(new DescribeLogDirsResult().setTopics(topics)));
     }
 
@@ -91,23 +112,34 @@ class TopicPagesTest {
     }
 
     private String list(User user, String... parameters) {
-        TopicsPage page = new TopicsPage(cluster.metadata::image, statistics, sizes, 1, new Templates());
+        TopicsPage page = new TopicsPage(cluster.metadata::image, statistics, 1, templates);
         return Html.of(page.show(Html.request(parameters), user));
     }
 
     private TopicPage page() {
-        return new TopicPage(
-                cluster.metadata::image,
-                statistics,
-                new TopicSettings(cluster.brokers, 1),
-                new GroupTable(cluster.groups, cluster.offsets),
-                FakeHistory.of(Map.of(
-                        Measure.TOPIC_MESSAGES, Map.of("orders", 51.0, "salaries", 52.0),
-                        Measure.GROUP_LAG, Map.of("billing", 61.0, "payroll", 62.0))),
-                KafkaConfig.of(Map.of("zookeeper.connect", "zk:2181", "listeners", "PLAINTEXT://:9092"))
-                        .listeners(),
-                1,
-                new Templates());
+        return page(
+                TopicTab.PARTITIONS,
+                new PartitionsTab(
+                        cluster.metadata::image,
+                        statistics,
+                        new TopicSettings(cluster.brokers, 1),
+                        HISTORY,
+                        KafkaConfig.of(Map.of("zookeeper.connect", "zk:2181", "listeners", "PLAINTEXT://:9092"))
+                                .listeners(),
+                        1));
+    }
+
+    private TopicPage page(TopicTab tab, TopicPage.Reader reader) {
+        return new TopicPage(tab, reader, cluster.metadata::image, 1, templates);
+    }
+
+    /** The texts of the links in the first column. */
+    private static String firstColumn(String html) {
+        return Pattern.compile("<tr>\\s*<td[^>]*>\\s*<a [^>]*>([^<]*)")
+                .matcher(html)
+                .results()
+                .map(link -> link.group(1))
+                .collect(Collectors.joining(" "));
     }
 
     private String topic(User user, String name) {
@@ -160,7 +192,7 @@ class TopicPagesTest {
 
         // Then
         assertTrue(
-                html.matches("(?s).*Local size.*Remote size</dt><dd>6(.0)? MB.*Lag of copying</dt><dd>14(.0)? kB.*"),
+                html.matches("(?s).*<dt>Size.*Remote size</dt><dd>6(.0)? MB.*Lag of copying</dt><dd>14(.0)? kB.*"),
                 html);
         assertTrue(html.contains("Stalled copying to tiered storage on broker 2") && html.contains("No bucket."), html);
         assertFalse(topic(ADMIN, "local").matches("(?s).*(Remote size|Stalled).*"));
@@ -183,6 +215,121 @@ class TopicPagesTest {
         assertTrue(html.indexOf(">zlarge<") < html.indexOf(">small<"), html);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'', a b c __own",
+        "-name, __own c b a",
+        "size, c b a __own",
+        "-size, a __own b c",
+        "messages, b c a __own",
+        "rate, c b a __own",
+        "partitions, b a c __own",
+        "replication, c a b __own"
+    })
+    void shouldSortTopicsByEveryColumn(String sort, String expected) {
+        // Given
+        cluster.topic("a", List.of(1)).topic("b", List.of(1), List.of(2)).topic("c", List.of(1, 2, 3));
+        cluster.topic("__own", List.of(1));
+        answerOffsets(Map.of("b", new long[] {0, 9, 10}, "c", new long[] {100, 100, 115}));
+
+        // When, then
+        assertEquals(expected, firstColumn(list(ADMIN, "sort", sort)));
+    }
+
+    /** @param logs by topic: the first offset, the first of the last minute, and the end of each partition. Others are empty */
+    private void answerOffsets(Map<String, long[]> logs) {
+        cluster.sendResponse(ListOffsetsRequestData.class, request -> {
+            List<ListOffsetsTopicResponse> topics = new ArrayList<>();
+            for (var topic : request.topics()) {
+                long[] log = logs.getOrDefault(topic.name(), new long[] {0, PartitionOffsets.NONE, 0});
+                topics.add(new ListOffsetsTopicResponse()
+                        .setName(topic.name())
+                        .setPartitions(topic.partitions().stream()
+                                .map(asked -> new ListOffsetsPartitionResponse()
+                                        .setPartitionIndex(asked.partitionIndex())
+                                        .setOffset(log[
+                                                asked.timestamp() == PartitionOffsets.EARLIEST
+                                                        ? 0
+                                                        : asked.timestamp() > 0 ? 1 : 2]))
+                                .toList()));
+            }
+            return new ListOffsetsResponseData().setTopics(topics);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"messages", "rate"})
+    void shouldSortAllTopicsAndNotOnlyThePage(String sort) {
+        // Given
+        for (int i = 100; i < 300; i++) {
+            cluster.topic("topic-" + i, List.of(1));
+        }
+        answerOffsets(Map.of("topic-299", new long[] {0, 0, 1}));
+
+        // When
+        String html = list(ADMIN, "sort", sort);
+
+        // Then
+        assertTrue(firstColumn(html).startsWith("topic-299 topic-100 "), html);
+        assertTrue(html.contains("/topics?sort=" + sort + "&amp;from=100"), html);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', 0 1 2",
+        "leader, 1 2 0",
+        "sync, 2 0 1",
+        "size, 1 0 2",
+        "messages, 2 0 1",
+        "first, 0 2 1",
+        "-end, 1 2 0"
+    })
+    void shouldSortPartitions(String sort, String expected) {
+        // Given
+        respondToSettings();
+        cluster.topic("orders", List.of(3, 1), List.of(1, 2, 3), List.of(2));
+        cluster.logs.put(new TopicPartition("orders", 0), new long[] {50, 51});
+        cluster.logs.put(new TopicPartition("orders", 2), new long[] {10, 20});
+
+        // When, then
+        assertEquals(expected, firstColumn(Html.of(page().show(Html.request("name", "orders", "sort", sort), ADMIN))));
+    }
+
+    @Test
+    void shouldShowTheSameSizeInTheListAndAtTheTopic() {
+        respondToSettings();
+        cluster.topic("orders", List.of(1, 2, 3));
+        assertTrue(list(ADMIN).contains(">3 kB<"));
+        assertShows("orders", "Size 3 kB", " 0 1 1, 2, 3 3 kB ");
+    }
+
+    @Test
+    void shouldLinkToTheMessagesIfTheUserMayReadThemAndNothingIsWrong() {
+        cluster.topic("orders", List.of(1)).topic("secrets", List.of(1)).topic("lost", List.of(9));
+        String html = list(FakeUser.without("alice", Set.of("READ TOPIC secrets")));
+        Stream.of("/messages?topic=orders\">orders", "/topic?name=secrets\">secrets", "/topic?name=lost\">lost")
+                .forEach(link -> assertTrue(html.contains(link), link));
+    }
+
+    @Test
+    void shouldOfferActionsOnlyIfTheyAreOnAndTheTopicIsNotInternal() {
+        // Given
+        respondToSettings();
+        cluster.topic("orders", List.of(1)).topic("_schemas", List.of(1));
+
+        // Then
+        Stream.of("produce", "partitions", "empty-topic", "delete-topic")
+                .forEach(action -> assertTrue(topic(ADMIN, "orders").contains("/actions/" + action), action));
+        assertTrue(list(ADMIN).contains("/actions/topic"));
+        assertFalse(topic(ADMIN, "_schemas").contains("/actions/"));
+
+        // When
+        templates = new Templates("", PathPrefix.NONE, Set.of(Section.ACTIONS));
+
+        // Then
+        assertFalse((topic(ADMIN, "orders") + list(ADMIN)).contains("/actions/"));
+    }
+
     @Test
     void shouldHideWhatTheUserMayNotSee() {
         cluster.topic("orders", List.of(1)).topic("secrets", List.of(1));
@@ -202,7 +349,10 @@ class TopicPagesTest {
         cluster.group("billing", 0, Map.of(new TopicPartition("orders", 0), 0L));
         cluster.group("payroll", 0, Map.of(new TopicPartition("salaries", 0), 0L));
         respondToSettings();
-        String page = Html.visible(page().show(Html.request("name", "orders"), ADMIN));
+        TopicPage consumers =
+                page(TopicTab.CONSUMERS, new ConsumersTab(new GroupTable(cluster.groups, cluster.offsets), HISTORY));
+        String page = Html.visible(page().show(Html.request("name", "orders"), ADMIN))
+                + Html.visible(consumers.show(Html.request("name", "orders"), ADMIN));
         assertTrue(page.contains("billing 0 0 s 0 Empty"), page);
         assertTrue(page.contains("orders 00:00 51") && page.contains("billing 00:00 61"), page);
         assertFalse(page.contains("payroll") || page.contains("salaries"), page);
@@ -213,9 +363,8 @@ class TopicPagesTest {
         cluster.topic("orders", List.of(1, 2, 3), List.of(2, 1, 9));
         respondToSettings("min.insync.replicas", "retention.ms");
         String html = topic(ADMIN, "orders");
-        assertTrue(html.contains("0 broker failures") && html.contains("without 9"), html);
-        assertTrue(html.contains("retention.ms") && html.contains("this topic"), html);
-        assertTrue(html.contains("2 kB") && html.contains("6 kB with all replicas"), html);
+        assertTrue(html.contains("0 failures") && html.contains("without 9"), html);
+        assertTrue(html.contains("<dt>Size</dt><dd>5 kB<small>2 kB without replication"), html);
     }
 
     @Test

@@ -87,7 +87,7 @@ class GroupLagIT {
             Await.until(
                     "the topic shows its group",
                     LIMIT,
-                    () -> page("/topic?name=orders").contains(" billing 7 5 days 0 Empty "),
+                    () -> page("/topic/consumers?name=orders").contains(" billing 7 5 days 0 Empty "),
                     cluster::state);
             assertShows("/settings?broker=2", " broker.id 2 the file of this broker ");
         }
@@ -129,7 +129,9 @@ class GroupLagIT {
                             "kafka_consumergroup_lag{consumergroup=\"workers\",topic=\"orders\",partition=\"0\"} 4"),
                     lags());
             assertShows("/metrics", "kafka_consumergroup_members{consumergroup=\"billing\"} 1 ");
-            assertShows("/topic?name=orders", " billing 3 3 days 1 Stable consumer workers 4 3 days 0 Empty share ");
+            assertShows(
+                    "/topic/consumers?name=orders",
+                    " billing 3 3 days 1 Stable consumer workers 4 3 days 0 Empty share ");
             assertShows("/group?name=billing", " till 3 orders 0-1 orders 0-1 ");
             assertShows("/group?name=workers", " errors.deadletterqueue.topic.name none ");
         }

@@ -1,0 +1,29 @@
+@import io.barnabas.console.integration.TopicSubjects
+@import io.barnabas.console.page.Frame
+@import io.barnabas.console.page.TopicTab
+@param Frame frame
+@param TopicSubjects page
+@template.layout(frame = frame, content = @`
+  @template.topictabs(frame = frame, topic = frame.title(), current = TopicTab.SCHEMA)
+  @if(!page.problem().isEmpty())
+    <article class="problem">${page.problem()}</article>
+  @elseif(page.subjects().isEmpty())
+    <div class="empty">
+      <p>The schema registry has neither <code>${frame.title()}-value</code> nor <code>${frame.title()}-key</code>.</p>
+      @if(frame.hasActions() && frame.user().isAdministrator())
+        <a class="button" href="/schemas?register=${frame.title()}-value">@template.icon(name = "add")Register a schema</a>
+      @endif
+    </div>
+  @endif
+  <div class="columns">
+    @for(var latest : page.subjects())
+      <section>
+        <div class="title">
+          <h2>${latest.subject()} <mark class="neutral">${latest.type()}</mark> <small>version ${latest.version()}, id ${latest.id()}</small></h2>
+          <a class="button" href="${latest.address()}">All versions<span class="unseen"> of ${latest.subject()}</span></a>
+        </div>
+        <pre><code class="${latest.type().equals("PROTOBUF") ? null : "json"}">${latest.text()}</code></pre>
+      </section>
+    @endfor
+  </div>
+`)
