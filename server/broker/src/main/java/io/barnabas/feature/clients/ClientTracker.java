@@ -62,7 +62,8 @@ final class ClientTracker implements RequestObserver {
         return new DescribeClientsResponseData().setUptimeMs(nowMs()).setClients(clients);
     }
 
-    private long nowMs() {
+    /** The time since the broker's start. */
+    long nowMs() {
         return (time.nanoseconds() - startNs) / 1_000_000;
     }
 

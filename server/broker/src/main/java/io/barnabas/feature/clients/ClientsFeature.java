@@ -4,6 +4,9 @@ import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.DescribeClientsRequestData;
 import io.barnabas.common.message.DescribeClientsResponseData;
+import io.barnabas.common.metrics.Meter;
+import io.barnabas.common.metrics.MetricName;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.feature.Feature;
 import io.barnabas.feature.FeatureContext;
@@ -20,12 +23,14 @@ import java.util.concurrent.CompletableFuture;
 /** Counts the requests of each client, and serves DescribeClients. */
 public final class ClientsFeature implements Feature {
     private final ClientTracker tracker;
+    private final Metrics metrics;
 
     public ClientsFeature(FeatureContext context) {
         tracker = new ClientTracker(
                 context.config().get(NetworkConfigs.NUM_NETWORK_THREADS),
                 context.metadataCache()::image,
                 context.time());
+        metrics = context.metrics();
     }
 
     @Override
@@ -43,8 +48,17 @@ public final class ClientsFeature implements Feature {
     private CompletableFuture<DescribeClientsResponseData> describe(
             RequestContext context, DescribeClientsRequestData request) {
         Permissions.requireCluster(context, AclOperation.DESCRIBE);
-        DescribeClientsResponseData response = tracker.describe(request.outdated());
+        DescribeClientsResponseData response = request.onlyTotals()
+                ? new DescribeClientsResponseData().setUptimeMs(tracker.nowMs())
+                : tracker.describe(request.outdated());
+        response.setProducedBytes(total("BytesInPerSec")).setConsumedBytes(total("BytesOutPerSec"));
         ClientList.hideTopics(response, topic -> context.isAllowed(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
         return CompletableFuture.completedFuture(response);
+    }
+
+    private long total(String name) {
+        return metrics.get(MetricName.of("kafka.server", "BrokerTopicMetrics", name)) instanceof Meter meter
+                ? meter.count()
+                : 0;
     }
 }
