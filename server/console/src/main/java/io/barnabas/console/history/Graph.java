@@ -9,6 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * Values by time, for the template {@code graph}.
@@ -39,8 +40,31 @@ public record Graph(Measure measure, List<String> names, List<Point> points) {
 
         /** For readers, in UTC. */
         public String minute() {
-            return MINUTE.format(Instant.ofEpochMilli(timeMs));
+            return Graph.minute(timeMs);
         }
+    }
+
+    static String minute(long timeMs) {
+        return MINUTE.format(Instant.ofEpochMilli(timeMs));
+    }
+
+    /** The points of an SVG polyline for a name, in a box of 100 by 100 with 0 at the bottom. Empty without two known values. */
+    public String sparkline(String name) {
+        int line = names.indexOf(name);
+        List<Point> known = points.stream()
+                .filter(point -> line >= 0 && !Float.isNaN(point.values()[line]))
+                .toList();
+        if (known.size() < 2) {
+            return "";
+        }
+        double max =
+                known.stream().mapToDouble(point -> point.values()[line]).max().orElseThrow();
+        long firstMs = points.get(0).timeMs();
+        double lengthMs = points.get(points.size() - 1).timeMs() - (double) firstMs;
+        return known.stream()
+                .map(point -> Math.round(100 * (point.timeMs() - firstMs) / lengthMs) + ","
+                        + (100 - Math.round(100 * point.values()[line] / max)))
+                .collect(Collectors.joining(" "));
     }
 
     public String title() {

@@ -12,7 +12,7 @@ import io.barnabas.http.Response;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The last hours of the cluster, of this broker, and of the busiest topics and groups. */
+/** The last hours of the cluster, of its brokers, and of the busiest topics and groups. */
 public final class GraphsPage implements Page {
     private static final List<Integer> HOURS = List.of(1, 3, 12);
     private static final int DEFAULT_HOURS = 3;
@@ -27,11 +27,18 @@ public final class GraphsPage implements Page {
      *
      * @param hours how far the graphs go back
      * @param choices other values for that
-     * @param cluster graphs with a few lines each
+     * @param missing see {@link History#missingBrokers}
      * @param topics a graph with a line for each topic
      * @param groups a graph with a line for each group
      */
-    public record Graphs(int hours, List<Integer> choices, List<Graph> cluster, Graph topics, Graph groups) {}
+    public record Graphs(
+            int hours,
+            List<Integer> choices,
+            List<Graph> load,
+            String missing,
+            List<Graph> health,
+            Graph topics,
+            Graph groups) {}
 
     public GraphsPage(int brokerId, History history, Templates templates) {
         this.brokerId = brokerId;
@@ -47,10 +54,9 @@ public final class GraphsPage implements Page {
                 .findFirst()
                 .orElse(DEFAULT_HOURS);
         int minutes = hours * MINUTES_PER_HOUR;
-        List<Graph> cluster = Stream.of(Measure.values())
-                .filter(measure -> !measure.isPerName())
-                .map(measure -> history.graph(measure, minutes, name -> true))
-                .toList();
+        List<Graph> load = graphs(minutes, Measure.TRAFFIC, Measure.MESSAGES, Measure.PRODUCED, Measure.CONSUMED);
+        List<Graph> health =
+                graphs(minutes, Measure.LAG, Measure.PARTITIONS, Measure.RESPONSE_TIME, Measure.PRODUCE_TIME);
         Graph topics = history.graph(
                 Measure.TOPIC_MESSAGES, minutes, name -> user.maySee(AclOperation.DESCRIBE, ResourceType.TOPIC, name));
         Graph groups = history.graph(
@@ -58,6 +64,12 @@ public final class GraphsPage implements Page {
         return templates.render(
                 "graphs",
                 new Frame("Graphs", Section.GRAPHS, user, brokerId),
-                new Graphs(hours, HOURS, cluster, topics, groups));
+                new Graphs(hours, HOURS, load, history.missingBrokers(minutes), health, topics, groups));
+    }
+
+    private List<Graph> graphs(int minutes, Measure... measures) {
+        return Stream.of(measures)
+                .map(measure -> history.graph(measure, minutes, name -> true))
+                .toList();
     }
 }

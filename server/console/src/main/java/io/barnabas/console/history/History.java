@@ -2,12 +2,15 @@ package io.barnabas.console.history;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Samples of the cluster, one per minute of the last twelve hours. They take 400 KB at most. Thread-safe. */
+/** Samples of the cluster, one per minute of the last twelve hours. They take about 1 MB at most. Thread-safe. */
 public final class History {
     static final int SAMPLES = 12 * 60;
     /** More would not be seen. */
@@ -17,8 +20,12 @@ public final class History {
 
     private final long[] timesMs = new long[SAMPLES];
     private final Map<Measure, TopSeries> series = new EnumMap<>(Measure.class);
+    private final Map<Integer, Gap> gaps = new TreeMap<>();
     private int size;
     private int next;
+
+    /** The last sample that lacks the traffic of a broker. */
+    private record Gap(long timeMs, String reason) {}
 
     public History() {
         for (Measure measure : Measure.values()) {
@@ -26,18 +33,51 @@ public final class History {
         }
     }
 
-    /** Adds a sample. Measures and names can be missing. */
-    synchronized void add(long timeMs, Map<Measure, Map<String, Double>> values) {
+    /** The name of a broker's line in a graph. */
+    public static String nameOfBroker(int id) {
+        return "Broker " + id;
+    }
+
+    /**
+     * Adds a sample. Measures and names can be missing.
+     *
+     * @param missing the brokers whose traffic is not known, each with the reason
+     */
+    synchronized void add(long timeMs, Map<Measure, Map<String, Double>> values, Map<Integer, String> missing) {
         timesMs[next] = timeMs;
         series.forEach((measure, all) -> all.set(next, values.getOrDefault(measure, Map.of())));
         next = (next + 1) % SAMPLES;
         size = Math.min(size + 1, SAMPLES);
+        missing.forEach((id, reason) -> gaps.put(id, new Gap(timeMs, reason)));
+        gaps.values().removeIf(gap -> gap.timeMs() < timesMs[index(0)]);
     }
 
-    /** The newest value of a name, or not a number. */
-    public synchronized double latest(Measure measure, String name) {
-        TopSeries all = series.get(measure);
-        return size > 0 && all.names().contains(name) ? all.value(name, index(size - 1)) : Double.NaN;
+    /** The time of the newest sample; 0 if there is none. */
+    public synchronized long latestMs() {
+        return timesMs[index(size - 1)];
+    }
+
+    /** The values of the newest sample by name, the largest first. Of very many names, those with the smallest values are missing. */
+    public synchronized Map<String, Double> latest(Measure measure) {
+        return series.get(measure).latest();
+    }
+
+    /** A sentence that names the brokers that the traffic of the last minutes lacks. Empty if there are none. */
+    public synchronized String missingBrokers(int minutes) {
+        Map<String, List<String>> byReason = new LinkedHashMap<>();
+        gaps.forEach((id, gap) -> {
+            if (gap.timeMs() > latestMs() - minutes * MINUTE_MS) {
+                String end = gap.timeMs() == latestMs() ? "" : ", last at " + Graph.minute(gap.timeMs()) + " UTC";
+                byReason.computeIfAbsent(gap.reason() + end, reason -> new ArrayList<>())
+                        .add(id.toString());
+            }
+        });
+        return byReason.isEmpty()
+                ? ""
+                : byReason.entrySet().stream()
+                        .map(same -> (same.getValue().size() == 1 ? "broker " : "brokers ")
+                                + String.join(", ", same.getValue()) + " (" + same.getKey() + ")")
+                        .collect(Collectors.joining(" and ", "The traffic in bytes lacks ", "."));
     }
 
     /** The index of a sample in the arrays. Sample 0 is the oldest one. */
@@ -52,8 +92,17 @@ public final class History {
      * @param minutes how far it goes back
      * @param isVisible whether the user may see a name
      */
-    public synchronized Graph graph(Measure measure, int minutes, Predicate<String> isVisible) {
-        long sinceMs = size == 0 ? 0 : timesMs[index(size - 1)] - minutes * MINUTE_MS;
+    public Graph graph(Measure measure, int minutes, Predicate<String> isVisible) {
+        return graph(measure, minutes, isVisible, 1);
+    }
+
+    /** The same with at most one point per minute. The first samples after a start are closer to each other. */
+    public Graph graphByMinute(Measure measure, int minutes, Predicate<String> isVisible) {
+        return graph(measure, minutes, isVisible, MINUTE_MS);
+    }
+
+    private synchronized Graph graph(Measure measure, int minutes, Predicate<String> isVisible, long minStepMs) {
+        long sinceMs = latestMs() - minutes * MINUTE_MS;
         int[] samples = IntStream.range(0, size)
                 .map(this::index)
                 .filter(sample -> timesMs[sample] > sinceMs)
@@ -62,7 +111,8 @@ public final class History {
         List<String> names = measure.isPerName()
                 ? all.busiest(samples, isVisible)
                 : all.names().stream().sorted().toList();
-        long stepMs = MINUTE_MS * Math.max(1, (samples.length + MAX_POINTS - 1) / MAX_POINTS);
+        long stepMs =
+                samples.length <= MAX_POINTS ? minStepMs : MINUTE_MS * ((samples.length + MAX_POINTS - 1) / MAX_POINTS);
         List<Graph.Point> points = new ArrayList<>();
         long lastStep = -1;
         for (int sample : samples) {

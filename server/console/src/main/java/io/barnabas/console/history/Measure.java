@@ -2,12 +2,14 @@ package io.barnabas.console.history;
 
 /** A quantity that the history records. */
 public enum Measure {
-    MESSAGES("New messages per second, all topics", "", ""),
-    LAG("Lag of all consumer groups, messages", "", ""),
+    TRAFFIC("Traffic of the cluster", "B/s", ""),
+    MESSAGES("New messages per second", "", ""),
+    PRODUCED("Produced, by broker", "B/s", ""),
+    CONSUMED("Consumed, by broker", "B/s", ""),
+    LAG("Lag of all consumer groups, in messages", "", ""),
     PARTITIONS("Partitions with problems", "", ""),
-    RESPONSE_TIME("Response time of the brokers to a small request", "ms", ""),
+    RESPONSE_TIME("Response time to a small request", "ms", ""),
     PRODUCE_TIME("Time of produce requests on this broker", "ms", ""),
-    TRAFFIC("Traffic of this broker's clients per second", "B", ""),
     TOPIC_MESSAGES("messages/s", "", "/topic?name="),
     GROUP_LAG("messages behind", "", "/group?name=");
 

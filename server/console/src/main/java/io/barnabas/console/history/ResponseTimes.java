@@ -35,7 +35,7 @@ final class ResponseTimes {
         answers.forEach((id, answer) -> {
             Double ms = BrokerClient.await(answer);
             if (ms != null) {
-                times.put("Broker " + id, ms);
+                times.put(History.nameOfBroker(id), ms);
             }
         });
         return times;

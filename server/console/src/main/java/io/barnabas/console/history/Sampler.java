@@ -2,10 +2,11 @@ package io.barnabas.console.history;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
+import io.barnabas.common.message.DescribeClientsRequestData;
+import io.barnabas.common.message.DescribeClientsResponseData;
 import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
 import io.barnabas.common.metrics.Distribution;
 import io.barnabas.common.metrics.Histogram;
-import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.console.cluster.PartitionSurvey;
@@ -14,6 +15,7 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.BrokerView;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PartitionOffsets;
+import io.barnabas.server.link.PrivateApis;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -26,8 +28,12 @@ import org.slf4j.LoggerFactory;
 public final class Sampler implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sampler.class);
     private static final long INTERVAL_MS = 60_000;
-    /** Rates need two readings. Users who have just started the broker do not wait a minute for them. */
-    private static final long FIRST_DELAY_MS = 5_000;
+    /** The first readings follow each other faster, so that a new user sees a graph soon. */
+    private static final long QUICK_INTERVAL_MS = 10_000;
+
+    private static final int QUICK_READINGS = 30;
+    /** A larger cluster is read fast only until it has the first rates. */
+    private static final int MAX_QUICK_PARTITIONS = 2_000;
 
     private static final double SLOWEST_PERCENT = 0.99;
 
@@ -36,9 +42,11 @@ public final class Sampler implements AutoCloseable {
     private final TopicRates topics;
     private final GroupLags groups;
     private final ResponseTimes responseTimes;
+    private final BrokerTraffic traffic;
     private final Metrics metrics;
     private final Time time;
     private final CountDownLatch closed = new CountDownLatch(1);
+    private int readings;
 
     public Sampler(
             BrokerView broker,
@@ -57,6 +65,13 @@ public final class Sampler implements AutoCloseable {
                         .toList(),
                 clusterGroups::committed);
         this.responseTimes = new ResponseTimes(brokers, metadata, time);
+        // Each broker asks all others, so the response must not grow with the number of clients.
+        var totals = new DescribeClientsRequestData().setOnlyTotals(true);
+        this.traffic = new BrokerTraffic(
+                () -> PrivateApis.<DescribeClientsResponseData>sendToAll(
+                                brokers, metadata.get().brokers().keySet(), totals)
+                        .join(),
+                time);
     }
 
     /** Starts the thread. Call once. */
@@ -68,54 +83,70 @@ public final class Sampler implements AutoCloseable {
 
     private void run() {
         try {
-            boolean hasValues;
+            long delayMs;
             do {
-                hasValues = sample();
-            } while (!closed.await(hasValues ? INTERVAL_MS : FIRST_DELAY_MS, TimeUnit.MILLISECONDS));
+                delayMs = sample();
+            } while (!closed.await(delayMs, TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Returns false if there are no topics that were there at the last reading. */
-    private boolean sample() {
+    /** Returns the time until the next sample. */
+    private long sample() {
         try {
-            Map<String, Double> rates = topics.update();
-            if (rates.isEmpty()) {
-                return false;
+            if (readings == 0 && metadata.get().topicCount() == 0) {
+                return delayMs(readings, 0, false);
             }
-            Map<Measure, Map<String, Double>> values = new EnumMap<>(Measure.class);
+            Map<String, Double> rates = topics.update();
+            BrokerTraffic.Rates bytes = traffic.update();
             PartitionSurvey partitions = PartitionSurvey.of(metadata.get());
-            values.put(
-                    Measure.PARTITIONS,
-                    Map.of(
-                            "Without a leader",
-                            (double) partitions.withoutLeader().count(),
-                            "Replicas missing",
-                            (double) partitions.incomplete().count()));
-            values.put(Measure.RESPONSE_TIME, responseTimes.measure());
-            values.put(Measure.TOPIC_MESSAGES, rates);
-            values.put(Measure.MESSAGES, Map.of("Messages", sum(rates)));
-            Map<String, Double> lags = groups.update(topics::end);
-            values.put(Measure.GROUP_LAG, lags);
-            values.put(Measure.LAG, Map.of("Lag", sum(lags)));
-            values.put(Measure.TRAFFIC, Map.of("Received", rate("BytesInPerSec"), "Sent", rate("BytesOutPerSec")));
-            values.put(Measure.PRODUCE_TIME, produceTimes());
-            history.add(time.milliseconds(), values);
+            // Rates need two readings.
+            if (++readings > 1) {
+                Map<Measure, Map<String, Double>> values = values(rates, bytes, partitions);
+                history.add(time.milliseconds(), values, bytes.missing());
+            }
+            return delayMs(readings, partitions.partitions(), !rates.isEmpty());
         } catch (RuntimeException | Error e) {
             LOG.warn("The history of the console has no values for this minute", Failures.triage(e));
+            return INTERVAL_MS;
         }
-        return true;
+    }
+
+    static long delayMs(int readings, int partitions, boolean hasRates) {
+        if (readings < 2) {
+            return QUICK_INTERVAL_MS / 2;
+        }
+        boolean isQuick = readings < QUICK_READINGS && (partitions <= MAX_QUICK_PARTITIONS || !hasRates);
+        return isQuick ? QUICK_INTERVAL_MS : INTERVAL_MS;
+    }
+
+    private Map<Measure, Map<String, Double>> values(
+            Map<String, Double> rates, BrokerTraffic.Rates bytes, PartitionSurvey partitions) {
+        Map<Measure, Map<String, Double>> values = new EnumMap<>(Measure.class);
+        values.put(
+                Measure.PARTITIONS,
+                Map.of("Without a leader", (double) partitions.withoutLeader().count(), "Replicas missing", (double)
+                        partitions.incomplete().count()));
+        values.put(Measure.RESPONSE_TIME, responseTimes.measure());
+        values.put(Measure.TOPIC_MESSAGES, rates);
+        if (!rates.isEmpty()) {
+            values.put(Measure.MESSAGES, Map.of("Messages", sum(rates)));
+        }
+        Map<String, Double> lags = groups.update(topics::end);
+        values.put(Measure.GROUP_LAG, lags);
+        values.put(Measure.LAG, Map.of("Lag", sum(lags)));
+        values.put(Measure.PRODUCED, bytes.produced());
+        values.put(Measure.CONSUMED, bytes.consumed());
+        if (!bytes.produced().isEmpty()) {
+            values.put(Measure.TRAFFIC, Map.of("Produced", sum(bytes.produced()), "Consumed", sum(bytes.consumed())));
+        }
+        values.put(Measure.PRODUCE_TIME, produceTimes());
+        return values;
     }
 
     private static double sum(Map<String, Double> values) {
         return values.values().stream().mapToDouble(Double::doubleValue).sum();
-    }
-
-    private double rate(String name) {
-        return metrics.get(MetricName.of("kafka.server", "BrokerTopicMetrics", name)) instanceof Meter meter
-                ? meter.rate(1)
-                : 0;
     }
 
     private Map<String, Double> produceTimes() {

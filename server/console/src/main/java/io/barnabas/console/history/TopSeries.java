@@ -3,6 +3,7 @@ package io.barnabas.console.history;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Map.Entry;
@@ -20,8 +21,12 @@ final class TopSeries {
 
     static final int KEPT = 2 * SHOWN;
 
+    /** Names whose newest value is kept. They are many, because a user may not be allowed to see the first ones. */
+    private static final int RANKED = 1_000;
+
     private final int samples;
     private final Map<String, float[]> byName = new HashMap<>();
+    private Map<String, Double> latest = Map.of();
 
     TopSeries(int samples) {
         this.samples = samples;
@@ -29,7 +34,10 @@ final class TopSeries {
 
     /** Sets the values of one sample. Names that are missing have no value there. */
     void set(int sample, Map<String, Double> values) {
-        Set<String> largest = Set.copyOf(largest(values));
+        List<String> ranked = largest(values, RANKED);
+        latest = new LinkedHashMap<>();
+        ranked.forEach(name -> latest.put(name, values.get(name)));
+        Set<String> largest = Set.copyOf(ranked.subList(0, Math.min(SHOWN, ranked.size())));
         largest.forEach(name -> {
             if (!byName.containsKey(name)) {
                 add(name, largest);
@@ -65,6 +73,11 @@ final class TopSeries {
         return isKnown ? sum : -1;
     }
 
+    /** The newest values, the largest first. The map does not change. */
+    Map<String, Double> latest() {
+        return latest;
+    }
+
     /** All names, in no order. */
     List<String> names() {
         return List.copyOf(byName.keySet());
@@ -82,14 +95,14 @@ final class TopSeries {
                 sums.put(name, sum);
             }
         });
-        return largest(sums);
+        return largest(sums, SHOWN);
     }
 
-    private static List<String> largest(Map<String, Double> values) {
+    private static List<String> largest(Map<String, Double> values, int limit) {
         // The order of equal values must not change, because each change could replace a name.
         return values.entrySet().stream()
                 .sorted(Entry.<String, Double>comparingByValue().reversed().thenComparing(Entry.comparingByKey()))
-                .limit(SHOWN)
+                .limit(limit)
                 .map(Entry::getKey)
                 .toList();
     }

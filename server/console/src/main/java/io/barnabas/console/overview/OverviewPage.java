@@ -7,12 +7,12 @@ import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.BalancerClient;
 import io.barnabas.console.cluster.Disks;
+import io.barnabas.console.cluster.Disks.Disk;
 import io.barnabas.console.cluster.EncryptionClient;
 import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.console.groups.GroupDescription;
-import io.barnabas.console.history.Graph;
 import io.barnabas.console.history.History;
 import io.barnabas.console.history.Measure;
 import io.barnabas.console.page.Commands;
@@ -21,6 +21,7 @@ import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Problem;
 import io.barnabas.console.page.Section;
+import io.barnabas.console.page.Sorting;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
@@ -30,12 +31,12 @@ import io.barnabas.server.link.BrokerClient;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
-/** The first page: the state of the cluster, its problems, and its throughput. */
+/** The first page: the problems of the cluster, and its load. */
 public final class OverviewPage implements Page {
-    private static final int GRAPH_MINUTES = 180;
-
     private final BrokerView broker;
     private final LeaderlessProblems leaderless;
     private final LeaderHealthCheck leaders;
@@ -47,16 +48,6 @@ public final class OverviewPage implements Page {
     private final ClusterGroups groups;
     private final History history;
     private final Templates templates;
-
-    /**
-     * A fact about the cluster.
-     *
-     * @param details can be empty
-     */
-    public record Fact(String name, String value, String details, boolean isBad) {}
-
-    /** The content of the page. */
-    public record Overview(List<Fact> facts, List<Problem> problems, Graph messages) {}
 
     public OverviewPage(
             BrokerView broker,
@@ -86,49 +77,30 @@ public final class OverviewPage implements Page {
         MetadataImage metadata = broker.broker().metadataCache().image();
         DescribeBalancerResponseData status = balancer.status();
         PartitionSurvey survey = PartitionSurvey.of(metadata, status.demoted());
+        Map<Integer, List<Disk>> allDisks = disks.read(metadata.brokers().keySet());
+        Commands commands =
+                Commands.of(broker.config().listeners(), metadata.brokers().get(broker.brokerId()));
         return templates.render(
                 "overview",
                 new Frame("Overview", Section.OVERVIEW, user, broker.brokerId()),
                 new Overview(
-                        facts(metadata, survey),
-                        problems(metadata, survey, status, user),
-                        history.graph(Measure.MESSAGES, GRAPH_MINUTES, name -> true)));
-    }
-
-    private List<Fact> facts(MetadataImage metadata, PartitionSurvey survey) {
-        int live = metadata.brokers().size();
-        int stopped = survey.loads().size() - live;
-        int controller = metadata.controllerId();
-        boolean hasZooKeeper = broker.zooKeeperProblem().get().isEmpty();
-        return List.of(
-                new Fact(
-                        "Brokers",
-                        Format.count(live),
-                        stopped == 0 ? "all running" : stopped + " stopped",
-                        stopped > 0),
-                new Fact("Controller", controller < 0 ? "none" : "Broker " + controller, "", controller < 0),
-                new Fact("ZooKeeper", hasZooKeeper ? "connected" : "not connected", "", !hasZooKeeper),
-                new Fact(
-                        "Topics",
-                        Format.count(metadata.topicCount()),
-                        Format.count(survey.partitions()) + " partitions",
-                        false),
-                new Fact("New messages", latest(Measure.MESSAGES, "Messages", true), "in the last minute", false),
-                new Fact("Lag", latest(Measure.LAG, "Lag", false), "messages", false));
-    }
-
-    private String latest(Measure measure, String name, boolean isRate) {
-        double value = history.latest(measure, name);
-        if (Double.isNaN(value)) {
-            return "no value yet";
-        }
-        return isRate ? Format.rate(value) : Format.count(Math.round(value));
+                        problems(metadata, survey, allDisks, status, commands, user),
+                        metadata,
+                        survey,
+                        allDisks,
+                        history,
+                        commands,
+                        user,
+                        Objects.requireNonNullElse(request.parameter(Sorting.SORT), "")));
     }
 
     private List<Problem> problems(
-            MetadataImage metadata, PartitionSurvey survey, DescribeBalancerResponseData status, User user) {
-        Commands commands =
-                Commands.of(broker.config().listeners(), metadata.brokers().get(broker.brokerId()));
+            MetadataImage metadata,
+            PartitionSurvey survey,
+            Map<Integer, List<Disk>> allDisks,
+            DescribeBalancerResponseData status,
+            Commands commands,
+            User user) {
         List<Problem> problems = new ArrayList<>();
         Optional<String> noZooKeeper = broker.zooKeeperProblem().get();
         noZooKeeper.ifPresent(reason -> problems.add(new Problem(
@@ -148,11 +120,11 @@ public final class OverviewPage implements Page {
                 leaderless,
                 leaders.failures(metadata, survey.partitions())));
         problems.addAll(reported.find(metadata.brokers().keySet(), noZooKeeper.isEmpty(), commands, user::maySeeTopic));
-        problems.addAll(DiskProblems.find(disks.read(metadata.brokers().keySet()), survey, commands));
+        problems.addAll(DiskProblems.find(allDisks, survey, commands));
         problems.addAll(stalledMoves(status.running(), commands));
         status.demoted().forEach(id -> problems.add(demotion(id, commands)));
         problems.addAll(GroupProblems.find(
-                history.graph(
+                history.graphByMinute(
                         Measure.GROUP_LAG,
                         2 * GroupProblems.MINUTES,
                         group -> user.maySee(AclOperation.DESCRIBE, ResourceType.GROUP, group)),

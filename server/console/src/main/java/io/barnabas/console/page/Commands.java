@@ -32,7 +32,13 @@ public record Commands(String server, boolean isSecured) {
      * @param tool without its folder and ending, such as {@code kafka-topics}
      */
     public String of(String tool, String arguments) {
-        String settings = tool.equals("kafka-leader-election") ? "--admin.config" : "--command-config";
+        String settings =
+                switch (tool) {
+                    case "kafka-leader-election" -> "--admin.config";
+                    case "kafka-console-producer" -> "--producer.config";
+                    case "kafka-console-consumer" -> "--consumer.config";
+                    default -> "--command-config";
+                };
         return "bin/" + tool + ".sh --bootstrap-server " + server + " "
                 + (isSecured ? settings + " client.properties " : "") + arguments;
     }

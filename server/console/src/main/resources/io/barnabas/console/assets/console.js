@@ -4,11 +4,11 @@
  *
  * <table class="graph"> becomes a graph with one line per column. With class="graph each", every column gets a small graph of
  * its own. The first column has <time datetime="...">. Other cells have a plain number, or nothing if the value is unknown. The
- * title is the <caption>. data-unit="B" or "ms" is optional.
+ * title is the <caption>. data-unit="B/s" or "ms" is optional.
  */
 const COLORS = 6;
 /** Of the time axis, in seconds. A broker that has just started has few values. */
-const SHORTEST_TIME = 600;
+const SHORTEST_TIME = 60;
 /** Distances of ticks on it. Labels have no seconds. */
 const TIME_STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 180, 360, 720, 1440].map((minutes) => minutes * 60);
 const PREFIXES = ["", "k", "M", "G", "T", "P"];
@@ -55,13 +55,13 @@ function readColumns(table) {
   return [...table.tHead.rows[0].cells].map((_, column) => rows.map((row) => row[column]));
 }
 
-function lineOf(name, values, index, unit, isAlone) {
+function lineOf(name, values, index, unit, isFilled) {
   const stroke = color(`--series-${(index % COLORS) + 1}`);
   const latest = values.at(-1);
   return {
     label: name,
     stroke,
-    fill: isAlone ? stroke.replace(")", ", 0.12)") : undefined,
+    fill: isFilled ? stroke.replace(")", ", 0.1)") : undefined,
     width: 1.5,
     points: { show: values.length < 3 },
     // There is no index while the mouse is elsewhere.
@@ -84,6 +84,7 @@ function addChart(parent, title, names, columns, height, unit) {
     width: caption.clientWidth,
     height,
     cursor: { y: false, sync: { key: "time" } },
+    legend: { markers: { width: 0, fill: (plot, line) => plot.series[line].stroke?.() } },
     scales: {
       x: { range: (plot, min, max) => timeRange(min, Math.min(max, times.at(-1))) },
       y: { range: (plot, min, max) => [0, max > 0 ? max * 1.1 : 4] },
@@ -97,11 +98,11 @@ function addChart(parent, title, names, columns, height, unit) {
         incrs: TIME_STEPS,
         values: (plot, ticks) => ticks.map(timeOfDay),
       },
-      { ...axis, grid, size: 52, space: 32, values: (plot, ticks) => ticks.map((tick) => shortNumber(tick, unit)) },
+      { ...axis, grid, size: 46 + 7 * unit.length, space: 32, values: (plot, ticks) => ticks.map((tick) => shortNumber(tick, unit)) },
     ],
     series: [
       { label: "", value: (plot, time) => timeOfDay(time ?? times.at(-1)) },
-      ...lines.map((values, index) => lineOf(names[index], values, index, unit, lines.length === 1)),
+      ...lines.map((values, index) => lineOf(names[index], values, index, unit, lines.length <= 2)),
     ],
   }, columns, figure);
   charts.set(figure, chart);
@@ -127,7 +128,9 @@ function drawTable(table) {
     const name = table.caption.textContent;
     headers.forEach((header, index) => addChart(parent, header, [name], [times, lines[index]], 110, unit));
   } else {
-    addChart(parent, table.caption, headers.map((header) => header.textContent), [times, ...lines], 200, unit);
+    // In a .fill, the graph is as high as its neighbour, less the title and the legend.
+    const height = Math.max(160, table.closest(".fill") ? parent.clientHeight - 80 : 200);
+    addChart(parent, table.caption, headers.map((header) => header.textContent), [times, ...lines], height, unit);
   }
 }
 
@@ -214,6 +217,23 @@ function keepFocus(event) {
   document.addEventListener("htmx:afterSwap", restore, { once: true });
 }
 
+/** A refresh keeps the problems open that were open, also if a number in a title changes, and does not scroll a page with graphs. */
+function keepView(event) {
+  if (!event.detail.target.querySelector(".problems, .chart")) return;
+  const problems = () => [...document.querySelectorAll(".problems details")];
+  const title = (problem) => problem.firstElementChild.textContent;
+  const before = problems();
+  const top = scrollY;
+  const restore = () => {
+    problems().forEach((problem, index) => {
+      problem.open = (before.find((old) => title(old) === title(problem)) ?? before[index] ?? problem).open;
+    });
+    // uPlot sets the size of a graph after this event.
+    requestAnimationFrame(() => scrollTo({ top }));
+  };
+  document.addEventListener("htmx:afterSwap", restore, { once: true });
+}
+
 /** "/" goes to the search box, the arrows go through its suggestions, and Escape closes them. */
 function onKey(event) {
   const stops = [...document.querySelectorAll("#jump :is(input, a)")];
@@ -244,6 +264,7 @@ onNewContent();
 systemIsDark.addEventListener("change", redrawGraphs);
 document.getElementById("theme").addEventListener("click", switchTheme);
 document.addEventListener("keydown", onKey);
+document.addEventListener("htmx:beforeSwap", keepView);
 document.addEventListener("htmx:beforeSwap", keepFocus);
 document.addEventListener("htmx:afterSwap", onNewContent);
 document.addEventListener("htmx:beforeRequest", pauseLivePart);

@@ -8,8 +8,13 @@ public final class FakeHistory {
 
     /** A history with one sample. */
     public static History of(Map<Measure, Map<String, Double>> values) {
+        return of(values, Map.of());
+    }
+
+    /** The same without the traffic of some brokers. */
+    public static History of(Map<Measure, Map<String, Double>> values, Map<Integer, String> missing) {
         History history = new History();
-        history.add(0, values);
+        history.add(1, values, missing);
         return history;
     }
 }

@@ -24,12 +24,19 @@ class GraphsPageTest {
                 0,
                 Map.of(
                         Measure.TOPIC_MESSAGES, Map.of("orders", 5.0, "salaries", 7.0),
-                        Measure.GROUP_LAG, Map.of("billing", 9.0, "auditors", 11.0)));
+                        Measure.GROUP_LAG, Map.of("billing", 9.0, "auditors", 11.0)),
+                Map.of());
         String html = html(Set.of("DESCRIBE TOPIC salaries", "DESCRIBE GROUP auditors"));
         assertTrue(html.contains("<a href=\"/topic?name=orders\">orders</a>"), html);
         assertTrue(html.contains("<a href=\"/group?name=billing\">billing</a>"), html);
         assertFalse(html.contains("salaries"), html);
         assertFalse(html.contains("auditors"), html);
+    }
+
+    @Test
+    void shouldNameTheBrokersThatTheTrafficLacks() {
+        history.add(0, Map.of(), Map.of(3, BrokerTraffic.UNSUPPORTED));
+        assertTrue(html(Set.of()).contains("lacks broker 3 (Apache Kafka"));
     }
 
     @Test

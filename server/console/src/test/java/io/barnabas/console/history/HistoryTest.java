@@ -16,7 +16,7 @@ class HistoryTest {
     private final History history = new History();
 
     private void add(int minute, Measure measure, Map<String, Double> values) {
-        history.add(minute * MINUTE_MS, Map.of(measure, values));
+        history.add(minute * MINUTE_MS, Map.of(measure, values), Map.of());
     }
 
     private static String text(Graph graph) {
@@ -39,7 +39,7 @@ class HistoryTest {
         assertEquals(
                 "[payments, orders] 00:00 250 1, 00:01  0.25",
                 text(history.graph(Measure.TOPIC_MESSAGES, 60, name -> true)));
-        assertEquals(0.25, history.latest(Measure.TOPIC_MESSAGES, "orders"));
+        assertEquals(0.25, history.latest(Measure.TOPIC_MESSAGES).get("orders"));
     }
 
     @Test
@@ -68,7 +68,7 @@ class HistoryTest {
         List<Graph.Point> points =
                 history.graph(Measure.LAG, 2 * History.SAMPLES, name -> true).points();
         assertEquals(MINUTE_MS, points.get(0).timeMs());
-        assertEquals(History.SAMPLES, history.latest(Measure.LAG, "Lag"));
+        assertEquals(History.SAMPLES, history.latest(Measure.LAG).get("Lag"));
     }
 
     @Test
@@ -94,8 +94,34 @@ class HistoryTest {
     }
 
     @Test
+    void shouldShowEachOfTheQuickSamplesAfterAStart() {
+        for (int second = 0; second < 90; second += 30) {
+            history.add(second * 1_000L, Map.of(Measure.LAG, Map.of("Lag", (double) second)), Map.of());
+        }
+        Graph graph = history.graph(Measure.LAG, 60, name -> true);
+        assertEquals("[Lag] 00:00 0, 00:00 30, 00:01 60", text(graph));
+        assertEquals("0,100 50,50 100,0", graph.sparkline("Lag"));
+        assertEquals("[Lag] 00:00 30, 00:01 60", text(history.graphByMinute(Measure.LAG, 60, name -> true)));
+    }
+
+    @Test
+    void shouldNameMissingBrokersWhileTheirGapIsInTheGraph() {
+        // Given
+        history.add(MINUTE_MS, Map.of(), Map.of(2, "silent", 3, "Apache", 4, "Apache"));
+
+        // When
+        history.add(10 * MINUTE_MS, Map.of(), Map.of(3, "Apache", 4, "Apache"));
+
+        // Then
+        assertEquals(
+                "The traffic in bytes lacks broker 2 (silent, last at 00:01 UTC) and brokers 3, 4 (Apache).",
+                history.missingBrokers(60));
+        assertEquals("The traffic in bytes lacks brokers 3, 4 (Apache).", history.missingBrokers(5));
+    }
+
+    @Test
     void shouldHaveNoValuesAtFirst() {
         assertEquals("[] ", text(history.graph(Measure.LAG, 60, name -> true)));
-        assertEquals(Double.NaN, history.latest(Measure.LAG, "Lag"));
+        assertEquals(Map.of(), history.latest(Measure.LAG));
     }
 }

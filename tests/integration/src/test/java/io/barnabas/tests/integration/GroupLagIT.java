@@ -90,7 +90,19 @@ class GroupLagIT {
                     () -> page("/topic/consumers?name=orders").contains(" billing 7 5 days 0 Empty "),
                     cluster::state);
             assertShows("/settings?broker=2", " broker.id 2 the file of this broker ");
+            awaitTraffic(cluster);
         }
+    }
+
+    private void awaitTraffic(BrokerCluster cluster) {
+        Await.until(
+                "the overview shows the traffic, and that it lacks Apache's broker",
+                LIMIT.multipliedBy(2),
+                () -> {
+                    produce(cluster.bootstrap());
+                    return page("/").matches(".* Produced [1-9]\\S* .?B/s on 1 of 2 brokers .* broker 2 \\(Apache .*");
+                },
+                cluster::state);
     }
 
     @Test
