@@ -100,7 +100,7 @@
     <!-- The last release that runs on JDK 17. -->
     <opensearch.version>2.19.6</opensearch.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.33.6</protobuf.version>
+    <protobuf.version>4.36.2</protobuf.version>
     <reload4j.version>1.2.27</reload4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snappy.version>1.1.10.12</snappy.version>
