@@ -75,6 +75,7 @@
     <avro.version>1.12.2</avro.version>
     <!-- config/components/s3.xml must have the same version. -->
     <aws-sdk.version>2.59.7</aws-sdk.version>
+    <cel.version>0.15.0</cel.version>
     <curator.version>5.9.0</curator.version>
     <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
     <!-- SQL on topics. config/components/sql.xml installs the same versions. -->
@@ -100,6 +101,7 @@
     <!-- The last release that runs on JDK 17. -->
     <opensearch.version>2.19.6</opensearch.version>
     <picocli.version>4.7.7</picocli.version>
+    <!-- The generated code of CEL refuses an older release than its own. -->
     <protobuf.version>4.36.2</protobuf.version>
     <reload4j.version>1.2.27</reload4j.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -261,6 +263,47 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
+      </dependency>
+      <!-- The language in which the console filters messages. A broker loads it from libs/schemas. -->
+      <dependency>
+        <groupId>dev.cel</groupId>
+        <artifactId>cel</artifactId>
+        <version>${cel.version}</version>
+        <exclusions>
+          <!-- An old format of expressions, the old parser, policies in YAML, and annotations. -->
+          <exclusion>
+            <groupId>dev.cel</groupId>
+            <artifactId>v1alpha1</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.antlr</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.yaml</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.auto.value</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.errorprone</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.j2objc</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.guava</groupId>
+            <artifactId>listenablefuture</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.jspecify</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- Checks the signed tokens of OAUTHBEARER. It is loaded only if a listener uses that mechanism. -->
       <dependency>

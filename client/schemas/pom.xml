@@ -40,7 +40,12 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
 
-    <!-- Only the console needs these, to validate JSON and to convert it to Protobuf. The distribution puts them into libs/schemas. -->
+    <!-- Only the console needs these, to filter, to validate JSON and to convert it to Protobuf. The distribution puts them into libs/schemas. -->
+    <dependency>
+      <groupId>dev.cel</groupId>
+      <artifactId>cel</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>

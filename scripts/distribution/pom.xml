@@ -44,7 +44,12 @@
       <artifactId>barnabas-development</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- The optional libraries of barnabas-schemas, with which the console encodes messages. -->
+    <!-- The optional libraries of barnabas-schemas, with which the console filters and encodes messages. -->
+    <dependency>
+      <groupId>dev.cel</groupId>
+      <artifactId>cel</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>

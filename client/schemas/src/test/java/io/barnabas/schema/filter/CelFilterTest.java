@@ -1,0 +1,149 @@
+package io.barnabas.schema.filter;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.re2j.Pattern;
+import io.barnabas.common.FieldFilter;
+import io.barnabas.common.FieldFilter.Content;
+import io.barnabas.common.FieldFilter.Outcome;
+import java.text.ParseException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class CelFilterTest {
+    private static final String ORDER =
+            """
+            {"amount": 120, "price": 19.99, "whole": 5.0, "id": 9007199254740993, "unsigned": 18446744073709551615,
+             "huge": 100000000000000000000, "address": {"city": "Lisbon"}, "note": null, "paid": true,
+             "items": [{"count": 1}, {"count": 3}]}""";
+
+    private record Sample(
+            Content key, Content value, Map<String, String> headers, int partition, long offset, long timestampMs)
+            implements FieldFilter.Fields {
+        Sample(Content value) {
+            this(new Content("42", false), value, Map.of("trace-id", "abc"), 2, 7, 86_400_000);
+        }
+    }
+
+    private static Outcome test(String expression, Content value) throws ParseException {
+        return new CelFilter(expression, Pattern::compile).test(new Sample(value));
+    }
+
+    private static Outcome test(String expression, String json) throws ParseException {
+        return test(expression, new Content(json, true));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            value.amount > 100 && value.address.city == "Lisbon"; MATCH
+            value.amount > 100 && value.address.city == "Porto"; NO_MATCH
+            value.amount > 119.5 && value.amount == 120.0 && value.amount in [1.5, 120.0]; MATCH
+            value.price > 19 && value.price == 19.99 && value.whole == 5 && value.price < value.amount; MATCH
+            value.id == 9007199254740993 && value.id != 9007199254740992; MATCH
+            value.unsigned == 18446744073709551615u && value.unsigned > 1 && value.huge > 1; MATCH
+            value.note == null && value.paid && has(value.note) && !has(value.other); MATCH
+            value.items.exists(item, item.count > 2) && value.items[0].count == 1 && size(value.items) == 2; MATCH
+            value.address.city.contains("sb") && value.address.city.matches("(?i)^lis") && matches(key, "2$"); MATCH
+            value.address.city.contains("x") || value.address.city.matches("^is"); NO_MATCH
+            key == "42" && int(key) == 42 && headers["trace-id"] == "abc" && partition == 2 && offset > 6.5; MATCH
+            timestamp == timestamp("1970-01-01T00:00:00Z") + duration("24h") && timestamp.getDayOfWeek("UTC") == 5; MATCH
+            type(value.amount) == int && type(value.address) == map; MATCH
+            value.other > 1 || partition == 2; MATCH
+            value.other > 1; MISSING_FIELD
+            !(value.other > 1); MISSING_FIELD
+            value.note.text == "a"; MISSING_FIELD
+            value.amount.cents == 1; MISSING_FIELD
+            value.items[2].count == 1; MISSING_FIELD
+            headers["other"] == "a"; MISSING_FIELD
+            value.address.city > 1; UNFIT_VALUE
+            value.amount; UNFIT_VALUE
+            value.amount / 0 == 1; UNFIT_VALUE
+            """)
+    void shouldEvaluate(String expression, Outcome expected) throws ParseException {
+        assertEquals(expected, test(expression, ORDER));
+    }
+
+    @Test
+    void shouldTellTombstonesTextsAndUndecodableValuesApart() throws ParseException {
+        assertEquals(Outcome.MATCH, test("value == null", new Content(null, false)));
+        assertEquals(Outcome.MISSING_FIELD, test("value.a == 1", new Content(null, false)));
+        assertEquals(Outcome.MATCH, test("value.startsWith('[INFO')", "[INFO] started"));
+        assertEquals(Outcome.MATCH, test("value == '[1] a'", "[1] a"));
+        assertEquals(Outcome.UNDECODABLE, test("value != 1", (Content) null));
+        assertEquals(Outcome.MATCH, test("value.a == 1 || key == '42'", (Content) null));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            value.amount >; ``; Syntax error
+            value.city = "Lisbon"; = "Lisbon"; Compare with ==
+            key == "😀" && amount > 1; amount > 1; 'amount' is unknown
+            offset == "7"; == "7"; == does not take (int, string).
+            offset + 1; ``; true or false
+            key.matches("("); ("("); missing closing
+            key.matches(value); (value); in quotes
+            key.matches("(a{99}){99}"); ("(a{99}){99}"); too large
+            [1].map(x, {x: x}) == []; {x: x}) == []; cannot create maps
+            [1].map(x, @result) == []; @result) == []; Syntax error
+            """)
+    void shouldPointAtTheMistake(String expression, String rest, String message) {
+        ParseException error = assertThrows(ParseException.class, () -> test(expression, ORDER));
+
+        assertTrue(error.getMessage().contains(message), error.getMessage());
+        assertEquals(rest, expression.substring(error.getErrorOffset()));
+    }
+
+    @Test
+    void shouldRefuseLongAndDeepExpressions() {
+        assertThrows(ParseException.class, () -> test("key == '" + "ä".repeat(400) + "'", ORDER));
+        assertThrows(ParseException.class, () -> test("[".repeat(40) + "]".repeat(40) + " == []", ORDER));
+    }
+
+    static List<String> attacks() {
+        return List.of(
+                "value.list.all(a, value.list.all(b, value.list.all(c, true)))",
+                "value.list.exists(a, value.list.exists(b, a.x || a.y || 1 / 0 == 1))",
+                "[value.text]" + ".map(x, x + x + x + x)".repeat(12) + " == []",
+                "[bytes(value.text)]" + ".map(x, x + x + x + x)".repeat(12) + " == []",
+                "[value.list]" + ".map(x, x + x + x + x)".repeat(12) + " == []",
+                "[1]" + ".map(x, [x, x, x, x, x, x, x, x])".repeat(12) + ".all(x, x == x)",
+                "value.list.map(x, value.text + 'b') == []",
+                "(value.text + value.text).contains(value.text + 'b')",
+                "value.text.matches('(a?){500}b')");
+    }
+
+    @ParameterizedTest
+    @MethodSource("attacks")
+    void shouldStopAnExpressionThatNeedsTooMuchAndGoOnWithTheNextRecord(String expression) throws ParseException {
+        // Given
+        CelFilter filter = new CelFilter("value == null || " + expression, Pattern::compile);
+        String json = "{\"text\": \"" + "a".repeat(500_000) + "\", \"list\": [" + "1,".repeat(2_000) + "1]}";
+
+        // When, then
+        assertEquals(Outcome.OVER_LIMIT, filter.test(new Sample(new Content(json, true))));
+        assertEquals(Outcome.MATCH, filter.test(new Sample(new Content(null, false))));
+    }
+
+    @Test
+    void shouldSearchALargeValueButNoDeepOrHugeOne() throws ParseException {
+        String large = "{\"n\": 1, \"items\": [" + ("{\"n\": 1, \"text\": \"" + "a".repeat(4_000) + "\"},").repeat(200)
+                + "{\"n\": 2}]}";
+        assertEquals(Outcome.MATCH, test("size(value.items.filter(item, item.n == value.n)) == 200", large));
+        assertEquals(Outcome.OVER_LIMIT, test("value != 1", "[".repeat(10_000) + "]".repeat(10_000)));
+        assertEquals(Outcome.OVER_LIMIT, test("value != 1", "[" + "{},".repeat(100_000) + "1]"));
+    }
+}
