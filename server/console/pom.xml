@@ -67,10 +67,15 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- A broker loads it from libs/schemas. -->
+    <!-- A broker loads these two from libs/schemas. -->
     <dependency>
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-schemas</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.cel</groupId>
+      <artifactId>cel</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -4,7 +4,7 @@
 @if(field.isMissing())
   <em>${ifMissing}</em>
 @else
-  ${field.line()}
+  <code class="${FieldText.isJson(field.line()) ? "json" : null}">${field.line()}</code>
 @endif
 @if(!field.note().isEmpty())
   <small>(${field.note()})</small>

@@ -1,9 +1,10 @@
 @import io.barnabas.console.messages.FieldText
-@param String title
 @param FieldText field
-@if(!field.text().isEmpty())
-  @if(!title.isEmpty())
-    <small>${title}</small>
-  @endif
-  <pre><code>${field.text()}</code></pre>
+@if(field.isMissing())
+  <em>null</em>
+@elseif(!field.whole().isEmpty())
+  <pre><code class="${FieldText.isJson(field.line()) ? "json" : null}">${field.whole()}</code></pre>
+@endif
+@if(!field.note().isEmpty())
+  <p><small>${field.note()}</small></p>
 @endif

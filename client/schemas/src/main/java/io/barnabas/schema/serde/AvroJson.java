@@ -21,7 +21,7 @@ public final class AvroJson {
 
     /** The text of an encoded value, which has no header. */
     public static String toJson(Schema schema, byte[] value) {
-        return AvroToJson.convert(schema, new BinaryInput(value, 0));
+        return AvroToJson.convert(schema, new BinaryInput(value, 0), false);
     }
 
     /**

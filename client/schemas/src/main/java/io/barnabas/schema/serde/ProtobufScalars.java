@@ -1,22 +1,47 @@
 package io.barnabas.schema.serde;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.Descriptors.FieldDescriptor.Type;
+import java.math.BigInteger;
 import java.util.Base64;
 
 /** Protobuf's simple types in JSON. Numbers of 64 bits are strings, because JavaScript would round them. */
 final class ProtobufScalars {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
+    /** A number of 64 bits. */
+    private static final class Digits extends TextNode {
+        private static final long serialVersionUID = 1;
+
+        Digits(String digits) {
+            super(digits);
+        }
+    }
+
     private ProtobufScalars() {}
+
+    /** Replaces the strings that stand for numbers of 64 bits by numbers. It changes its argument. */
+    static JsonNode withNumbers(JsonNode node) {
+        if (node instanceof ObjectNode object) {
+            object.properties().forEach(member -> member.setValue(withNumbers(member.getValue())));
+        } else if (node instanceof ArrayNode array) {
+            for (int i = 0; i < array.size(); i++) {
+                array.set(i, withNumbers(array.get(i)));
+            }
+        }
+        return node instanceof Digits ? JSON.numberNode(new BigInteger(node.textValue())) : node;
+    }
 
     /** The default value. */
     static JsonNode absent(Type type) {
         return switch (type) {
             case BOOL -> JSON.booleanNode(false);
             case STRING, BYTES -> JSON.textNode("");
-            case INT64, UINT64, SINT64, FIXED64, SFIXED64 -> JSON.textNode("0");
+            case INT64, UINT64, SINT64, FIXED64, SFIXED64 -> new Digits("0");
             case FLOAT, DOUBLE -> JSON.numberNode(0.0);
             default -> JSON.numberNode(0);
         };
@@ -30,11 +55,11 @@ final class ProtobufScalars {
             case SINT32 -> JSON.numberNode((int) input.readZigZag());
             case FIXED32 -> JSON.numberNode(Integer.toUnsignedLong(input.readFixed32()));
             case SFIXED32 -> JSON.numberNode(input.readFixed32());
-            case INT64 -> JSON.textNode(Long.toString(input.readVarint()));
-            case UINT64 -> JSON.textNode(Long.toUnsignedString(input.readVarint()));
-            case SINT64 -> JSON.textNode(Long.toString(input.readZigZag()));
-            case FIXED64 -> JSON.textNode(Long.toUnsignedString(input.readFixed64()));
-            case SFIXED64 -> JSON.textNode(Long.toString(input.readFixed64()));
+            case INT64 -> new Digits(Long.toString(input.readVarint()));
+            case UINT64 -> new Digits(Long.toUnsignedString(input.readVarint()));
+            case SINT64 -> new Digits(Long.toString(input.readZigZag()));
+            case FIXED64 -> new Digits(Long.toUnsignedString(input.readFixed64()));
+            case SFIXED64 -> new Digits(Long.toString(input.readFixed64()));
             case FLOAT -> JSON.numberNode(Float.intBitsToFloat(input.readFixed32()));
             case DOUBLE -> JSON.numberNode(Double.longBitsToDouble(input.readFixed64()));
             case STRING -> JSON.textNode(input.readText(input.readVarint()));

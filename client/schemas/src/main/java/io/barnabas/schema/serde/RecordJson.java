@@ -7,13 +7,14 @@ import io.barnabas.schema.client.SchemaRegistryException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
  * Converts keys and values with a schema into JSON. The web console loads it with a class loader of its own, so all of its types
  * belong to the JDK. Thread-safe.
  */
-public final class RecordJson implements Function<byte[], String> {
+public final class RecordJson implements BiFunction<byte[], Boolean, String> {
     /** The limits of one record. It is decoded in the broker's heap, and a few bytes can stand for gigabytes of JSON. */
     private static final int MAX_CHARS = 1 << 20;
 
@@ -33,13 +34,14 @@ public final class RecordJson implements Function<byte[], String> {
     /**
      * Returns the JSON text.
      *
+     * @param isPlain whether it is for a filter: all numbers are numbers, and Avro's unions lack the names of their types
      * @throws UncheckedIOException if the registry does not answer
      * @throws RuntimeException if the schema is unknown or does not fit, or if the record exceeds a limit
      */
     @Override
-    public String apply(byte[] data) {
+    public String apply(byte[] data, Boolean isPlain) {
         try {
-            return text.decode(data).json();
+            return text.decode(data, isPlain).json();
         } catch (SchemaRegistryException e) {
             if (e.isRetriable()) {
                 throw new UncheckedIOException(e.getMessage(), new IOException(e));

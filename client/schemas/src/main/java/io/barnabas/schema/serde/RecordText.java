@@ -1,5 +1,6 @@
 package io.barnabas.schema.serde;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.barnabas.schema.BoundedCache;
 import io.barnabas.schema.InvalidSchemaException;
@@ -57,6 +58,11 @@ public final class RecordText {
      * @throws SchemaRegistryException if the registry does not know the schema or does not answer
      */
     public Decoded decode(byte[] data) {
+        return decode(data, false);
+    }
+
+    /** @param isPlain whether all numbers are numbers of JSON, and Avro's unions lack the names of their types */
+    Decoded decode(byte[] data, boolean isPlain) {
         if (!SchemaPrefix.isPresent(data)) {
             throw new RecordFormatException(
                     "The record has no schema: it does not begin with the id of a schema, and no header has one");
@@ -70,9 +76,9 @@ public final class RecordText {
         BinaryInput input = new BinaryInput(data, SchemaPrefix.size(data));
         String json =
                 switch (schema.type()) {
-                    case AVRO -> avro((AvroSchema) schema, data);
+                    case AVRO -> avro((AvroSchema) schema, data, isPlain);
                     case JSON -> input.readText((long) data.length - SchemaPrefix.size(data));
-                    case PROTOBUF -> protobuf((ProtobufSchema) schema, limits.apply(input));
+                    case PROTOBUF -> protobuf((ProtobufSchema) schema, limits.apply(input), isPlain);
                 };
         return new Decoded(id, schema.type(), json);
     }
@@ -91,12 +97,13 @@ public final class RecordText {
         }
     }
 
-    private String avro(AvroSchema avro, byte[] data) {
-        return AvroToJson.convert(avro.schema(), limits.apply(AvroFraming.unwrap(avro.schema(), data)));
+    private String avro(AvroSchema avro, byte[] data, boolean isPlain) {
+        return AvroToJson.convert(avro.schema(), limits.apply(AvroFraming.unwrap(avro.schema(), data)), isPlain);
     }
 
-    private String protobuf(ProtobufSchema schema, BinaryInput input) {
+    private String protobuf(ProtobufSchema schema, BinaryInput input, boolean isPlain) {
         Descriptor message = indexes.message(schema, MessageIndexes.read(input));
-        return ProtobufToJson.convert(message, input).toString();
+        JsonNode json = ProtobufToJson.convert(message, input);
+        return (isPlain ? ProtobufScalars.withNumbers(json) : json).toString();
     }
 }

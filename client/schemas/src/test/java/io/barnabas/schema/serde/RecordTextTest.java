@@ -49,6 +49,32 @@ class RecordTextTest {
         return json(SchemaText.of(SchemaType.PROTOBUF, PROTO), HexFormat.of().parseHex(hex.replace(" ", "")));
     }
 
+    private static String plain(SchemaType type, String schema, String hex) {
+        byte[] data = SchemaPrefix.prepend(7, HexFormat.of().parseHex(hex.replace(" ", "")));
+        return new RecordJson(id -> SchemaText.of(type, schema), Map.of()).apply(data, true);
+    }
+
+    @Test
+    void shouldGiveFiltersAvrosDecimalsAsNumbersAndUnionsWithoutNames() {
+        String schema =
+                """
+                {"type": "record", "name": "R", "fields": [
+                  {"name": "a", "type": ["null", {"type": "bytes", "logicalType": "decimal", "precision": 9, "scale": 2}]},
+                  {"name": "b", "type": {"type": "fixed", "name": "F", "size": 1, "logicalType": "decimal", "precision": 2}},
+                  {"name": "c", "type": ["null", "bytes"]}]}""";
+
+        assertEquals("{\"a\":19.99,\"b\":-1,\"c\":\"A\"}", plain(SchemaType.AVRO, schema, "02 04 07cf ff 02 02 41"));
+    }
+
+    @Test
+    void shouldGiveFiltersProtobufsLongsAsNumbersAlsoIfTheyAreAbsent() {
+        String schema = "syntax = 'proto3'; message M { string s = 1; repeated uint64 u = 2; int64 absent = 3; }";
+
+        assertEquals(
+                "{\"s\":\"1\",\"u\":[18446744073709551615],\"absent\":0}",
+                plain(SchemaType.PROTOBUF, schema, "00 0a0131 10ffffffffffffffffff01"));
+    }
+
     @Test
     void shouldHaveAHeaderWithTheId() {
         byte[] data = SchemaPrefix.prepend(258, new byte[] {9});
@@ -101,7 +127,7 @@ class RecordTextTest {
         assertTrue(error.contains("Order.Payment or Order.Refund") && error.contains("protobuf.message.0.1"), error);
         assertEquals(
                 "{\"paid\":50}",
-                new RecordJson(id -> schema, Map.of("protobuf.message.0.1", "Order.Payment")).apply(data));
+                new RecordJson(id -> schema, Map.of("protobuf.message.0.1", "Order.Payment")).apply(data, false));
     }
 
     @Test
@@ -188,8 +214,8 @@ class RecordTextTest {
         byte[] data = SchemaPrefix.prepend(7, HexFormat.of().parseHex(start + element.repeat(4_000) + end));
 
         // When
-        RecordFormatException cut =
-                assertThrows(RecordFormatException.class, () -> new RecordJson(id -> text, Map.of()).apply(data));
+        RecordFormatException cut = assertThrows(
+                RecordFormatException.class, () -> new RecordJson(id -> text, Map.of()).apply(data, false));
 
         // Then
         assertTrue(cut.getMessage().contains("too long as JSON"), cut.getMessage());

@@ -5,7 +5,7 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.storage.validation.SchemaId;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /** Converts keys and values with a schema into JSON. Thread-safe. */
 public final class SchemaDecoder {
@@ -16,7 +16,7 @@ public final class SchemaDecoder {
     /** A page has many messages. They must not wait one after the other for a registry that does not answer. */
     private static final long BACKOFF_MS = 10_000;
 
-    private final Function<byte[], String> converter;
+    private final BiFunction<byte[], Boolean, String> converter;
     private final Time time;
     private volatile long silentUntilMs = Long.MIN_VALUE;
 
@@ -29,10 +29,10 @@ public final class SchemaDecoder {
     public record Decoded(SchemaId schemaId, String json, String problem) {}
 
     /**
-     * @param converter returns JSON. It throws {@link UncheckedIOException} if the registry does not answer, and other exceptions if
-     *     the bytes do not fit their schema. Null if there is no registry
+     * @param converter returns JSON, for a filter if its second argument is true. It throws {@link UncheckedIOException} if the
+     *     registry does not answer, and other exceptions if the bytes do not fit their schema. Null if there is no registry
      */
-    public SchemaDecoder(Function<byte[], String> converter, Time time) {
+    public SchemaDecoder(BiFunction<byte[], Boolean, String> converter, Time time) {
         this.converter = converter;
         this.time = time;
     }
@@ -53,6 +53,15 @@ public final class SchemaDecoder {
      * @param header the record header that names the schema in place of the data's first bytes; empty if there is none
      */
     public Decoded decode(byte[] header, byte[] data) {
+        return decode(header, data, false);
+    }
+
+    /** The same with all numbers as numbers, and without the names of types in Avro's unions. */
+    public Decoded decodeForFilter(byte[] header, byte[] data) {
+        return decode(header, data, true);
+    }
+
+    private Decoded decode(byte[] header, byte[] data, boolean isPlain) {
         SchemaId id = SchemaId.read(ByteBuffer.wrap(header.length == 0 ? data : header));
         if (converter == null || id == null) {
             return null;
@@ -65,7 +74,7 @@ public final class SchemaDecoder {
                     .put(header)
                     .put(data)
                     .array();
-            return new Decoded(id, converter.apply(bytes), null);
+            return new Decoded(id, converter.apply(bytes, isPlain), null);
         } catch (UncheckedIOException e) {
             silentUntilMs = time.milliseconds() + BACKOFF_MS;
             return new Decoded(id, null, e.getMessage());
@@ -79,27 +88,27 @@ public final class SchemaDecoder {
     }
 
     /** Loads the classes at the first call. */
-    private static final class LateConverter implements Function<byte[], String> {
+    private static final class LateConverter implements BiFunction<byte[], Boolean, String> {
         private final KafkaConfig config;
-        private Function<byte[], String> converter;
+        private BiFunction<byte[], Boolean, String> converter;
 
         LateConverter(KafkaConfig config) {
             this.config = config;
         }
 
         @Override
-        public String apply(byte[] bytes) {
-            return converter().apply(bytes);
+        public String apply(byte[] bytes, Boolean isPlain) {
+            return converter().apply(bytes, isPlain);
         }
 
         @SuppressWarnings("unchecked")
-        private synchronized Function<byte[], String> converter() {
+        private synchronized BiFunction<byte[], Boolean, String> converter() {
             if (converter == null) {
                 try {
-                    converter = (Function<byte[], String>) SchemaLibraries.create(CONVERTER, config);
+                    converter = (BiFunction<byte[], Boolean, String>) SchemaLibraries.create(CONVERTER, config);
                 } catch (IllegalStateException e) {
                     // Another attempt for each message would flood the log.
-                    converter = bytes -> {
+                    converter = (bytes, isPlain) -> {
                         throw e;
                     };
                 }

@@ -1,6 +1,8 @@
 package io.barnabas.console.integration;
 
+import io.barnabas.common.FieldFilter;
 import io.barnabas.common.SchemaEncoder;
+import io.barnabas.feature.group.coordinator.TopicPattern;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.SchemaRegistryConfig;
 import io.barnabas.server.config.keys.SchemaConfigs;
@@ -10,19 +12,22 @@ import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.text.ParseException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads the libraries for Avro, JSON Schema and Protobuf from their own folder at the first use. The broker does not have them on
- * its class path. Thread-safe.
+ * Loads the libraries for Avro, JSON Schema, Protobuf and CEL from their own folder at the first use. The broker does not have
+ * them on its class path. Thread-safe.
  */
 public final class SchemaLibraries {
     private static final Logger LOG = LoggerFactory.getLogger(SchemaLibraries.class);
     private static final String ENCODER = "io.barnabas.schema.serde.RegistryEncoder";
+    private static final String FILTER = "io.barnabas.schema.filter.CelFilter";
     private static final Map<String, String> TIME_LIMITS =
             Map.of("http.connect.timeout.ms", "2000", "http.read.timeout.ms", "5000");
 
@@ -34,6 +39,26 @@ public final class SchemaLibraries {
     /** Creates encoders that use the registry of a broker. Null if it has none. */
     public static Supplier<SchemaEncoder> encoders(KafkaConfig config) {
         return hasRegistry(config) ? () -> (SchemaEncoder) create(ENCODER, config) : null;
+    }
+
+    /**
+     * Compiles an expression in CEL. It needs no registry.
+     *
+     * @throws ParseException if the expression is wrong
+     * @throws IllegalStateException if the libraries cannot be loaded
+     */
+    public static FieldFilter filter(String expression) throws ParseException {
+        Function<String, ?> regexCompiler = TopicPattern::compile;
+        try {
+            return (FieldFilter) loader().loadClass(FILTER)
+                    .getConstructor(String.class, Function.class)
+                    .newInstance(expression, regexCompiler);
+        } catch (ReflectiveOperationException | IOException | URISyntaxException | LinkageError e) {
+            if (e.getCause() instanceof ParseException mistake) {
+                throw mistake;
+            }
+            throw new IllegalStateException("CEL cannot be loaded. Restore libs/schemas from the tarball", e);
+        }
     }
 
     static boolean hasRegistry(KafkaConfig config) {
@@ -75,8 +100,25 @@ public final class SchemaLibraries {
             for (int i = 0; i < urls.length; i++) {
                 urls[i] = jars[i].toURI().toURL();
             }
-            loader = new URLClassLoader(urls, SchemaLibraries.class.getClassLoader());
+            loader = new OwnJarsFirst(urls, SchemaLibraries.class.getClassLoader());
         }
         return loader;
+    }
+
+    /** A plugin on the broker's class path can bring another release of Guava or Protobuf. */
+    static final class OwnJarsFirst extends URLClassLoader {
+        OwnJarsFirst(URL[] jars, ClassLoader parent) {
+            super(jars, parent);
+        }
+
+        @Override
+        protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            Class<?> loaded = findLoadedClass(name);
+            try {
+                return loaded == null ? findClass(name) : loaded;
+            } catch (ClassNotFoundException e) {
+                return super.loadClass(name, resolve);
+            }
+        }
     }
 }

@@ -65,11 +65,13 @@ final class BackwardScan extends PartitionScan {
         low = from;
         long reached = records.firstBatch() == null ? end : from;
         int bytes = 1;
+        // A part that is incomplete is searched again, and must not count twice.
+        Tally searched = new Tally();
         for (RecordBatch batch : records.batches()) {
             if (reached >= end) {
                 break;
             }
-            if (!search.search(partition, batch, from, end, this::keep)) {
+            if (!search.search(partition, batch, from, end, searched, this::keep)) {
                 return;
             }
             reached = batch.nextOffset();
@@ -81,6 +83,7 @@ final class BackwardScan extends PartitionScan {
             return;
         }
         end = low;
+        tally.add(searched);
         double growth = Math.min(MAX_GROWTH, FILL * maxPartBytes / bytes);
         step = Math.max(1, (long) (growth * step));
         partBytes = (int) Math.max(MIN_PART_BYTES, Math.min(maxPartBytes, growth * bytes / FILL));
@@ -116,7 +119,7 @@ final class BackwardScan extends PartitionScan {
     }
 
     @Override
-    boolean isExhausted() {
-        return end <= start;
+    long left() {
+        return end - start;
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.console.messages;
 
+import io.barnabas.common.FieldFilter.Outcome;
 import io.barnabas.common.record.BatchReader;
 import io.barnabas.common.record.BatchRewriter.BatchTooLargeException;
 import io.barnabas.common.record.Compression;
@@ -34,6 +35,8 @@ final class BatchSearch {
     private final int maxFieldBytes;
     private final Budget budget;
     private final BufferSupplier buffers = new BufferSupplier(2);
+    /** The offset after the last record that was read. */
+    private long next;
 
     /** @param maxFieldBytes how much of each key, value and header is kept. No more headers are kept once they have that much together */
     BatchSearch(Filter filter, int maxFieldBytes, Budget budget) {
@@ -47,11 +50,12 @@ final class BatchSearch {
      *
      * @param from the first offset that counts
      * @param to the offset after the last one that counts
+     * @param tally counts the records that were searched
      * @param found takes a message, and returns whether it wants more
      * @return whether all of them were searched: neither {@code found} nor the budget has ended the search
      */
-    boolean search(int partition, RecordBatch batch, long from, long to, Predicate<Message> found) {
-        long next = Math.max(from, batch.headerOffset());
+    boolean search(int partition, RecordBatch batch, long from, long to, Tally tally, Predicate<Message> found) {
+        next = Math.max(from, batch.headerOffset());
         try {
             batch.ensureValid();
             if (batch.isControlBatch()) {
@@ -67,8 +71,9 @@ final class BatchSearch {
                     }
                     next = reader.offset() + 1;
                     if (reader.offset() >= from && reader.offset() < to) {
-                        budget.onRecord();
-                        if (filter.matches(reader) && !found.test(message(partition, batch, reader))) {
+                        Outcome outcome = filter.test(partition, reader);
+                        tally.add(outcome);
+                        if (outcome == Outcome.MATCH && !found.test(message(partition, batch, reader))) {
                             return false;
                         }
                     }
@@ -78,6 +83,11 @@ final class BatchSearch {
         } catch (CorruptRecordException | InvalidRecordException | BatchTooLargeException e) {
             return next >= to || found.test(unreadable(partition, batch, next, e));
         }
+    }
+
+    /** The offset at which the last search has ended. */
+    long nextOffset() {
+        return next;
     }
 
     /** Logs of old brokers have older formats. Their compressed messages are unpacked at once, so their size is checked first. */

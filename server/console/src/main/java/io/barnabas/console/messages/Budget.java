@@ -13,7 +13,6 @@ final class Budget {
     private final long maxMs;
     private final long startNs;
     private long bytes;
-    private long records;
 
     Budget(Time time) {
         this(time, MAX_BYTES, MAX_MS);
@@ -30,19 +29,11 @@ final class Budget {
         bytes += size;
     }
 
-    void onRecord() {
-        records++;
-    }
-
     boolean isSpent() {
         return bytes >= maxBytes || time.nanoseconds() - startNs >= TimeUnit.MILLISECONDS.toNanos(maxMs);
     }
 
     long bytes() {
         return bytes;
-    }
-
-    long records() {
-        return records;
     }
 }

@@ -44,6 +44,7 @@ final class Download implements Body {
     private final NavigableMap<Integer, Long> positions = new TreeMap<>();
 
     private final Map<Integer, Long> ends = new TreeMap<>();
+    private final Tally tally = new Tally();
     private final ByteArrayOutputStream part = new ByteArrayOutputStream();
     /** Whether more parts follow. The fields above belong to the thread that makes the part until this is done. */
     private CompletableFuture<Boolean> made = CompletableFuture.completedFuture(true);
@@ -138,6 +139,9 @@ final class Download implements Body {
                 read(partition);
             }
         }
+        if (positions.isEmpty() && !tally.skipped().isEmpty()) {
+            write(Map.of("note", "The filter skipped " + String.join(", ", tally.skipped()) + "."));
+        }
     }
 
     private void read(int partition) {
@@ -151,7 +155,7 @@ final class Download implements Body {
             positions.remove(partition);
         }
         for (RecordBatch batch : fetched.records().batches()) {
-            if (!batches.search(partition, batch, positions.get(partition), ends.get(partition), this::add)) {
+            if (!batches.search(partition, batch, positions.get(partition), ends.get(partition), tally, this::add)) {
                 return;
             }
             positions.merge(partition, batch.nextOffset(), Math::max);

@@ -52,6 +52,17 @@ public record FieldText(String line, String text, String note, boolean isMissing
         return of(field, new byte[0], SchemaDecoder.NONE).line();
     }
 
+    /** Everything that the page has of it. */
+    public String whole() {
+        return text.isEmpty() ? line : text;
+    }
+
+    /** Whether it begins like an object or an array. */
+    public static boolean isJson(String text) {
+        String stripped = text.stripLeading();
+        return stripped.startsWith("{") || stripped.startsWith("[");
+    }
+
     private static FieldText ofSchema(Decoded decoded, Field field) {
         String schema = "schema " + decoded.schemaId();
         FieldText shown = decoded.json() == null ? binary(field) : text(decoded.json(), false, field);

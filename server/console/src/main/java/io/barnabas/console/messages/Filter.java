@@ -3,16 +3,21 @@ package io.barnabas.console.messages;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.common.FieldFilter;
+import io.barnabas.common.FieldFilter.Outcome;
 import io.barnabas.common.record.BatchReader;
+import io.barnabas.console.integration.SchemaDecoder;
 import java.util.Arrays;
 
-/** Selects records by their content. */
+/** Selects records by their content. Not thread-safe. */
 public final class Filter {
     /** The time to search a field can grow with its size times that of the text. */
     private static final int MAX_TEXT_BYTES = 500;
 
     private final byte[] key;
     private final String text;
+    private final FieldFilter fields;
+    private final SchemaDecoder schemas;
 
     /**
      * @param key the exact key; empty for any
@@ -20,6 +25,13 @@ public final class Filter {
      * @throws IllegalArgumentException with a sentence for the user if the text is too long
      */
     public Filter(String key, String text) {
+        this(key, text, null, SchemaDecoder.NONE);
+    }
+
+    /** @param fields an expression that must also be true; null if there is none */
+    Filter(String key, String text, FieldFilter fields, SchemaDecoder schemas) {
+        this.fields = fields;
+        this.schemas = schemas;
         this.key = key.getBytes(UTF_8);
         this.text = asLatin1(text.getBytes(UTF_8));
         if (this.text.length() > MAX_TEXT_BYTES) {
@@ -34,10 +46,17 @@ public final class Filter {
 
     /** Whether it selects everything. */
     public boolean isEmpty() {
-        return key.length == 0 && text.isEmpty();
+        return key.length == 0 && text.isEmpty() && fields == null;
     }
 
-    boolean matches(BatchReader record) {
+    Outcome test(int partition, BatchReader record) {
+        if (!hasBytes(record)) {
+            return Outcome.NO_MATCH;
+        }
+        return fields == null ? Outcome.MATCH : fields.test(new RecordFields(partition, record, schemas));
+    }
+
+    private boolean hasBytes(BatchReader record) {
         if (key.length > 0 && (record.keySize() != key.length || !Arrays.equals(record.key(), key))) {
             return false;
         }

@@ -33,7 +33,11 @@ final class ForwardScan extends PartitionScan {
             position = end;
         }
         for (RecordBatch batch : records.batches()) {
-            if (!search.search(partition, batch, position, end, this::add)) {
+            if (!search.search(partition, batch, position, end, tally, this::add)) {
+                if (!isStopped()) {
+                    // A slow filter can need several pages for one batch.
+                    position = Math.max(position, search.nextOffset());
+                }
                 return;
             }
             position = Math.max(position, batch.nextOffset());
@@ -60,7 +64,7 @@ final class ForwardScan extends PartitionScan {
     }
 
     @Override
-    boolean isExhausted() {
-        return position >= end;
+    long left() {
+        return end - position;
     }
 }

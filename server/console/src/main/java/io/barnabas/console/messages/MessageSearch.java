@@ -68,16 +68,18 @@ public final class MessageSearch {
      * @param messages the newest one is the first if the query says so, otherwise the last
      * @param next positions for the next part. It is empty if everything was searched
      * @param ends of the partitions when the search began. Those whose leaders have not answered are missing
-     * @param searchedRecords how many records were compared with the filter
+     * @param tally of the records that were compared with the filter
      * @param searchedBytes their size before they were unpacked
+     * @param left the number of offsets that the next parts have
      * @param problems why messages of a partition can be missing, one sentence each
      */
     public record Result(
             List<Message> messages,
             Map<Integer, Long> next,
             Map<Integer, Long> ends,
-            long searchedRecords,
+            Tally tally,
             long searchedBytes,
+            long left,
             List<String> problems) {}
 
     /** Searches for some seconds at most. */
@@ -103,7 +105,10 @@ public final class MessageSearch {
         if (query.filter().isEmpty() && !open.isEmpty() && !isComplete(selection, open)) {
             sentences.add("The page was cut, because the messages take too long to read.");
         }
-        return new Result(selection.takeAll(), next, ends, budget.records(), budget.bytes(), sentences);
+        Tally tally = new Tally();
+        scans.forEach(scan -> tally.add(scan.tally));
+        long left = scans.stream().mapToLong(scan -> Math.max(0, scan.left())).sum();
+        return new Result(selection.takeAll(), next, ends, tally, budget.bytes(), left, sentences);
     }
 
     /** Reads one message, as completely as possible. Returns null if it is not there, or its leader does not answer. */

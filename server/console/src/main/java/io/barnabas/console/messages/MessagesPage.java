@@ -5,6 +5,7 @@ import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.console.access.User;
 import io.barnabas.console.integration.SchemaDecoder;
+import io.barnabas.console.integration.SchemaLibraries;
 import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Frame;
@@ -17,6 +18,7 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.link.PartitionOffsets;
 import io.barnabas.storage.validation.SchemaId;
+import java.text.ParseException;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
@@ -33,18 +36,20 @@ import org.slf4j.LoggerFactory;
 
 /** Messages of a topic: the latest ones, or those from an offset or a time on. They can be filtered, followed and downloaded. */
 public final class MessagesPage implements Page {
-    public static final String PATH = "/messages";
-    public static final String TOPIC = "topic";
-    public static final String PARTITION = "partition";
+    public static final String PATH = SearchForm.PATH;
+    public static final String TOPIC = SearchForm.TOPIC;
+    public static final String PARTITION = SearchForm.PARTITION;
 
-    private static final String OFFSET = "offset";
-    private static final String TIME = "time";
-    private static final String KEY = "key";
-    private static final String TEXT = "text";
     /** Show the messages before these positions. */
     private static final String BEFORE = "before";
     /** Show the messages from these positions on. */
     private static final String AFTER = "after";
+    /** The first partition of this step, in a topic that has too many for one. */
+    private static final String FIRST = "first";
+    /** The tally of the earlier steps. */
+    private static final String SEARCHED = "searched";
+    /** The number of messages that the earlier steps have shown. */
+    private static final String FOUND = "found";
     /** Show one message, and much more of it. */
     private static final String SINGLE = "single";
     /** Follow the topic. The value is the number of steps so far. */
@@ -54,8 +59,8 @@ public final class MessagesPage implements Page {
 
     /** The page shows decoded messages, so users would expect to find everything that they see. */
     private static final String STORED_BYTES =
-            " The search compares stored bytes. In Avro and Protobuf it finds texts, but no"
-                    + " numbers or names of fields. A key with a schema is found only as text.";
+            "The search compares stored bytes with the key and the text. In Avro and Protobuf, use a filter to find"
+                    + " numbers, or a key with a schema.";
 
     private static final int MESSAGES = 50;
     private static final int FIELD_BYTES = 8 << 10;
@@ -65,26 +70,20 @@ public final class MessagesPage implements Page {
 
     /** Half of the long responses that the HTTP server allows, so that metrics still get through. */
     private static final int MAX_DOWNLOADS = 2;
+    /** Half of the threads that make pages. A search keeps one busy, step after step. */
+    static final int MAX_SEARCHES = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(MessagesPage.class);
 
     private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS);
+    private final Semaphore searches = new Semaphore(MAX_SEARCHES);
     private final Tail tail;
-    private final boolean actions;
     private final MessageSearch search;
     private final SchemaDecoder schemas;
     private final PartitionOffsets offsets;
     private final Supplier<MetadataImage> metadata;
     private final int brokerId;
     private final Templates templates;
-
-    /**
-     * The fields of the form as the user has filled them in.
-     *
-     * @param lastPartition the highest number that the topic has
-     */
-    public record Form(
-            String topic, String partition, int lastPartition, String offset, String time, String key, String text) {}
 
     /** A header with its value. */
     public record HeaderRow(String name, FieldText value) {}
@@ -104,33 +103,44 @@ public final class MessagesPage implements Page {
             FieldText key,
             FieldText value,
             List<HeaderRow> headers,
-            String note) {
-        /** Whether there is more to see than the lines with key and value. */
-        public boolean hasMore() {
-            return !key.text().isEmpty() || !value.text().isEmpty() || !headers.isEmpty();
-        }
-    }
+            String note) {}
 
     /**
      * The content of the page.
      *
-     * @param summary what was searched; empty without a filter
-     * @param nextTitle of the link to the next messages
-     * @param next address of the next messages in the same direction; null if there are none
+     * @param mistakeAt the index of the character in the filter that the problem is about; -1 if there is none
+     * @param progress null without a filter
+     * @param next to the next messages in the same direction; null if there are none
      * @param live null unless the page follows the topic
-     * @param hasActions whether this broker allows actions
      */
     public record Messages(
-            Form form,
+            SearchForm form,
             String title,
             List<String> problems,
+            int mistakeAt,
             List<MessageRow> rows,
             boolean isSingle,
-            String summary,
-            String nextTitle,
-            String next,
-            Live live,
-            boolean hasActions) {}
+            Progress progress,
+            Link next,
+            Live live) {
+        /** Whether the browser asks for more rows. */
+        public boolean goesOn() {
+            return live != null || (progress != null && progress.step() != null);
+        }
+    }
+
+    /** A link with its text. */
+    public record Link(String title, String address) {}
+
+    /**
+     * The state of a search after all its steps so far.
+     *
+     * @param left the number of offsets that remain; -1 if it is unknown
+     * @param skipped how many messages the filter has no result for, and why
+     * @param note can be empty
+     * @param step address of the next step; null if the search does not go on by itself
+     */
+    public record Progress(long searched, long left, long found, List<String> skipped, String note, String step) {}
 
     /**
      * The state of a page that follows the topic.
@@ -140,18 +150,15 @@ public final class MessagesPage implements Page {
      */
     public record Live(String next, boolean hasGap) {}
 
-    /** @param actions whether the page offers to send messages */
     public MessagesPage(
             MessageSearch search,
             SchemaDecoder schemas,
             PartitionOffsets offsets,
             Supplier<MetadataImage> metadata,
-            boolean actions,
             int brokerId,
             Templates templates) {
         this.search = search;
         this.tail = new Tail(search);
-        this.actions = actions;
         this.schemas = schemas;
         this.offsets = offsets;
         this.metadata = metadata;
@@ -166,60 +173,116 @@ public final class MessagesPage implements Page {
         if (!user.may(AclOperation.READ, ResourceType.TOPIC, name) || topic == null) {
             return Response.text(404, "There is no topic " + name + ", or " + user.principal() + " may not read it.");
         }
-        Form form = new Form(
-                name,
-                request.parameter(PARTITION),
-                topic.indexLimit() - 1,
-                request.parameter(OFFSET),
-                request.parameter(TIME),
-                request.parameter(KEY),
-                request.parameter(TEXT));
+        SearchForm form = SearchForm.of(request, topic.indexLimit() - 1);
         Messages page;
         try {
+            Filter filter = new Filter(
+                    form.key(),
+                    form.text(),
+                    form.filter().isEmpty() ? null : SchemaLibraries.filter(form.filter()),
+                    schemas);
             if (request.isTrue(DOWNLOAD)) {
-                return download(request, form, user);
+                return download(request, form, filter, user);
+            } else if (!request.parameter(TAIL).isEmpty()) {
+                page = follow(request, form.from(""), filter, user);
+            } else {
+                page = filter.isEmpty() ? list(request, form, filter) : search(request, form, filter);
             }
-            page = request.parameter(TAIL).isEmpty() ? messages(request, form) : follow(request, form, user);
-        } catch (IllegalArgumentException e) {
-            page = new Messages(
-                    form, "Messages", List.of(e.getMessage()), List.of(), false, "", "", null, null, actions);
+        } catch (IllegalArgumentException | ParseException e) {
+            int at = e instanceof ParseException mistake ? mistake.getErrorOffset() : -1;
+            page = new Messages(form, "", List.of(e.getMessage()), at, List.of(), false, null, null, null);
         }
         return templates.render("messages", new Frame(name, Section.TOPICS, user, brokerId), page);
     }
 
     /** @throws IllegalArgumentException with a sentence for the user if a field of the form has no valid value */
-    private Messages messages(Request request, Form form) {
+    private Messages list(Request request, SearchForm form, Filter all) {
         boolean isSingle = request.isTrue(SINGLE);
-        boolean isForward = !request.parameter(AFTER).isEmpty()
-                || request.parameter(BEFORE).isEmpty() && !(form.offset() + form.time()).isEmpty();
-        Filter filter = new Filter(form.key(), form.text());
         MessageSearch.Result result = search.search(new MessageSearch.Query(
                 form.topic(),
                 start(request, form, MAX_PARTITIONS, Long.MAX_VALUE),
-                !isForward,
-                filter,
+                !isForward(request, form),
+                all,
                 isSingle ? 1 : MESSAGES,
                 isSingle ? SINGLE_FIELD_BYTES : FIELD_BYTES));
-        List<String> problems = new ArrayList<>(result.problems());
+        List<String> problems = withPartitionLimit(form, result.problems());
         List<MessageRow> rows = rows(form, result.messages(), isSingle, problems);
-        return new Messages(
-                form,
-                title(form, isForward),
-                problems,
-                rows,
-                isSingle,
-                filter.isEmpty() ? "" : summary(result),
-                (filter.isEmpty() ? "Show " : "Search ") + (isForward ? "later" : "older") + " messages",
-                result.next().isEmpty() ? null : address(form, isForward ? AFTER : BEFORE, result.next()),
-                null,
-                actions);
+        Link next = next(request, form, "Show", result.next());
+        return new Messages(form, isSingle ? "Message" : title(form), problems, -1, rows, isSingle, null, next, null);
     }
 
-    private List<MessageRow> rows(Form form, List<Message> messages, boolean isSingle, List<String> problems) {
+    /** One step of a search. The browser asks for the next ones and adds their rows, until the page is full. */
+    private Messages search(Request request, SearchForm form, Filter filter) {
+        Map<Integer, Long> from = start(request, form, MAX_PARTITIONS, Long.MAX_VALUE);
+        if (!searches.tryAcquire()) {
+            String positions = request.parameter(AFTER) + request.parameter(BEFORE);
+            String same = form.address(FIRST, request.parameter(FIRST), direction(request, form), positions);
+            Progress waiting = progress(request, new Tally(), -1, 0, "Waiting for the searches of other users.", same);
+            return new Messages(
+                    form, title(form), List.of(), -1, List.of(), false, waiting, new Link("Try again", same), null);
+        }
+        MessageSearch.Result result;
+        try {
+            result = search.search(new MessageSearch.Query(
+                    form.topic(), from, !isForward(request, form), filter, MESSAGES, FIELD_BYTES));
+        } finally {
+            searches.release();
+        }
+        List<String> problems = new ArrayList<>(result.problems());
+        if (problems.isEmpty()
+                && result.next().equals(from)
+                && result.messages().isEmpty()) {
+            problems.add("The search does not advance. Simplify the filter, or choose one partition.");
+        }
+        List<MessageRow> rows = rows(form, result.messages(), false, problems);
+        Link next = next(request, form, "Search", result.next());
+        long nextFirst = count(request, FIRST) + MAX_PARTITIONS;
+        boolean hasMorePartitions = form.partition().isEmpty() && nextFirst <= form.lastPartition();
+        if (next == null && hasMorePartitions) {
+            next = new Link("Search more partitions", form.address(FIRST, Long.toString(nextFirst)));
+        }
+        // The next step would replace the problems before the user has seen them.
+        boolean goesOn = next != null && problems.isEmpty() && count(request, FOUND) + rows.size() < MESSAGES;
+        String note = schemas.hasRegistry() && !(form.key() + form.text()).isEmpty() ? STORED_BYTES : "";
+        long left = hasMorePartitions ? -1 : result.left();
+        Progress progress = progress(request, result.tally(), left, rows.size(), note, goesOn ? next.address() : null);
+        return new Messages(form, title(form), problems, -1, rows, false, progress, next, null);
+    }
+
+    /** Adds a step to the earlier ones. */
+    private static Progress progress(Request request, Tally step, long left, int rows, String note, String next) {
+        Tally tally = checked(request.parameter(SEARCHED), Tally::parse);
+        tally.add(step);
+        long found = count(request, FOUND) + rows;
+        String address = next == null ? null : next + "&" + SEARCHED + "=" + tally.text() + "&" + FOUND + "=" + found;
+        return new Progress(tally.total(), left, found, tally.skipped(), note, address);
+    }
+
+    private static boolean isForward(Request request, SearchForm form) {
+        return !request.parameter(AFTER).isEmpty() || (request.parameter(BEFORE).isEmpty() && form.hasStart());
+    }
+
+    private static String direction(Request request, SearchForm form) {
+        return isForward(request, form) ? AFTER : BEFORE;
+    }
+
+    private static Link next(Request request, SearchForm form, String verb, Map<Integer, Long> positions) {
+        String title = verb + (isForward(request, form) ? " later" : " older") + " messages";
+        String address =
+                form.address(FIRST, request.parameter(FIRST), direction(request, form), Positions.text(positions));
+        return positions.isEmpty() ? null : new Link(title, address);
+    }
+
+    private static List<String> withPartitionLimit(SearchForm form, List<String> others) {
+        List<String> problems = new ArrayList<>(others);
         if (form.partition().isEmpty() && form.lastPartition() >= MAX_PARTITIONS) {
             problems.add("Only partitions 0 to " + (MAX_PARTITIONS - 1)
                     + " were searched. Choose one to see the messages of another.");
         }
+        return problems;
+    }
+
+    private List<MessageRow> rows(SearchForm form, List<Message> messages, boolean isSingle, List<String> problems) {
         PageFields fields = new PageFields(schemas, search.newBudget());
         List<MessageRow> rows = messages.stream()
                 .map(message -> row(form.topic(), message, fields))
@@ -232,9 +295,7 @@ public final class MessagesPage implements Page {
     }
 
     /** The first step shows the latest messages. The browser adds the rows of later steps to them. */
-    private Messages follow(Request request, Form filled, User user) {
-        Form form = new Form(
-                filled.topic(), filled.partition(), filled.lastPartition(), "", "", filled.key(), filled.text());
+    private Messages follow(Request request, SearchForm form, Filter filter, User user) {
         long steps = number(request.parameter(TAIL), "step", Tail.MAX_STEPS);
         if (steps == 0) {
             LOG.info("{} at {} follows topic {} in the console", user.principal(), user.clientAddress(), form.topic());
@@ -243,19 +304,20 @@ public final class MessagesPage implements Page {
                 form.topic(),
                 start(request, form, MAX_PARTITIONS, Long.MAX_VALUE),
                 steps == 0,
-                new Filter(form.key(), form.text()),
+                filter,
                 MESSAGES,
                 FIELD_BYTES));
-        List<String> problems = new ArrayList<>(step.problems());
+        List<String> problems = withPartitionLimit(form, step.problems());
         List<MessageRow> rows = rows(form, step.messages(), false, problems);
-        String next =
-                steps == Tail.MAX_STEPS ? null : address(form, AFTER, step.next()) + "&" + TAIL + "=" + (steps + 1);
-        return new Messages(
-                form, "Live tail", problems, rows, false, "", "", null, new Live(next, step.hasGap()), actions);
+        String next = steps == Tail.MAX_STEPS
+                ? null
+                : form.address(AFTER, Positions.text(step.next()), TAIL, Long.toString(steps + 1));
+        Progress progress = filter.isEmpty() ? null : progress(request, step.tally(), -1, rows.size(), "", next);
+        Live live = new Live(progress == null ? next : progress.step(), step.hasGap());
+        return new Messages(form, "Live tail", problems, -1, rows, false, progress, null, live);
     }
 
-    private Response download(Request request, Form form, User user) {
-        Filter filter = new Filter(form.key(), form.text());
+    private Response download(Request request, SearchForm form, Filter filter, User user) {
         Map<Integer, Long> from = start(request, form, Integer.MAX_VALUE, 0);
         if (!downloads.tryAcquire()) {
             return Response.text(
@@ -274,27 +336,8 @@ public final class MessagesPage implements Page {
                 new Download(search, form.topic(), filter, downloads::release).start(from, offsets));
     }
 
-    private static String address(Form form, String direction, Map<Integer, Long> positions) {
-        return Address.of(
-                PATH,
-                TOPIC,
-                form.topic(),
-                PARTITION,
-                form.partition(),
-                OFFSET,
-                form.offset(),
-                TIME,
-                form.time(),
-                KEY,
-                form.key(),
-                TEXT,
-                form.text(),
-                direction,
-                Positions.text(positions));
-    }
-
-    private static String title(Form form, boolean isForward) {
-        if (!isForward) {
+    private static String title(SearchForm form) {
+        if (!form.hasStart()) {
             return "Latest messages";
         }
         return form.offset().isEmpty()
@@ -302,24 +345,21 @@ public final class MessagesPage implements Page {
                 : "Messages from offset " + form.offset();
     }
 
-    private String summary(MessageSearch.Result result) {
-        return "Searched " + Format.count(result.searchedRecords()) + " messages in "
-                + Format.bytes(result.searchedBytes()) + (result.next().isEmpty() ? "." : ". There are more.")
-                + (schemas.hasRegistry() ? STORED_BYTES : "");
-    }
-
     /**
      * The positions where the search begins.
      *
      * @param otherwise the offset if the request has neither positions, nor an offset, nor a time
      */
-    private Map<Integer, Long> start(Request request, Form form, int maxPartitions, long otherwise) {
+    private Map<Integer, Long> start(Request request, SearchForm form, int maxPartitions, long otherwise) {
         String positions = request.parameter(AFTER) + request.parameter(BEFORE);
         if (!positions.isEmpty()) {
-            return checked(positions);
+            return checked(positions, Positions::parse);
         }
+        long first = count(request, FIRST);
         List<Integer> partitions = form.partition().isEmpty()
-                ? IntStream.rangeClosed(0, Math.min(form.lastPartition(), maxPartitions - 1))
+                ? IntStream.rangeClosed(0, form.lastPartition())
+                        .skip(first)
+                        .limit(maxPartitions)
                         .boxed()
                         .toList()
                 : List.of((int) number(form.partition(), "partition", form.lastPartition()));
@@ -345,9 +385,13 @@ public final class MessagesPage implements Page {
         return all;
     }
 
-    private static Map<Integer, Long> checked(String positions) {
+    private static long count(Request request, String name) {
+        return request.parameter(name).isEmpty() ? 0 : number(request.parameter(name), name, Integer.MAX_VALUE);
+    }
+
+    private static <T> T checked(String parameter, Function<String, T> parser) {
         try {
-            return Positions.parse(positions);
+            return parser.apply(parameter);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("The address of this page is damaged. Begin again.", e);
         }
@@ -377,7 +421,7 @@ public final class MessagesPage implements Page {
         String partition = Integer.toString(message.partition());
         String offset = Long.toString(message.offset());
         return new MessageRow(
-                Address.of(PATH, TOPIC, topic, PARTITION, partition, OFFSET, offset, SINGLE, "true"),
+                Address.of(PATH, TOPIC, topic, PARTITION, partition, SearchForm.OFFSET, offset, SINGLE, "true"),
                 message.partition(),
                 offset,
                 message.timestamp() < 0 ? "" : Format.time(message.timestamp()),

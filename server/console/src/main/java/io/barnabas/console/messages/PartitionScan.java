@@ -10,6 +10,7 @@ abstract class PartitionScan {
     final int partition;
     final BatchSearch search;
     final Selection selection;
+    final Tally tally = new Tally();
     private boolean stopped;
     private int parts;
 
@@ -34,8 +35,12 @@ abstract class PartitionScan {
     /** The position for the next page. */
     abstract long position();
 
-    /** Whether there is nothing left for a next page. */
-    abstract boolean isExhausted();
+    /** The number of offsets that are left for next pages. */
+    abstract long left();
+
+    final boolean isExhausted() {
+        return left() <= 0;
+    }
 
     /** Ends the search in this partition for this page. */
     final void stop() {

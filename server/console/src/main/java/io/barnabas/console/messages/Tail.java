@@ -30,7 +30,7 @@ final class Tail {
      * @param next the positions for the next step
      * @param hasGap whether messages between these and the next ones are left out
      */
-    record Step(List<Message> messages, Map<Integer, Long> next, boolean hasGap, List<String> problems) {}
+    record Step(List<Message> messages, Map<Integer, Long> next, boolean hasGap, Tally tally, List<String> problems) {}
 
     Tail(MessageSearch search) {
         this.search = search;
@@ -43,6 +43,7 @@ final class Tail {
                     List.of(),
                     query.positions(),
                     false,
+                    new Tally(),
                     List.of("Other users follow topics, too. New messages appear later."));
         }
         try {
@@ -55,7 +56,11 @@ final class Tail {
             Map<Integer, Long> next = new TreeMap<>(query.positions());
             next.putAll(result.ends());
             return new Step(
-                    messages, next, !query.newestFirst() && !result.next().isEmpty(), result.problems());
+                    messages,
+                    next,
+                    !query.newestFirst() && !result.next().isEmpty(),
+                    result.tally(),
+                    result.problems());
         } finally {
             steps.release();
         }

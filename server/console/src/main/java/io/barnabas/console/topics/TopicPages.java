@@ -21,7 +21,6 @@ import io.barnabas.console.page.Templates;
 import io.barnabas.console.page.TopicTab;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.BrokerView;
-import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PartitionOffsets;
 import java.util.HashMap;
@@ -74,14 +73,7 @@ public final class TopicPages {
         pages.put(Section.TOPICS.path(), new TopicsPage(metadata, statistics, id, templates));
         pages.put(
                 MessagesPage.PATH,
-                new MessagesPage(
-                        search,
-                        schemas,
-                        offsets,
-                        metadata,
-                        broker.config().get(BarnabasConfigs.HTTP_ACTIONS),
-                        id,
-                        templates));
+                new MessagesPage(search, schemas, offsets, metadata, id, templates));
         return pages;
     }
 }

@@ -155,17 +155,26 @@ function redrawGraphs() {
   drawGraphs();
 }
 
-/** Browsers allow it on encrypted pages and on localhost only. */
+/** Browsers have navigator.clipboard on encrypted pages and on localhost only. */
+async function copy(text) {
+  if (navigator.clipboard) return navigator.clipboard.writeText(text);
+  document.addEventListener("copy", (event) => {
+    event.clipboardData.setData("text/plain", text);
+    event.preventDefault();
+  }, { once: true });
+  document.execCommand("copy");
+}
+
 function addCopyButtons() {
-  if (!navigator.clipboard) return;
   document.querySelectorAll("pre:not(:has(button))").forEach((command) => {
     const button = document.createElement("button");
     button.type = "button";
     button.className = "plain";
     button.textContent = "Copy";
     button.addEventListener("click", async () => {
-      await navigator.clipboard.writeText(command.querySelector("code").textContent.trim());
+      await copy(command.querySelector("code").textContent.trim());
       button.textContent = "Copied";
+      setTimeout(() => (button.textContent = "Copy"), 2000);
     });
     command.append(button);
   });
@@ -175,6 +184,62 @@ function addCopyButtons() {
 function dropOldMessages() {
   document.querySelectorAll("#rows > tr:nth-child(n + 501)").forEach((row) => row.remove());
 }
+
+/** A name with its colon, a string, a number, or a constant. A line of a list can end within a string. */
+const JSON_TOKENS = /("(?:[^"\\]|\\.)*"?)(\s*:)?|(-?\d[\d.eE+-]*)|\b(?:true|false|null)\b/g;
+/** Of a text that gets colours. Each token becomes an element. */
+const MAX_COLORED = 300_000;
+
+function appendColored(parent, line) {
+  let end = 0;
+  for (const { 0: token, 1: string, 2: colon, 3: number, index } of line.matchAll(JSON_TOKENS)) {
+    const span = document.createElement("span");
+    span.className = colon ? "json-name" : string ? "json-string" : number ? "json-number" : "json-constant";
+    span.textContent = string ?? token;
+    parent.append(line.slice(end, index), span);
+    end = index + span.textContent.length;
+  }
+  parent.append(line.slice(end));
+}
+
+/** Colours a <code class="json">, and makes its indented objects and arrays foldable. Its text stays the same. */
+function colorJson(code) {
+  const lines = code.textContent.split(/(?<=\n)/);
+  const parents = [code];
+  code.replaceChildren();
+  for (const line of lines) {
+    if (/^ .*[[{]\n$/.test(line) && parents.length < 50) {
+      const fold = parents.at(-1).appendChild(document.createElement("details"));
+      fold.open = true;
+      const summary = fold.appendChild(document.createElement("summary"));
+      appendColored(summary, line.slice(0, -1));
+      // The line break is only for copying. It would put the dots of a closed fold on the next line.
+      summary.append(Object.assign(document.createElement("span"), { hidden: true, textContent: "\n" }));
+      parents.push(fold);
+    } else {
+      appendColored(parents.at(-1), line);
+      if (/^ +[\]}]/.test(line) && parents.length > 1) parents.pop();
+    }
+  }
+}
+
+/** A page has many values, so those in closed rows wait until they are opened. */
+function colorVisibleJson() {
+  for (const code of document.querySelectorAll("code.json:not(.colored, details:not([open]) > :not(summary) *)")) {
+    code.classList.add("colored");
+    if (code.textContent.length <= MAX_COLORED) colorJson(code);
+  }
+}
+
+/** Stops a search or a live tail after its current step, or lets it go on. The broker keeps nothing between steps. */
+function stopOrGoOn({ target: button }) {
+  const isStopped = button.parentElement.classList.toggle("stopped");
+  button.textContent = isStopped ? "Go on" : "Stop";
+  if (!isStopped) htmx.trigger("#step", "resume");
+}
+
+document.getElementById("stop")?.addEventListener("click", stopOrGoOn);
+document.addEventListener("toggle", colorVisibleJson, true);
 
 /** A wide table scrolls by itself. The keyboard can scroll only what it can focus. */
 function wrapTables() {
@@ -194,6 +259,7 @@ function onNewContent() {
   dropOldMessages();
   drawGraphs();
   addCopyButtons();
+  colorVisibleJson();
 }
 
 /** Live parts stay as they are while nobody sees them, and while somebody selects text or has opened a form in them. */
@@ -202,7 +268,8 @@ function pauseLivePart(event) {
   const selection = getSelection();
   const isSelecting = !selection.isCollapsed && event.target.contains(selection.anchorNode);
   const isEditing = event.target.querySelector("details.form[open], :is(input, select, textarea):focus");
-  if (isTimer && (document.hidden || isSelecting || isEditing)) event.preventDefault();
+  if (isTimer && (document.hidden || isSelecting || isEditing) && !event.target.matches(".search")) event.preventDefault();
+  if (event.target.closest(".stopped")) event.preventDefault();
 }
 
 /** A refresh replaces the link that has the focus. Without this, the keyboard would begin again at the top of the page. */

@@ -36,7 +36,7 @@ class SchemaDecoderTest {
 
     @Test
     void shouldDecodeOnlyWhatHasASchema() {
-        SchemaDecoder decoder = new SchemaDecoder(bytes -> "{}", time);
+        SchemaDecoder decoder = new SchemaDecoder((bytes, isPlain) -> "{}", time);
 
         assertEquals(new Decoded(SchemaId.of(258), "{}", null), decoder.decode(NO_HEADER, WITH_SCHEMA));
         assertNull(decoder.decode(NO_HEADER, new byte[] {0, 0, 0, 1}));
@@ -98,7 +98,7 @@ class SchemaDecoderTest {
     void shouldGoOnAfterDataThatDoesNotFit() {
         AtomicInteger calls = new AtomicInteger();
         SchemaDecoder decoder = new SchemaDecoder(
-                bytes -> {
+                (bytes, isPlain) -> {
                     calls.incrementAndGet();
                     throw new IllegalStateException("too short");
                 },
@@ -115,7 +115,7 @@ class SchemaDecoderTest {
         // Given
         AtomicInteger calls = new AtomicInteger();
         SchemaDecoder decoder = new SchemaDecoder(
-                bytes -> {
+                (bytes, isPlain) -> {
                     calls.incrementAndGet();
                     throw new UncheckedIOException("no answer", new IOException());
                 },

@@ -45,7 +45,6 @@ class MessagesPageTest {
                 schemas,
                 cluster.offsets,
                 cluster.metadata::image,
-                true,
                 1,
                 new Templates());
     }
@@ -71,14 +70,14 @@ class MessagesPageTest {
     @Test
     void shouldEscapeEverythingThatComesFromProducersAndAddresses() {
         append(0, 1, SCRIPT, SCRIPT + "\n" + SCRIPT, new Header(SCRIPT, SCRIPT.getBytes(UTF_8)));
-        for (String parameter : List.of("key", "text", "time", "offset", "partition", "before", "after")) {
+        for (String parameter : List.of("key", "text", "time", "offset", "partition", "before", "after", "filter")) {
             String html = html("topic", "orders", parameter, SCRIPT + "\"'");
             assertFalse(html.contains("<script>alert"), parameter);
             assertFalse(html.contains("\"'\""), parameter);
         }
         String html = html("topic", "orders");
         assertFalse(html.contains("<script>alert"));
-        assertEquals(7, html.split("&lt;script&gt;", -1).length - 1, html);
+        assertEquals(8, html.split("&lt;script&gt;", -1).length - 1, html);
     }
 
     @ParameterizedTest
@@ -181,7 +180,7 @@ class MessagesPageTest {
         String guid = "01" + "00".repeat(15) + "02";
         List<String> decoded = new ArrayList<>();
         page = page(new SchemaDecoder(
-                bytes -> {
+                (bytes, isPlain) -> {
                     decoded.add(HexFormat.of().formatHex(bytes));
                     return "{}";
                 },
@@ -207,7 +206,7 @@ class MessagesPageTest {
     void shouldFindMessagesAndSaySoWhileTheRegistryIsAway() {
         // Given
         page = page(new SchemaDecoder(
-                bytes -> {
+                (bytes, isPlain) -> {
                     throw new UncheckedIOException("the schema registry does not answer", new IOException());
                 },
                 Time.SYSTEM));

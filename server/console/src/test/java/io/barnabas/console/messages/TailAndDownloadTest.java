@@ -59,7 +59,6 @@ class TailAndDownloadTest {
             SchemaDecoder.NONE,
             cluster.offsets,
             cluster.metadata::image,
-            false,
             1,
             new Templates());
 
@@ -184,7 +183,7 @@ class TailAndDownloadTest {
         assertTrue(first.contains("old-0"), first);
         assertEquals(
                 List.of("new-1", "new-0"),
-                Pattern.compile("(old|new)-\\d")
+                Pattern.compile("(?<=<pre><code>)(old|new)-\\d")
                         .matcher(second)
                         .results()
                         .map(each -> each.group())

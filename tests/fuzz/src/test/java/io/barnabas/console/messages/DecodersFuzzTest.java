@@ -87,7 +87,8 @@ class DecodersFuzzTest {
         try {
             byte[] value = SchemaPrefix.prepend(
                     1, Arrays.copyOfRange(bytes, Math.min(valueAt + 1, bytes.length), bytes.length));
-            show(DECODERS.get(schema).apply(value).getBytes(StandardCharsets.UTF_8));
+            show(DECODERS.get(schema).apply(value, false).getBytes(StandardCharsets.UTF_8));
+            DECODERS.get(schema).apply(value, true);
         } catch (RecordFormatException e) {
             // The page shows its message.
         }
@@ -110,7 +111,7 @@ class DecodersFuzzTest {
         }
         if (batch != null) {
             new BatchSearch(new Filter("", ""), 100, new Budget(Time.SYSTEM))
-                    .search(0, batch, 0, Long.MAX_VALUE, message -> true);
+                    .search(0, batch, 0, Long.MAX_VALUE, new Tally(), message -> true);
         }
     }
 

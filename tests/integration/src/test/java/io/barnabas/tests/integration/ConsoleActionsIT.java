@@ -63,7 +63,7 @@ class ConsoleActionsIT {
     private static final Map<String, String> SCHEMAS = Map.of(
             "avro", "{'type': 'record', 'name': 'Order', 'fields': [{'name': 'id', 'type': 'int'}]}",
             "json", "{'properties': {'id': {'type': 'integer'}}}",
-            "protobuf", "syntax = 'proto3'; message Order { int32 id = 1; }");
+            "protobuf", "syntax = 'proto3'; message Order { int64 id = 1; }");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path work;
@@ -305,7 +305,8 @@ class ConsoleActionsIT {
             assertDone(confirm(send("alice", "/actions/produce", form + URLEncoder.encode("{\"id\":1}", UTF_8))
                     .body()));
 
-            Await.until("the message has a schema", LIMIT, () -> send("alice", "/messages?topic=" + topic, null)
+            String search = "/messages?topic=" + topic + "&filter=" + URLEncoder.encode("value.id > 0.5", UTF_8);
+            Await.until("a filter finds the message, which has a schema", LIMIT, () -> send("alice", search, null)
                     .body()
                     .matches("(?s).*\\(schema \\d\\).*"));
         }

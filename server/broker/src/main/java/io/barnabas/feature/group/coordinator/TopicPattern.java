@@ -27,12 +27,17 @@ public final class TopicPattern {
 
     private final Pattern pattern;
 
+    /** @throws ApiException INVALID_REGULAR_EXPRESSION */
+    public TopicPattern(String regex) {
+        pattern = compile(regex);
+    }
+
     /**
-     * Compiles an expression, and refuses one that is invalid or too large.
+     * Compiles an expression, and refuses one that is invalid or too large. The console's filters use it, too.
      *
      * @throws ApiException INVALID_REGULAR_EXPRESSION
      */
-    public TopicPattern(String regex) {
+    public static Pattern compile(String regex) {
         if (isTooLarge(regex)) {
             throw invalid("its length, multiplied by all counts that follow a group, exceeds " + MAX_SIZE
                     + ". Repeat a character class instead of a group, or use + or *");
@@ -42,7 +47,7 @@ public final class TopicPattern {
             throw invalid("with the flag i, it may have only ASCII characters and no \\x{...}");
         }
         try {
-            pattern = Pattern.compile(regex);
+            return Pattern.compile(regex);
         } catch (PatternSyntaxException e) {
             throw invalid(e.getDescription());
         } catch (StackOverflowError e) {

@@ -1,0 +1,48 @@
+@import io.barnabas.console.messages.MessagesPage.Messages
+@import io.barnabas.console.messages.SearchForm
+@param Messages page
+@param SearchForm form
+!{boolean isWrong = page.mistakeAt() >= 0;}
+<form action="/messages" class="messages">
+  <input type="hidden" name="topic" value="${form.topic()}">
+  <div>
+    <label>Filter by field
+      <input name="filter" value="${form.filter()}" placeholder='value.amount > 100 && value.address.city == "Lisbon"' spellcheck="false" autocapitalize="off"
+        aria-invalid="${isWrong ? "true" : "false"}" aria-describedby="${isWrong ? "mistake" : null}">
+    </label>
+    <div class="buttons">
+      <button>@template.icon(name = "search")Search</button>
+      <button name="tail" value="0" class="plain">Live tail</button>
+      <button name="download" value="true" class="plain" title="JSON lines, from the offset or time on, or else from the oldest message">Download</button>
+    </div>
+  </div>
+  @if(isWrong)
+    <%-- The space is marked if something is missing at the end. --%>
+    !{String text = form.filter() + " "; int end = text.offsetByCodePoints(page.mistakeAt(), 1);}
+    <div id="mistake" role="alert">
+      At character ${page.mistakeAt() + 1}: ${page.problems().get(0)}
+      <code>${text.substring(0, page.mistakeAt())}<mark>${text.substring(page.mistakeAt(), end)}</mark>${text.substring(end)}</code>
+    </div>
+  @endif
+  <div>
+    <label>Text <input name="text" type="search" value="${form.text()}" placeholder="anywhere"></label>
+    <label>Key <input name="key" value="${form.key()}" placeholder="the exact key"></label>
+    <label>Partition <input name="partition" type="number" min="0" max="${form.lastPartition()}" value="${form.partition()}" placeholder="all"></label>
+    <label>From offset <input name="offset" type="number" min="0" value="${form.offset()}" placeholder="latest"></label>
+    <label>From time (UTC) <input name="time" type="datetime-local" step="1" value="${form.time()}"></label>
+  </div>
+  <details>
+    <summary>Examples of filters</summary>
+    <dl>
+      <dt><code>value.amount >= 9.99 && value.state != "paid"</code></dt><dd>fields of JSON, Avro and Protobuf</dd>
+      <dt><code>value.country in ["PT", "ES"] || !has(value.country)</code></dt><dd>one of several values, or no such field</dd>
+      <dt><code>value.items.exists(item, item.count > 5)</code></dt><dd>any element of a list</dd>
+      <dt><code>value.email.matches("(?i)@example[.]com$")</code></dt><dd>also contains, startsWith and endsWith</dd>
+      <dt><code>key == "42" && headers["trace-id"] == "a1"</code></dt><dd>the key, and a header</dd>
+      <dt><code>timestamp > timestamp("2026-01-31T08:15:00Z")</code></dt><dd>also partition and offset</dd>
+      <dt><code>value == null</code></dt><dd>tombstones</dd>
+    </dl>
+    <small>The language is CEL. Leave out the type that Avro shows in a union: <code>value.city</code> finds <code>"city": {"string": "Lisbon"}</code>.
+      To share a search, copy the address of this page.</small>
+  </details>
+</form>

@@ -1,0 +1,54 @@
+@import io.barnabas.console.messages.MessagesPage.Messages
+@import io.barnabas.console.messages.MessagesPage.Progress
+@import io.barnabas.console.page.Format
+@param Messages page
+@param Progress progress
+<%-- Each step replaces #status. The button stays, so that it keeps the focus and misses no click. --%>
+<div id="run">
+  <div role="${page.live() == null ? "status" : null}">
+    <div id="status">
+      @if(page.mistakeAt() < 0)
+        @for(var problem : page.problems())
+          <p role="alert">${problem}</p>
+        @endfor
+      @endif
+      @if(page.live() != null && page.live().next() == null)
+        <p><mark>The tail has stopped after ten minutes.</mark></p>
+      @elseif(page.live() != null)
+        <p id="step" hx-get="${page.live().next()}" hx-trigger="every 1s, resume" hx-sync="this:drop" hx-select="#rows > tr" hx-target="#rows"
+          hx-swap="afterbegin" hx-select-oob="#status"><mark class="good running">Live</mark><mark class="halted">Stopped</mark> New messages appear at the top.</p>
+      @elseif(page.goesOn())
+        <%-- The timer repeats a step that has failed. --%>
+        <p id="step" class="search" hx-get="${progress.step()}" hx-trigger="load delay:200ms, every 2s, resume" hx-sync="this:drop" hx-select="#rows > tr"
+          hx-target="#rows" hx-swap="beforeend" hx-select-oob="#status,#more">
+          @if(progress.left() > 0)
+            <progress aria-label="Searched" value="${progress.searched()}" max="${progress.searched() + progress.left()}"></progress>
+          @else
+            <progress aria-label="Searched" class="running"></progress>
+          @endif
+          <mark class="neutral running">Searching</mark><mark class="halted">Stopped</mark>
+        </p>
+      @endif
+      @if(progress != null)
+        <p>
+          <strong>${Format.count(progress.found(), "result")}.</strong> Searched ${Format.count(progress.searched(), "message")}.
+          @if(progress.left() > 0)
+            Up to ${Format.count(progress.left())} more are left.
+          @elseif(progress.left() == 0 && page.problems().isEmpty())
+            The search is complete.
+          @endif
+          @if(!progress.skipped().isEmpty())
+            Skipped:
+            @for(var phrase : progress.skipped())
+              <mark>${phrase}</mark>
+            @endfor
+          @endif
+          <small>${progress.note()}</small>
+        </p>
+      @endif
+    </div>
+  </div>
+  @if(page.goesOn())
+    <button id="stop" type="button" class="plain">Stop</button>
+  @endif
+</div>

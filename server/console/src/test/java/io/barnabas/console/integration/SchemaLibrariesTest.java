@@ -1,0 +1,21 @@
+package io.barnabas.console.integration;
+
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import com.google.common.base.Ascii;
+import io.barnabas.common.FieldFilter;
+import io.barnabas.console.integration.SchemaLibraries.OwnJarsFirst;
+import java.net.URL;
+import org.junit.jupiter.api.Test;
+
+class SchemaLibrariesTest {
+    @Test
+    void shouldPreferItsOwnGuavaToThatOfAPlugin() throws Exception {
+        URL[] guava = {Ascii.class.getProtectionDomain().getCodeSource().getLocation()};
+
+        try (OwnJarsFirst loader = new OwnJarsFirst(guava, getClass().getClassLoader())) {
+            assertSame(loader, loader.loadClass(Ascii.class.getName()).getClassLoader());
+            assertSame(FieldFilter.class, loader.loadClass(FieldFilter.class.getName()));
+        }
+    }
+}
