@@ -14,6 +14,8 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.codec.http.TooLongHttpContentException;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -123,14 +125,21 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
                 message.method().name(),
                 message.uri(),
                 uri.path(),
-                isForm
-                        ? new QueryStringDecoder(message.content().toString(UTF_8), UTF_8, false).parameters()
-                        : uri.parameters(),
+                isForm ? fields(message) : uri.parameters(),
                 message.headers()::get,
                 client.getAddress(),
                 client.getPort(),
                 tls == null ? null : tls.engine().getSession(),
                 isForm ? new byte[0] : ByteBufUtil.getBytes(message.content()));
+    }
+
+    private static Map<String, List<String>> fields(FullHttpRequest form) {
+        try {
+            return new QueryStringDecoder(form.content().toString(UTF_8), UTF_8, false).parameters();
+        } catch (IllegalArgumentException e) {
+            // Netty's message repeats the whole form, which can have a password.
+            throw new IllegalArgumentException("a % in the form is not followed by two hexadecimal digits");
+        }
     }
 
     private static boolean isForm(FullHttpRequest message) {

@@ -145,6 +145,13 @@ class HttpServerTest {
     }
 
     @Test
+    void shouldNotRepeatAnInvalidForm() throws IOException {
+        String response = exchange("POST /one HTTP/1.0\r\nContent-Length: 10\r\n"
+                + "Content-Type: application/x-www-form-urlencoded\r\n\r\npw=hush%zz");
+        assertTrue(response.contains(" 400 ") && !response.contains("hush"), response);
+    }
+
+    @Test
     void shouldHandOverTheContent() throws IOException {
         String response = exchange("PUT /echo HTTP/1.0\r\nContent-Length: 4\r\n\r\ntext");
         assertTrue(response.endsWith("\r\n\r\ntext\n"), response);
