@@ -4,12 +4,14 @@ import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.metadata.LeaderlessPartition;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.request.BrokerCallers.Caller;
 import io.barnabas.server.request.SlowRequest;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import io.barnabas.storage.log.LogDir;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -25,6 +27,7 @@ import java.util.function.Supplier;
  * @param whyNotCaughtUp see {@link io.barnabas.server.replica.CatchUpProbe#whyNotCaughtUp}
  * @param zooKeeperProblem see {@link io.barnabas.coordination.ClusterCoordination#connectionProblem}
  * @param slowRequests the last ones, beginning with the newest
+ * @param brokerCallers the clients that have claimed to be brokers; empty unless the console has actions
  * @param storedElection see {@link io.barnabas.coordination.ClusterCoordination#storedElection}
  */
 public record BrokerView(
@@ -39,5 +42,6 @@ public record BrokerView(
         Supplier<Optional<String>> whyNotCaughtUp,
         Supplier<Optional<String>> zooKeeperProblem,
         Supplier<List<SlowRequest>> slowRequests,
+        Supplier<Set<Caller>> brokerCallers,
         Function<LeaderlessPartition, CompletableFuture<Optional<LeaderlessPartition.Stored>>> storedElection,
         Time time) {}

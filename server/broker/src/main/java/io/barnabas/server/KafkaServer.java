@@ -375,6 +375,7 @@ public final class KafkaServer {
                 probe::whyNotCaughtUp,
                 coordination::connectionProblem,
                 monitoring::slowRequests,
+                monitoring::brokerCallers,
                 coordination::storedElection,
                 time);
     }

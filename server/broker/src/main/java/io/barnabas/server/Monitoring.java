@@ -12,12 +12,15 @@ import io.barnabas.server.metrics.Reporters;
 import io.barnabas.server.network.SocketServer;
 import io.barnabas.server.plugin.PluginHost;
 import io.barnabas.server.quota.QuotaMetrics;
+import io.barnabas.server.request.BrokerCallers;
+import io.barnabas.server.request.BrokerCallers.Caller;
 import io.barnabas.server.request.RequestLogger;
 import io.barnabas.server.request.RequestMetrics;
 import io.barnabas.server.request.SlowRequest;
 import io.barnabas.server.request.SlowRequestLogger;
 import io.barnabas.storage.space.FileDescriptors;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
@@ -33,6 +36,8 @@ final class Monitoring {
     private final Metrics metrics = new Metrics();
     private final ServerMetrics server = new ServerMetrics(metrics);
     private final RequestMetrics requests = new RequestMetrics(metrics);
+    /** Null unless the console has actions. */
+    private BrokerCallers brokerCallers;
     /** The logger of slow requests; null if they are not logged. */
     private SlowRequestLogger slowRequests;
     /** The reporter of MBeans; null if nothing reads them. */
@@ -61,12 +66,21 @@ final class Monitoring {
     /** Counts all requests, and logs them as configured. */
     RequestObserver observer(KafkaConfig config, Time time) {
         RequestObserver all = requests.and(new RequestLogger(LoggerFactory.getLogger(RequestLogger.LOGGER)));
+        if (config.get(BarnabasConfigs.HTTP_ACTIONS)) {
+            brokerCallers = new BrokerCallers();
+            all = all.and(brokerCallers);
+        }
         long slowMs = config.get(BarnabasConfigs.SLOW_REQUEST_MS);
         if (slowMs == 0) {
             return all;
         }
         slowRequests = new SlowRequestLogger(slowMs, time);
         return all.and(slowRequests);
+    }
+
+    /** The clients that have claimed to be brokers. There are none unless the console has actions. */
+    Set<Caller> brokerCallers() {
+        return brokerCallers == null ? Set.of() : brokerCallers.callers();
     }
 
     /** The last slow requests, beginning with the newest. */

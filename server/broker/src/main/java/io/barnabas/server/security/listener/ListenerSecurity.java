@@ -92,6 +92,11 @@ public final class ListenerSecurity {
         return saslServers != null && saslServers.names().stream().anyMatch(name -> name.startsWith("SCRAM-"));
     }
 
+    /** Whether clients can log in with this SASL mechanism. */
+    public boolean offers(String mechanism) {
+        return saslServers != null && saslServers.names().contains(mechanism);
+    }
+
     /** The TLS engine of a new connection. Only for protocols with TLS. */
     public SSLEngine newEngine() {
         return tls.newListenerEngine();

@@ -95,6 +95,15 @@ public final class BrokerLogins {
                         mechanism, required(mechanism), new ListenerSettings(config, listener).sasl(mechanism)));
     }
 
+    /** The name with which this broker logs in by a built-in mechanism with passwords. It is empty if a plugin provides the login. */
+    public Optional<String> user(String mechanism) {
+        try {
+            return entry(mechanism).map(entry -> entry.option("username"));
+        } catch (ConfigException ofPlugin) {
+            return Optional.empty();
+        }
+    }
+
     private String key(String mechanism) {
         return ListenerSettings.prefix(listener) + mechanism.toLowerCase(Locale.ROOT) + ".sasl.jaas.config";
     }
