@@ -1,43 +1,50 @@
+@import io.barnabas.console.integration.ConnectorsPage.Connectors
 @import io.barnabas.console.page.Address
 @import io.barnabas.console.page.Frame
-@import io.barnabas.console.integration.ConnectorsPage.Connectors
 @param Frame frame
 @param Connectors page
 @template.layout(frame = frame, content = @`
   <h1>Connectors</h1>
   @if(!page.hasConnect())
-    <p>This broker does not know Kafka Connect. To see connectors here, set its address in server.properties:</p>
-    <pre class="command"><code>barnabas.connect.url=http://localhost:8083</code></pre>
+    <div class="empty">
+      <p>This broker does not know Kafka Connect. To see connectors here, set its address in server.properties:</p>
+      <pre><code>barnabas.connect.url=http://localhost:8083</code></pre>
+    </div>
   @else
-    <section id="live" hx-get="/connectors" hx-trigger="every 5s" hx-select="#live" hx-swap="outerHTML">
+    <section id="live" hx-get="${page.address()}" hx-trigger="every 5s" hx-select="#live" hx-swap="outerHTML">
       @if(!page.problem().isEmpty())
         <article class="problem">${page.problem()}</article>
       @elseif(page.rows().isEmpty())
-        <p>There are no connectors.</p>
+        <p class="empty">There are no connectors. Create them with the REST API of Kafka Connect.</p>
       @else
         <table>
-          <thead><tr><th>Connector</th><th>Type</th><th>State</th><th class="number">Running tasks</th></tr></thead>
+          <thead><tr>
+            @template.th(by = page.by(), column = "name", title = "Connector")
+            @template.th(by = page.by(), column = "type", title = "Type")
+            @template.th(by = page.by(), column = "state", title = "State")
+            @template.th(by = page.by(), column = "tasks", title = "Running tasks")
+            @if(frame.hasActions())
+              <th><span class="unseen">Actions</span></th>
+            @endif
+          </tr></thead>
           <tbody>
           @for(var connector : page.rows())
             <tr>
               <td>
                 ${connector.name()}
                 @for(var failure : connector.failures())
-                  <br><small>${failure}</small>
+                  <small class="line">${failure}</small>
                 @endfor
               </td>
               <td>${connector.type()}</td>
-              <td>
-                @if(connector.isHealthy())
-                  ${connector.state()}
-                @else
-                  <mark>${connector.state()}</mark>
-                @endif
-                @if(page.hasActions())
-                  <br><a href="${Address.of("/actions/restart-connector", "connector", connector.name())}">Restart</a>
-                @endif
-              </td>
-              <td class="number">${connector.tasks()}</td>
+              <td><mark class="${connector.badge()}">${connector.state()}</mark></td>
+              <td class="number">${connector.runningTasks()} of ${connector.tasks()}</td>
+              @if(frame.hasActions())
+                <td class="actions">
+                  <a href="${Address.of(connector.isHalted() ? "/actions/resume-connector" : "/actions/pause-connector", "connector", connector.name())}">${connector.isHalted() ? "Resume" : "Pause"}</a>
+                  <a href="${Address.of("/actions/restart-connector", "connector", connector.name())}">Restart</a>
+                </td>
+              @endif
             </tr>
           @endfor
           </tbody>

@@ -1,12 +1,14 @@
 package io.barnabas.console;
 
 import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.common.security.scram.ScramMechanism;
 import io.barnabas.console.access.Access;
 import io.barnabas.console.access.ListenerChoice;
 import io.barnabas.console.access.PasswordLogins;
 import io.barnabas.console.access.PooledAuthorizer;
 import io.barnabas.console.action.ActionPages;
 import io.barnabas.console.action.ActionsPage;
+import io.barnabas.console.action.AdminActions;
 import io.barnabas.console.audit.AuditPage;
 import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.console.groups.CoordinatedGroups;
@@ -58,6 +60,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -146,8 +149,7 @@ public final class ConsoleListener implements HttpListener {
     private void addConsole(BrokerView broker, BrokerClient brokers, PartitionOffsets offsets, PageThreads threads) {
         Supplier<MetadataImage> metadata = broker.broker().metadataCache()::image;
         String name = broker.config().get(BarnabasConfigs.CLUSTER_NAME);
-        Templates templates =
-                new Templates(name.isEmpty() ? broker.clusterId() : name, prefix, turnedOff(broker.config()));
+        Templates templates = new Templates(name.isEmpty() ? broker.clusterId() : name, prefix, turnedOff(broker));
         ClusterGroups groups =
                 new ClusterGroups(brokers, metadata, broker.broker().groupCoordinator()::partitionFor, broker.time());
         boolean actions = broker.config().get(BarnabasConfigs.HTTP_ACTIONS);
@@ -158,7 +160,9 @@ public final class ConsoleListener implements HttpListener {
         SchemaDecoder schemas = SchemaDecoder.of(broker.config(), broker.time());
         pages.putAll(TopicPages.of(broker, brokers, offsets, groups, history, schemas, authorizer(broker), templates));
         pages.putAll(IntegrationPages.of(broker.config(), broker.brokerId(), templates));
-        pages.putAll(new SettingsPages(brokers, metadata, authorizer(broker), broker.brokerId(), templates).pages());
+        pages.putAll(new SettingsPages(
+                        brokers, metadata, authorizer(broker), () -> scram(broker), broker.brokerId(), templates)
+                .pages());
         pages.put(Section.GROUPS.path(), new GroupsPage(groups, offsets, broker.brokerId(), templates));
         pages.put(Section.SEARCH.path(), new SearchPage(metadata, groups, broker.brokerId(), templates));
         pages.put(Section.AUDIT.path(), new AuditPage(brokers, metadata, broker.brokerId(), templates));
@@ -179,6 +183,9 @@ public final class ConsoleListener implements HttpListener {
                     SchemaLibraries.encoders(broker.config()),
                     IntegrationPages.connect(broker.config().get(BarnabasConfigs.CONNECT_URL))));
             pages.putAll(changing.balancerPreviews(cluster.balancer()));
+            AdminActions admin = new AdminActions(broker, brokers, authorizer(broker), changing, templates);
+            pages.putAll(admin.previews());
+            admin.postedPreviews().forEach((path, page) -> changes.put(path, threads.site(page)));
             changes.put(ActionPages.PRODUCE, threads.site(pages.remove(ActionPages.PRODUCE)));
             changes.put(ActionPages.CONFIRM, threads.site(changing::confirm));
         }
@@ -186,7 +193,8 @@ public final class ConsoleListener implements HttpListener {
                 (path, page) -> sites.put(path, threads.site(new ErrorPages(page, broker.brokerId(), templates))));
     }
 
-    private static Set<Section> turnedOff(KafkaConfig config) {
+    private static Set<Section> turnedOff(BrokerView broker) {
+        KafkaConfig config = broker.config();
         Set<Section> off = EnumSet.noneOf(Section.class);
         Map.of(
                         Section.SCHEMAS,
@@ -196,6 +204,7 @@ public final class ConsoleListener implements HttpListener {
                         Section.ACLS,
                                 config.get(SecurityConfigs.AUTHORIZER_CLASS_NAME)
                                         .isEmpty(),
+                        Section.USERS, scram(broker).isEmpty(),
                         Section.AUDIT, config.get(BarnabasConfigs.AUDIT_LOG_DIR).isEmpty(),
                         Section.ACTIONS, !config.get(BarnabasConfigs.HTTP_ACTIONS))
                 .forEach((section, isOff) -> {
@@ -204,6 +213,14 @@ public final class ConsoleListener implements HttpListener {
                     }
                 });
         return off;
+    }
+
+    /** The SCRAM mechanisms that a listener offers. */
+    private static List<ScramMechanism> scram(BrokerView broker) {
+        return Stream.of(ScramMechanism.values())
+                .filter(mechanism -> broker.security().allListeners().values().stream()
+                        .anyMatch(listener -> listener.offers(mechanism.mechanismName())))
+                .toList();
     }
 
     private static PooledAuthorizer authorizer(BrokerView broker) {

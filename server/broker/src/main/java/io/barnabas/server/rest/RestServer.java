@@ -17,8 +17,10 @@ public record RestServer(URI url, Password credentials) {
     /** The limits of a request. The broker and its console wait only some seconds. */
     public static final RestClient.Limits LIMITS = new RestClient.Limits(1_000, 2_000, 16 << 20);
 
-    private static final Map<String, String> HEADERS =
-            Map.of("Accept", "application/vnd.schemaregistry.v1+json, application/json");
+    private static final String ACCEPTED = "application/vnd.schemaregistry.v1+json, application/json";
+    private static final Map<String, String> HEADERS = Map.of("Accept", ACCEPTED);
+    private static final Map<String, String> BODY_HEADERS =
+            Map.of("Accept", ACCEPTED, "Content-Type", "application/json");
 
     /**
      * Reads an address such as {@code http://localhost:8081} or {@code https://user:password@host}.
@@ -50,14 +52,16 @@ public record RestServer(URI url, Password credentials) {
     }
 
     /**
-     * Sends a request without a body.
+     * Sends a request.
      *
      * @param path with the query, encoded
+     * @param json the body; null for none
      * @throws IOException if the server does not answer
      */
-    public RestClient.Response send(RestClient client, String method, String path) throws IOException {
+    public RestClient.Response send(RestClient client, String method, String path, byte[] json) throws IOException {
         String authorization = credentials == null ? null : RestClient.basic(credentials.value());
-        return client.send(method, URI.create(url + path).toURL(), authorization, HEADERS, null);
+        return client.send(
+                method, URI.create(url + path).toURL(), authorization, json == null ? HEADERS : BODY_HEADERS, json);
     }
 
     private static ConfigException invalid(String setting) {

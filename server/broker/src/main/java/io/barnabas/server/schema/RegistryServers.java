@@ -57,7 +57,7 @@ final class RegistryServers {
 
     private boolean exists(RestServer server, SchemaId id) throws IOException {
         String path = (id.guid() == null ? "/schemas/ids/" : "/schemas/guids/") + id;
-        RestClient.Response response = server.send(client, "GET", path);
+        RestClient.Response response = server.send(client, "GET", path, null);
         if (response.status() == HttpURLConnection.HTTP_OK) {
             return true;
         }

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class ActionPages {
     /** The path of {@link #confirm}. */
     public static final String CONFIRM = "/actions/confirm";
-    /** The only preview that takes POST, because a message does not belong into an address. */
+    /** A preview that takes POST, because a message does not belong into an address. */
     public static final String PRODUCE = "/actions/produce";
 
     private static final Logger LOG = LoggerFactory.getLogger(ActionPages.class);
@@ -75,6 +75,7 @@ public final class ActionPages {
         TopicDeletion deletion = new TopicDeletion(metadata, brokers, settings, stored);
         MessageSending sending = new MessageSending(
                 metadata, brokers, new MessageSearch(brokers, metadata, offsets, time), settings, encoders, time);
+        ConnectorActions connectors = new ConnectorActions(connect);
         return Map.ofEntries(
                 Map.entry("/actions/offsets", preview(new OffsetReset(groups, offsets, brokers))),
                 Map.entry("/actions/delete-group", preview(new GroupDeletion(groups, brokers))),
@@ -86,7 +87,9 @@ public final class ActionPages {
                 Map.entry(PRODUCE, preview(sending::planNew)),
                 Map.entry("/actions/resend", preview(sending::planCopy)),
                 Map.entry("/actions/leaders", preview(new LeaderElection(metadata, brokers, brokerId))),
-                Map.entry("/actions/restart-connector", preview(new ConnectorRestart(connect))));
+                Map.entry("/actions/pause-connector", preview(connectors::planPause)),
+                Map.entry("/actions/resume-connector", preview(connectors::planResumption)),
+                Map.entry("/actions/restart-connector", preview(connectors::planRestart)));
     }
 
     /** The pages that show what each change of the balancer would do, by their path. */
@@ -146,6 +149,11 @@ public final class ActionPages {
         };
     }
 
+    /** Keeps a plan whose preview has a page of its own, and returns the token that confirms it. */
+    String offer(Plan plan, User user) {
+        return pending.add(plan, user.principal());
+    }
+
     /** Makes the change that the user has confirmed, and shows the result. */
     public Response confirm(Request request, User user) {
         Plan plan = pending.take(request.parameter("token"), user.principal());
@@ -188,7 +196,7 @@ public final class ActionPages {
         return CONTROL_CHARACTERS.matcher(text).replaceAll("?");
     }
 
-    private Response impossible(String reason, User user) {
+    Response impossible(String reason, User user) {
         return render(
                 new Step("This is not possible", List.of(), List.of(reason), List.of(), List.of(), 0, null, null),
                 user);

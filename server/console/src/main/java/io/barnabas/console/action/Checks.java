@@ -33,6 +33,18 @@ public final class Checks {
         }
     }
 
+    static void clusterPermission(User user, ApiKeys api, AclOperation operation) {
+        permission(user, api, operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+    }
+
+    /** Checks at the confirmation that the user has seen the warning that applies now. Both can be null. */
+    static void noNewWarning(String seen, String present) {
+        if (present != null && !present.equals(seen)) {
+            throw new ActionException("Nothing has changed, because there is a new warning: " + present
+                    + " Start again if you want that.");
+        }
+    }
+
     /** Returns a topic that the user may change in this way. */
     static TopicImage topic(MetadataImage image, User user, ApiKeys api, AclOperation operation, String name) {
         permission(user, api, operation, ResourceType.TOPIC, name);

@@ -4,9 +4,11 @@ import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.console.access.User;
+import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
+import io.barnabas.console.page.Sorting;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The connectors of Kafka Connect. Their settings are not shown, because they contain passwords. The broker asks with its own
@@ -24,17 +27,12 @@ public final class ConnectorsPage implements Page {
     private static final String RUNNING = "RUNNING";
 
     private final JsonSource connect;
-    private final boolean actions;
     private final int brokerId;
     private final Templates templates;
 
-    /**
-     * @param connect null if the broker has no address of it
-     * @param actions whether the page offers to restart connectors
-     */
-    public ConnectorsPage(JsonSource connect, boolean actions, int brokerId, Templates templates) {
+    /** @param connect null if the broker has no address of it */
+    public ConnectorsPage(JsonSource connect, int brokerId, Templates templates) {
         this.connect = connect;
-        this.actions = actions;
         this.brokerId = brokerId;
         this.templates = templates;
     }
@@ -43,14 +41,32 @@ public final class ConnectorsPage implements Page {
      * A connector.
      *
      * @param type source or sink
-     * @param tasks for example {@code 2 of 3}
      * @param failures the first lines of errors, each with the connector or task that failed
      */
     public record ConnectorRow(
-            String name, String type, String state, boolean isHealthy, String tasks, List<String> failures) {}
+            String name, String type, String state, long runningTasks, int tasks, List<String> failures) {
+        /** Whether it waits to be resumed. */
+        public boolean isHalted() {
+            return state.equals("PAUSED") || state.equals("STOPPED");
+        }
 
-    /** The content of the page. The problem is empty if the connectors are known. */
-    public record Connectors(boolean hasConnect, boolean hasActions, String problem, List<ConnectorRow> rows) {}
+        /** The class of the badge with its state. */
+        public String badge() {
+            if (state.equals("FAILED") || !failures.isEmpty()) {
+                return "bad";
+            }
+            return isHalted() ? "neutral" : state.equals(RUNNING) && runningTasks == tasks ? "good" : null;
+        }
+    }
+
+    /**
+     * The content of the page.
+     *
+     * @param problem empty if the connectors are known
+     * @param address of the page in its present order
+     */
+    public record Connectors(
+            boolean hasConnect, String problem, String address, Sorting<ConnectorRow> by, List<ConnectorRow> rows) {}
 
     @Override
     public Response show(Request request, User user) {
@@ -59,21 +75,27 @@ public final class ConnectorsPage implements Page {
                     403, user.refusal(AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME));
         }
         Frame frame = new Frame(Section.CONNECTORS.title(), Section.CONNECTORS, user, brokerId);
-        return templates.render("connectors", frame, connectors());
+        return templates.render("connectors", frame, connectors(request.parameter(Sorting.SORT)));
     }
 
-    private Connectors connectors() {
+    private Connectors connectors(String sort) {
+        UnaryOperator<String> address = value -> Address.of(Section.CONNECTORS.path(), Sorting.SORT, value);
+        Sorting<ConnectorRow> by = new Sorting<ConnectorRow>(sort.isEmpty() ? "name" : sort, address)
+                .text("name", ConnectorRow::name)
+                .text("type", ConnectorRow::type)
+                .text("state", ConnectorRow::state)
+                .number("tasks", ConnectorRow::runningTasks);
         if (connect == null) {
-            return new Connectors(false, actions, "", List.of());
+            return new Connectors(false, "", "", by, List.of());
         }
         try {
             List<ConnectorRow> rows = new ArrayList<>();
             new TreeMap<>(JsonValues.object(connect.get("/connectors?expand=status")))
                     .forEach((name, connector) -> rows.add(row(
                             name, JsonValues.object(JsonValues.object(connector).get("status")))));
-            return new Connectors(true, actions, "", rows);
+            return new Connectors(true, "", address.apply(sort), by, by.sort(rows));
         } catch (IOException e) {
-            return new Connectors(true, actions, e.getMessage(), List.of());
+            return new Connectors(true, e.getMessage(), address.apply(sort), by, List.of());
         }
     }
 
@@ -92,9 +114,10 @@ public final class ConnectorsPage implements Page {
         return new ConnectorRow(
                 name,
                 JsonValues.text(status, "type"),
-                state,
-                state.equals(RUNNING) && running == tasks.size(),
-                running + " of " + tasks.size(),
+                // Connect calls a connector running even if all its tasks have failed.
+                state.equals(RUNNING) && !failures.isEmpty() ? "TASK FAILED" : state,
+                running,
+                tasks.size(),
                 failures);
     }
 

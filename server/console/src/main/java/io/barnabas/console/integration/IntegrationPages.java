@@ -26,11 +26,7 @@ public final class IntegrationPages {
                 SubjectPage.PATH,
                 new SubjectPage(registry, brokerId, templates),
                 Section.CONNECTORS.path(),
-                new ConnectorsPage(
-                        connect(config.get(BarnabasConfigs.CONNECT_URL)),
-                        config.get(BarnabasConfigs.HTTP_ACTIONS),
-                        brokerId,
-                        templates));
+                new ConnectorsPage(connect(config.get(BarnabasConfigs.CONNECT_URL)), brokerId, templates));
     }
 
     /** Null if the broker has no schema registry. */

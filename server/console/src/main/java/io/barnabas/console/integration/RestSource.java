@@ -7,6 +7,7 @@ import io.barnabas.server.rest.RestServer;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** One of several servers with the same data, whichever answers first. */
@@ -24,20 +25,16 @@ final class RestSource implements JsonSource {
 
     @Override
     public Object get(String path) throws IOException {
-        return send("GET", path);
+        return send("GET", path, null);
     }
 
     @Override
-    public void post(String path) throws IOException {
-        send("POST", path);
-    }
-
-    private Object send(String method, String path) throws IOException {
+    public Object send(String method, String path, Map<String, ?> body) throws IOException {
         IOException failure = null;
         for (RestServer server : servers) {
             RestClient.Response response;
             try {
-                response = server.send(client, method, path);
+                response = server.send(client, method, path, body == null ? null : Json.bytes(body));
             } catch (IOException e) {
                 failure = new IOException(name + " does not answer at " + server.url() + ".", e);
                 continue;
@@ -59,7 +56,10 @@ final class RestSource implements JsonSource {
             }
             String message = JsonValues.text(JsonValues.object(json), "message");
             if (!message.isEmpty()) {
-                throw new IOException(name + " refuses the request: " + message);
+                String refusal = name + " refuses the request: " + message;
+                throw response.status() == HttpURLConnection.HTTP_NOT_FOUND
+                        ? new NotFoundException(refusal)
+                        : new IOException(refusal);
             }
         } catch (IllegalArgumentException e) {
             // The status says enough.

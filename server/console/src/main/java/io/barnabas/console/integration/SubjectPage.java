@@ -1,33 +1,25 @@
 package io.barnabas.console.integration;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.console.access.User;
 import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Frame;
-import io.barnabas.console.page.JsonText;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One subject of the schema registry, with the text of one version. */
+/** One subject of the schema registry, with the text of one version and its difference to the version before. */
 public final class SubjectPage implements Page {
     public static final String PATH = "/schema";
     private static final String SUBJECT = "subject";
     private static final String VERSION = "version";
-    private static final String LATEST = "latest";
     /** Only names that a topic can have: with a context, such as {@code :.:}, the registry has other names for a subject. */
     private static final Pattern OF_TOPIC = Pattern.compile("([a-zA-Z0-9._-]+)-(key|value)");
 
@@ -42,32 +34,29 @@ public final class SubjectPage implements Page {
         this.templates = templates;
     }
 
-    /** A version and the page that shows it. */
-    public record VersionLink(String version, String address, boolean isSelected) {}
-
     /**
      * The content of the page.
      *
      * @param problem the reason why there is nothing else; empty if there is none
      * @param versions the newest is the first
-     * @param references for example {@code Address: address-value 2}
+     * @param previous the version before the one that is shown; null if there is none
+     * @param changes since that version
      */
     public record Subject(
             String name,
             String problem,
-            List<VersionLink> versions,
-            String id,
-            String type,
+            List<String> versions,
+            SubjectClient.Version shown,
             String compatibility,
-            List<String> references,
-            String text) {}
+            String previous,
+            List<TextDiff.Line> changes) {}
 
     /**
      * The address of a subject's page.
      *
      * @param version empty for the latest one
      */
-    static String address(String subject, String version) {
+    public static String address(String subject, String version) {
         return Address.of(PATH, SUBJECT, subject, VERSION, version);
     }
 
@@ -95,38 +84,26 @@ public final class SubjectPage implements Page {
         try {
             subject = subject(name, request.parameter(VERSION));
         } catch (IOException e) {
-            subject = new Subject(name, e.getMessage(), List.of(), "", "", "", List.of(), "");
+            subject = new Subject(name, e.getMessage(), List.of(), null, "", null, List.of());
         }
         return templates.render("subject", new Frame(name, Section.SCHEMAS, user, brokerId), subject);
     }
 
     private Subject subject(String name, String wanted) throws IOException {
-        String encoded = URLEncoder.encode(name, UTF_8).replace("+", "%20");
-        String versions = "/subjects/" + encoded + "/versions";
-        Map<String, Object> schema = JsonValues.object(
-                registry.get(versions + "/" + (wanted.isEmpty() ? LATEST : URLEncoder.encode(wanted, UTF_8))));
-        String shown = JsonValues.text(schema, VERSION);
-        List<VersionLink> links = new ArrayList<>();
-        for (String version : JsonValues.strings(registry.get(versions))) {
-            links.add(new VersionLink(version, address(name, version), version.equals(shown)));
-        }
-        Collections.reverse(links);
-        Map<String, Object> config = JsonValues.object(registry.get("/config/" + encoded + "?defaultToGlobal=true"));
-        String text = JsonValues.text(schema, "schema");
-        String json = JsonText.format(text);
-        String type = JsonValues.text(schema, "schemaType");
+        SubjectClient client = new SubjectClient(registry, name);
+        SubjectClient.Version shown = client.version(wanted.isEmpty() ? SubjectClient.LATEST : wanted);
+        List<String> versions = client.versions();
+        int index = versions.indexOf(shown.number());
+        String previous = index >= 0 && index + 1 < versions.size() ? versions.get(index + 1) : null;
         return new Subject(
                 name,
                 "",
-                links,
-                JsonValues.text(schema, "id"),
-                type.isEmpty() ? "AVRO" : type,
-                JsonValues.text(config, "compatibilityLevel"),
-                JsonValues.list(schema.get("references")).stream()
-                        .map(JsonValues::object)
-                        .map(reference -> JsonValues.text(reference, "name") + ": "
-                                + JsonValues.text(reference, SUBJECT) + " " + JsonValues.text(reference, VERSION))
-                        .toList(),
-                json == null ? text : json);
+                versions,
+                shown,
+                client.compatibility(),
+                previous,
+                previous == null
+                        ? List.of()
+                        : TextDiff.of(client.version(previous).text(), shown.text()));
     }
 }

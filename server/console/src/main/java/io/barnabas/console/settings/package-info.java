@@ -1,2 +1,2 @@
-/** Pages that show the settings of brokers, ACLs and quotas. */
+/** The pages that list the settings of brokers, the ACLs, the users and the quotas. */
 package io.barnabas.console.settings;

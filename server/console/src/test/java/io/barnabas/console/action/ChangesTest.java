@@ -151,6 +151,8 @@ class ChangesTest {
         "empty-topic, DELETE TOPIC orders",
         "delete-topic, DELETE TOPIC orders",
         "delete-group, DELETE GROUP billing",
+        "pause-connector, ALTER CLUSTER kafka-cluster",
+        "resume-connector, ALTER CLUSTER kafka-cluster",
         "restart-connector, ALTER CLUSTER kafka-cluster"
     })
     void shouldCheckThePermissionInBothSteps(String action, String permission) {
@@ -255,8 +257,9 @@ class ChangesTest {
         assertRefused("There is no group", preview("delete-group", "", 0, "other"));
     }
 
-    @Test
-    void shouldRestartAConnectorWithItsTasks() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"restart, POST, restart?includeTasks=true", "pause, PUT, pause", "resume, PUT, resume"})
+    void shouldSendTheCommandToConnect(String action, String method, String command) throws IOException {
         List<String> requests = new CopyOnWriteArrayList<>();
         try (HttpServer server = new HttpServer(
                 (request, reply) -> {
@@ -267,11 +270,10 @@ class ChangesTest {
                 HttpLimits.FEW_USERS)) {
             connect = IntegrationPages.connect("http://127.0.0.1:" + server.bind("127.0.0.1", 0));
 
-            assertTrue(confirm(preview("restart-connector")).contains("Done."));
+            assertTrue(confirm(preview(action + "-connector")).contains("Done."));
         }
 
         assertEquals(
-                List.of("GET /connectors/a%2Fb%20c/status", "POST /connectors/a%2Fb%20c/restart?includeTasks=true"),
-                requests);
+                List.of("GET /connectors/a%2Fb%20c/status", method + " /connectors/a%2Fb%20c/" + command), requests);
     }
 }

@@ -58,19 +58,34 @@ class IntegrationPagesTest {
     }
 
     @Test
+    void shouldSortSubjectsByTheirLatestVersion() {
+        responses.put("/subjects", "[\"a\", \"b\"]");
+        responses.put(
+                "/schemas?latestOnly=true",
+                """
+                [{"subject": "a", "version": 9, "id": 1}, {"subject": "b", "version": 10, "id": 2, "schemaType": "JSON"}]""");
+
+        String page = show(new SubjectsPage(this::responseTo, 1, templates), "sort", "version");
+
+        assertTrue(page.contains("b JSON 10 2 a AVRO 9 1"), page);
+    }
+
+    @Test
     void shouldShowAVersionOfASubject() {
         // Given
         responses.put("/subjects/a%2Fb%20c/versions", "[1, 3]");
         responses.put(
                 "/subjects/a%2Fb%20c/versions/latest",
                 "{\"subject\": \"a/b c\", \"version\": 3, \"id\": 17, \"schema\": \"{\\\"type\\\":\\\"<long>\\\"}\"}");
+        responses.put("/subjects/a%2Fb%20c/versions/1", "{\"version\": 1, \"schema\": \"{\\\"type\\\":\\\"int\\\"}\"}");
         responses.put("/config/a%2Fb%20c?defaultToGlobal=true", "{\"compatibilityLevel\": \"FULL\"}");
 
         // When
         String page = show(new SubjectPage(this::responseTo, 1, templates), "subject", "a/b c");
 
         // Then
-        assertTrue(page.contains("Type AVRO Id 17 Compatibility FULL Versions 3 1"), page);
+        assertTrue(page.contains("Type AVRO Id 17 Compatibility FULL Version 3 Version 1"), page);
+        assertTrue(page.contains("Changes since version 1 { - \"type\": \"int\" + \"type\""), page);
         assertTrue(page.contains("\"type\": \"&lt;long&gt;\""), page);
     }
 
@@ -82,9 +97,10 @@ class IntegrationPagesTest {
                 {"copy": {"status": {"type": "sink", "connector": {"state": "RUNNING"},
                   "tasks": [{"id": 0, "state": "RUNNING"}, {"id": 1, "state": "FAILED", "trace": "No table in db://u:pw@h\\n at x"}]}}}""");
 
-        String page = show(new ConnectorsPage(this::responseTo, false, 1, templates));
+        String page = show(new ConnectorsPage(this::responseTo, 1, templates));
 
-        assertTrue(page.contains("copy Task 1: No table in db://[hidden]@h sink RUNNING 1 of 2"), page);
+        assertTrue(
+                page.contains("copy Task 1: No table in db://[hidden]@h sink TASK FAILED 1 of 2 Pause Restart"), page);
     }
 
     @Test
@@ -92,10 +108,9 @@ class IntegrationPagesTest {
         assertTrue(show(new SubjectsPage(this::responseTo, 1, templates)).contains("The server does not answer."));
         assertTrue(show(new SubjectPage(this::responseTo, 1, templates), "subject", "a")
                 .contains("does not answer"));
-        assertTrue(
-                show(new ConnectorsPage(this::responseTo, false, 1, templates)).contains("does not answer"));
+        assertTrue(show(new ConnectorsPage(this::responseTo, 1, templates)).contains("does not answer"));
         assertTrue(show(new SubjectsPage(null, 1, templates)).contains("confluent.schema.registry.url"));
-        assertEquals(1, show(new ConnectorsPage(null, false, 1, templates)).split("barnabas.connect.url").length - 1);
+        assertEquals(1, show(new ConnectorsPage(null, 1, templates)).split("barnabas.connect.url").length - 1);
     }
 
     @Test
@@ -120,7 +135,7 @@ class IntegrationPagesTest {
         }
         assertEquals(
                 403,
-                new ConnectorsPage(this::responseTo, false, 1, templates)
+                new ConnectorsPage(this::responseTo, 1, templates)
                         .show(Html.request(), reader)
                         .status());
     }

@@ -21,6 +21,10 @@ import io.barnabas.common.message.DescribeConfigsRequestData;
 import io.barnabas.common.message.DescribeConfigsResponseData;
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
+import io.barnabas.common.message.DescribeUserScramCredentialsRequestData;
+import io.barnabas.common.message.DescribeUserScramCredentialsResponseData;
+import io.barnabas.common.message.DescribeUserScramCredentialsResponseData.CredentialInfo;
+import io.barnabas.common.message.DescribeUserScramCredentialsResponseData.DescribeUserScramCredentialsResult;
 import io.barnabas.console.access.FakeUser;
 import io.barnabas.console.access.PooledAuthorizer;
 import io.barnabas.console.cluster.FakeCluster;
@@ -53,6 +57,7 @@ class SettingsPagesTest {
                         cluster.brokers,
                         cluster.metadata::image,
                         new PooledAuthorizer(authorizer, null),
+                        List::of,
                         1,
                         new Templates())
                 .pages()
@@ -131,6 +136,7 @@ class SettingsPagesTest {
         assertShows("Broker 1 does not answer", "/settings");
         assertShows("Broker 9 does not answer", "/settings", "broker", "9");
         assertShows("The quotas cannot be read", "/quotas");
+        assertShows("The users cannot be read", "/users");
         assertShows("This broker uses no ACLs", "/acls");
         assertEquals(400, show("/settings", "broker", "99999999999").status());
     }
@@ -156,16 +162,16 @@ class SettingsPagesTest {
                 acl("shop.", PatternType.PREFIXED, AclPermissionType.ALLOW),
                 acl("salaries", PatternType.LITERAL, AclPermissionType.DENY)));
         assertShows(
-                "Topic salaries User:&lt;bob&gt; Deny Read * Topic shop. (prefix) User:&lt;bob&gt; Allow Read *",
+                "User:&lt;bob&gt; Deny Read Topic salaries * Delete User:&lt;bob&gt; Allow Read Topic shop. prefix * Delete",
                 "/acls");
     }
 
     @Test
-    void shouldCutALongListButSearchAllOfIt() {
-        useAcls(IntStream.range(0, 2 * SettingsPages.MAX_ROWS)
+    void shouldSortAndSearchAllOfALongList() {
+        useAcls(IntStream.range(0, 20_000)
                 .mapToObj(i -> acl("topic-" + i, PatternType.LITERAL, AclPermissionType.ALLOW)));
-        assertShows("The list ends after 10,000 rows", "/acls");
-        assertShows("101 to 200 of 10,000", "/acls", "from", "100");
+        assertShows("Actions User:&lt;bob&gt; Allow Read Topic topic-9999 ", "/acls", "sort", "-name");
+        assertShows("101 to 200 of 20,000", "/acls", "from", "100");
         assertShows("1 to 100 of 1,111", "/acls", "search", "TOPIC-19");
     }
 
@@ -185,7 +191,30 @@ class SettingsPagesTest {
     void shouldShowQuotas() {
         respondToQuota();
         assertShows(
-                "user bob, default client-id producer_byte_rate 10,000,000 user bob, default client-id request_percentage 12.5",
+                "user bob, default client-id Produced bytes per second producer_byte_rate 10,000,000 Change Delete user bob,",
                 "/quotas");
+        assertShows("request_percentage 12.5 Change Delete user bob", "/quotas", "sort", "-limit");
+    }
+
+    @Test
+    void shouldOfferChangesOnlyWithThePermission() {
+        respondToQuota();
+        assertTrue(Html.of(show("/quotas")).contains("&amp;defaults=client-id&amp;user=bob"));
+
+        denied.add("ALTER_CONFIGS CLUSTER kafka-cluster");
+
+        assertFalse(Html.of(show("/quotas")).contains("/actions/"));
+    }
+
+    @Test
+    void shouldShowUsers() {
+        var bob = new DescribeUserScramCredentialsResult()
+                .setUser("<bob>")
+                .setCredentialInfos(List.of(new CredentialInfo().setMechanism((byte) 2)));
+        cluster.sendResponse(
+                DescribeUserScramCredentialsRequestData.class,
+                request -> new DescribeUserScramCredentialsResponseData().setResults(List.of(bob)));
+
+        assertShows("&lt;bob&gt; SCRAM-SHA-512", "/users");
     }
 }

@@ -130,6 +130,7 @@ class ConsoleActionsIT {
             deleteGroup();
             extendEmptyAndDelete();
             produceWithSchemas();
+            changeUsersAclsAndQuotas();
             produceWithTooFewReplicas();
 
             cluster.broker(1)
@@ -310,6 +311,24 @@ class ConsoleActionsIT {
                     .body()
                     .matches("(?s).*\\(schema \\d\\).*"));
         }
+    }
+
+    private void changeUsersAclsAndQuotas() throws Exception {
+        String user = "user=carol&password=confidential&repeated=confidential&mechanism=SCRAM-SHA-512";
+        String quota = "/actions/quota?key=producer_byte_rate&limit=1+kB&user=";
+
+        assertDone(act(AclOperation.ALTER, ResourceType.CLUSTER, "kafka-cluster", "/actions/user", user));
+        assertDone(confirm(send("alice", "/actions/acl?add=consumer&principal=carol&topic=a*&group=g", null)
+                .body()));
+        assertDone(act(AclOperation.ALTER_CONFIGS, ResourceType.CLUSTER, "kafka-cluster", quota + "carol", null));
+
+        Map.of("/users", "carol", "/acls", "User:carol", "/quotas", "user carol")
+                .forEach((path, text) -> Await.until(path + " shows Carol", LIMIT, () -> send("alice", path, null)
+                        .body()
+                        .contains(text)));
+        // No setting names the brokers' user.
+        String refusal = send("alice", quota + "ANONYMOUS", null).body();
+        assertTrue(refusal.contains("starve the brokers"), refusal);
     }
 
     private void produceWithTooFewReplicas() {

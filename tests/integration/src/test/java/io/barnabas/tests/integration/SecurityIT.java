@@ -327,7 +327,7 @@ class SecurityIT {
 
         String acls = get("/acls", security.certifiedClient()).body();
 
-        assertTrue(acls.contains("<td>Topic orders</td><td>User:alice</td><td>Allow All</td>"), acls);
+        assertTrue(acls.replaceAll("(<[^>]*>|\\s)+", " ").contains(" User:alice Allow All Topic orders * "), acls);
         assertTrue(acls.contains("<strong>shop</strong>"), acls);
         assertEquals(403, get("/settings", security.certifiedClient()).statusCode());
         assertEquals(403, get("/quotas", security.certifiedClient()).statusCode());

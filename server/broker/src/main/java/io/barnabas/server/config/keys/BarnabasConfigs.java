@@ -126,8 +126,8 @@ public final class BarnabasConfigs {
             "barnabas.http.actions",
             false,
             MEDIUM,
-            "Let users of the web console produce messages and change topics, groups and connectors, each with the"
-                    + " permission that Kafka requires. Otherwise the console only reads.");
+            "Let users of the web console produce messages and change topics, groups, ACLs, users, quotas, schemas and"
+                    + " connectors, each with the permission that Kafka requires. Otherwise the console only reads.");
     public static final ConfigKey<Long> BALANCER_INTERVAL_MS = int64(
                     "barnabas.balancer.interval.ms",
                     60_000L,

@@ -1,9 +1,6 @@
 package io.barnabas.console.action;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.barnabas.common.acl.AclOperation;
-import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.console.access.User;
 import io.barnabas.console.integration.JsonSource;
@@ -11,26 +8,39 @@ import io.barnabas.console.page.Section;
 import io.barnabas.http.Request;
 import io.barnabas.server.handler.Auditor.Subject;
 import java.io.IOException;
-import java.net.URLEncoder;
 import java.util.List;
 
-/** Restarts a connector of Kafka Connect with its tasks. The broker asks with its own credentials, so it is for administrators. */
-final class ConnectorRestart implements Action {
+/** Pauses, resumes and restarts connectors of Kafka Connect. The broker asks with its own credentials, so it is for administrators. */
+final class ConnectorActions {
     private final JsonSource connect;
 
     /** @param connect null if the broker has no address of it */
-    ConnectorRestart(JsonSource connect) {
+    ConnectorActions(JsonSource connect) {
         this.connect = connect;
     }
 
-    @Override
-    public Plan plan(Request request, User user) {
+    Plan planPause(Request request, User user) {
+        String effect =
+                "Its tasks copy nothing until you resume it. Data that expire in the meantime are never copied.";
+        return plan(request, user, "Pause", effect, "PUT", "/pause");
+    }
+
+    Plan planResumption(Request request, User user) {
+        return plan(request, user, "Resume", "Its tasks continue where they have stopped.", "PUT", "/resume");
+    }
+
+    Plan planRestart(Request request, User user) {
+        String effect = "The connector and all its tasks stop, and continue at their last committed offsets.";
+        return plan(request, user, "Restart", effect, "POST", "/restart?includeTasks=true");
+    }
+
+    private Plan plan(Request request, User user, String verb, String effect, String method, String command) {
         requirePermission(user);
         if (connect == null) {
             throw new ActionException("This broker does not know Kafka Connect. Set barnabas.connect.url.");
         }
         String name = request.parameter("connector");
-        String path = "/connectors/" + URLEncoder.encode(name, UTF_8).replace("+", "%20");
+        String path = "/connectors/" + JsonSource.segment(name);
         try {
             // It fails if there is no such connector.
             connect.get(path + "/status");
@@ -38,16 +48,16 @@ final class ConnectorRestart implements Action {
             throw new ActionException(e.getMessage());
         }
         return new Plan(
-                new Subject("RestartConnector", "Connector", name),
-                "Restart connector " + name,
-                List.of("The connector and all its tasks stop, and continue at their last committed offsets."),
+                new Subject(verb + "Connector", "Connector", name),
+                verb + " connector " + name,
+                List.of(effect),
                 List.of(),
                 List.of(),
                 Section.CONNECTORS.path(),
                 confirming -> {
                     requirePermission(confirming);
                     try {
-                        connect.post(path + "/restart?includeTasks=true");
+                        connect.send(method, path + command, null);
                         return List.of();
                     } catch (IOException e) {
                         return List.of(e.getMessage());
@@ -56,7 +66,6 @@ final class ConnectorRestart implements Action {
     }
 
     private static void requirePermission(User user) {
-        Checks.permission(
-                user, ApiKeys.DESCRIBE_CLUSTER, AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+        Checks.clusterPermission(user, ApiKeys.DESCRIBE_CLUSTER, AclOperation.ALTER);
     }
 }
