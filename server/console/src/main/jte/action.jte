@@ -35,9 +35,10 @@
     <form method="post" action="/actions/confirm">
       <input type="hidden" name="token" value="${page.token()}">
       <button class="${page.problems().isEmpty() ? null : "destructive"}">${page.title()}</button>
+      <button type="button" class="plain" id="back">Cancel</button>
     </form>
   @endif
   @if(page.next() != null)
-    <p><a href="${page.next()}">Show the result</a></p>
+    <p><a class="button primary" href="${page.next()}">Show the result</a></p>
   @endif
 `)

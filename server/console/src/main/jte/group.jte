@@ -30,7 +30,7 @@
           </label>
           <label>Time (UTC) <input name="time" type="datetime-local" step="1"></label>
           <label>Offset <input name="offset" type="number" min="0"></label>
-          <button>Show what will change</button>
+          <button>Preview</button>
         </form>
       </details>
     @endif

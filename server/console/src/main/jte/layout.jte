@@ -66,7 +66,7 @@
   <form id="jump" role="search" aria-label="Cluster" action="${Section.SEARCH.path()}">
     @template.icon(name = "search")
     <input type="search" name="q" autocomplete="off" placeholder="Topic, group or broker" aria-label="Go to a topic, group or broker" aria-keyshortcuts="/"
-           hx-get="${Section.SEARCH.path()}?suggest=true" hx-trigger="input changed delay:150ms" hx-sync="this:replace" hx-select="#results > *" hx-target="#suggestions">
+           hx-get="${Section.SEARCH.path()}?suggest=true" hx-trigger="input changed delay:150ms" hx-select="#results > *" hx-target="#suggestions">
     <kbd aria-hidden="true">/</kbd>
     <div id="suggestions"></div>
   </form>

@@ -31,7 +31,7 @@
       <section>
         <h2>Schema</h2>
         @template.references(schema = shown)
-        <pre><code>${shown.text()}</code></pre>
+        <pre><code class="${shown.type().equals("PROTOBUF") ? null : "json"}">${shown.text()}</code></pre>
       </section>
       @if(page.previous() != null)
         <section>

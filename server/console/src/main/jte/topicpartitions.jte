@@ -67,7 +67,7 @@
           <form action="/actions/partitions" class="short">
             <input type="hidden" name="topic" value="${name}">
             <label>New total <input name="partitions" type="number" min="${count + 1}" value="${count + 1}" required></label>
-            <button>Show what will change</button>
+            <button>Preview</button>
           </form>
         </details>
       @endif

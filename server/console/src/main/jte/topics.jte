@@ -18,7 +18,7 @@
           <label>Partitions <input name="partitions" type="number" min="1" placeholder="default of the brokers"></label>
           <label>Replication factor <input name="replicas" type="number" min="1" placeholder="default of the brokers"></label>
           <label class="wide">Settings, one on each line <textarea name="settings" rows="3" placeholder="retention.ms=86400000"></textarea></label>
-          <button>Show what will change</button>
+          <button>Preview</button>
         </form>
       </details>
     @endif

@@ -1,3 +1,4 @@
+@import io.barnabas.console.integration.SubjectPage
 @import io.barnabas.console.integration.TopicSubjects
 @import io.barnabas.console.page.Frame
 @import io.barnabas.console.page.TopicTab
@@ -19,10 +20,10 @@
     @for(var latest : page.subjects())
       <section>
         <div class="title">
-          <h2>${latest.subject()} <mark class="neutral">${latest.type()}</mark> <small>version ${latest.version()}, id ${latest.id()}</small></h2>
-          <a class="button" href="${latest.address()}">All versions<span class="unseen"> of ${latest.subject()}</span></a>
+          <h2>${latest.subject()} <mark class="neutral">${latest.version().type()}</mark> <small>version ${latest.version().number()}, id ${latest.version().id()}</small></h2>
+          <a class="button" href="${SubjectPage.address(latest.subject(), "")}">All versions<span class="unseen"> of ${latest.subject()}</span></a>
         </div>
-        <pre><code class="${latest.type().equals("PROTOBUF") ? null : "json"}">${latest.text()}</code></pre>
+        <pre><code class="${latest.version().type().equals("PROTOBUF") ? null : "json"}">${latest.version().text()}</code></pre>
       </section>
     @endfor
   </div>

@@ -35,7 +35,7 @@
                       <input name="value" value="${row.setting().value()}" required>
                     @endif
                   </label>
-                  <button>Show what will change</button>
+                  <button>Preview</button>
                 </form>
               </details>
             @else

@@ -4,11 +4,11 @@ import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.console.groups.GroupPage;
-import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Templates;
+import io.barnabas.console.page.TopicTab;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.metadata.MetadataImage;
@@ -71,7 +71,7 @@ public final class SearchPage implements Page {
         image.forEachTopic(topic -> {
             String name = topic.name();
             if (position(part, name) >= 0 && user.maySeeTopic(name)) {
-                found.add(new Result(Section.TOPICS, "topic", name, Address.of("/topic", "name", name)));
+                found.add(new Result(Section.TOPICS, "topic", name, TopicTab.home(name, user)));
             }
         });
         groups.list().groups().stream()

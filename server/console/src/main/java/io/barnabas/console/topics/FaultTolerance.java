@@ -108,8 +108,8 @@ public final class FaultTolerance {
         return new Problem(
                 false,
                 "Some replicas are not in sync",
-                "The topic tolerates fewer failures until " + brokers
-                        + " runs and has caught up. This command shows the partitions:",
+                "The topic tolerates fewer failures until the replicas on " + brokers
+                        + " have caught up. This command shows the partitions:",
                 command);
     }
 

@@ -330,13 +330,12 @@ function switchTheme() {
 onNewContent();
 systemIsDark.addEventListener("change", redrawGraphs);
 document.getElementById("theme").addEventListener("click", switchTheme);
+document.getElementById("back")?.addEventListener("click", () => history.back());
 document.addEventListener("keydown", onKey);
 document.addEventListener("htmx:beforeSwap", keepView);
 document.addEventListener("htmx:beforeSwap", keepFocus);
 document.addEventListener("htmx:afterSwap", onNewContent);
 document.addEventListener("htmx:beforeRequest", pauseLivePart);
 document.addEventListener("htmx:afterRequest", (event) => {
-  // The search box cancels its own requests.
-  if (event.target.closest("#jump")) return;
   document.getElementById("stale").hidden = event.detail.successful;
 });

@@ -34,8 +34,8 @@ class SearchPageTest {
 
     @ParameterizedTest
     @CsvSource({
-        "orders, /topic?name=orders",
-        "-eu, /topic?name=orders-eu",
+        "orders, /messages?topic=orders",
+        "-eu, /messages?topic=orders-eu",
         "desk, /group?name=Order+%3Cdesk%3E",
         "2, /brokers#broker-2",
         "broker 1, /brokers#broker-1"
