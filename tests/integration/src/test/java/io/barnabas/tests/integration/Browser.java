@@ -50,7 +50,8 @@ final class Browser implements AutoCloseable {
         Map<String, Object> capabilities = Map.of(
                 "goog:chromeOptions",
                         Map.of("binary", program("chromium").orElseThrow().toString(), "args", arguments),
-                "goog:loggingPrefs", Map.of("browser", "SEVERE"));
+                "goog:loggingPrefs", Map.of("browser", "SEVERE"),
+                "timeouts", Map.of("script", LIMIT.toMillis()));
         driver = RunningProcess.start(
                 "chromedriver",
                 folder,
@@ -112,6 +113,35 @@ final class Browser implements AutoCloseable {
         return text[0];
     }
 
+    /** Runs the body of a function in the page, and returns its result. It waits for a promise. */
+    JsonNode run(String script) throws IOException, InterruptedException {
+        return send("POST", session + "/execute/sync", Map.of("script", script, "args", List.of()));
+    }
+
+    /** Presses these keys one after the other. Special keys have the characters that WebDriver gives them. */
+    void press(String keys) throws IOException, InterruptedException {
+        List<Map<String, String>> strokes = keys.chars()
+                .mapToObj(Character::toString)
+                .flatMap(key -> Stream.of("keyDown", "keyUp").map(type -> Map.of("type", type, "value", key)))
+                .toList();
+        Map<String, Object> keyboard = Map.of("type", "key", "id", "keyboard", "actions", strokes);
+        send("POST", session + "/actions", Map.of("actions", List.of(keyboard)));
+    }
+
+    /** Shows pages as a screen of this many pixels would, on a system with the theme {@code light} or {@code dark}. */
+    void emulate(int width, String theme) throws IOException, InterruptedException {
+        devTools(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", 1000, "deviceScaleFactor", 1, "mobile", false));
+        devTools(
+                "Emulation.setEmulatedMedia",
+                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", theme))));
+    }
+
+    private void devTools(String command, Map<String, Object> parameters) throws IOException, InterruptedException {
+        send("POST", session + "/goog/cdp/execute", Map.of("cmd", command, "params", parameters));
+    }
+
     /** The errors since the last call: of scripts, of the content security policy, and of failed requests. */
     List<String> errors() throws IOException, InterruptedException {
         return send("POST", session + "/se/log", Map.of("type", "browser")).findValuesAsText("message");
@@ -131,7 +161,7 @@ final class Browser implements AutoCloseable {
         return send("GET", find("//main") + "/text", null).asText().replaceAll("\\s+", " ");
     }
 
-    private String textOrFailure() {
+    String textOrFailure() {
         try {
             return text();
         } catch (IOException | InterruptedException e) {

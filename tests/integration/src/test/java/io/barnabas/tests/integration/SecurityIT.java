@@ -328,7 +328,7 @@ class SecurityIT {
         String acls = get("/acls", security.certifiedClient()).body();
 
         assertTrue(acls.replaceAll("(<[^>]*>|\\s)+", " ").contains(" User:alice Allow All Topic orders * "), acls);
-        assertTrue(acls.contains("<strong>shop</strong>"), acls);
+        assertTrue(acls.contains("<a href=\"/\">shop</a>"), acls);
         assertEquals(403, get("/settings", security.certifiedClient()).statusCode());
         assertEquals(403, get("/quotas", security.certifiedClient()).statusCode());
         assertEquals(
