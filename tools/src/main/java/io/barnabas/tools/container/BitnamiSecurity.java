@@ -112,7 +112,7 @@ final class BitnamiSecurity {
         if (type.equals("PEM")) {
             // Kafka expects the key and its certificates in one file.
             container.write("keystore.pem", read(certificates.resolve("kafka.keystore.key")) + read(keystore));
-            keystore = container.path(Container.CONFIGURATION).resolve("keystore.pem");
+            keystore = container.written("keystore.pem");
         }
         settings.putIfAbsent("ssl.keystore.location", keystore.toString());
         settings.putIfAbsent("ssl.keystore.type", type);

@@ -46,8 +46,8 @@ public final class ConfigureContainer {
     /** @param home the folder of the installation */
     ConfigureContainer(Path home, Path root, Map<String, String> environment, Consumer<String> log) {
         this.home = home;
-        this.container = new Container(root, log);
         this.variables = new Variables(environment);
+        this.container = new Container(root, variables.get("BARNABAS_CONF_DIR", Container.CONFIGURATION), log);
     }
 
     /** Expects the folder of the installation, and the folder that has the container's paths. */
@@ -75,7 +75,7 @@ public final class ConfigureContainer {
                             + "'. It can be broker, zookeeper, schema-registry or connect.");
             }
             variables.throwIfProtectionIsUnread(PREFIXES.get(role));
-            if (container.has(Container.CONFIGURATION + "/" + ZooKeeperSettings.FILE)) {
+            if (Files.exists(container.written(ZooKeeperSettings.FILE))) {
                 // A broker's container also runs ZooKeeper if that replaces a KRaft controller.
                 variables.throwIfProtectionIsUnread(PREFIXES.get("zookeeper"));
             }

@@ -16,10 +16,11 @@ import java.util.function.Consumer;
  * The files of a container.
  *
  * @param root the folder that has the container's paths
+ * @param configuration the container's folder for the settings that are written
  * @param log receives notes for the user
  */
-record Container(Path root, Consumer<String> log) {
-    /** Where the settings are written. */
+record Container(Path root, String configuration, Consumer<String> log) {
+    /** Where the settings are written, unless the root file system is read-only. */
     static final String CONFIGURATION = "/etc/kafka";
 
     /** The place of an absolute path of the container. */
@@ -29,6 +30,11 @@ record Container(Path root, Consumer<String> log) {
 
     boolean has(String path) {
         return Files.exists(path(path));
+    }
+
+    /** The place of a file with written settings. */
+    Path written(String name) {
+        return path(configuration).resolve(name);
     }
 
     void say(String text) {
@@ -56,7 +62,7 @@ record Container(Path root, Consumer<String> log) {
 
     /** Writes a file that only its owner can read, because it may have passwords. */
     void write(String name, String text) {
-        Path file = path(CONFIGURATION).resolve(name);
+        Path file = written(name);
         try {
             Files.createDirectories(file.getParent());
             Files.deleteIfExists(file);
@@ -64,13 +70,13 @@ record Container(Path root, Consumer<String> log) {
             Files.write(file, text.getBytes(UTF_8));
         } catch (IOException e) {
             throw new TerseException("The file " + file + " cannot be written (" + e + "). "
-                    + "Start the container as its default user, or mount a writable folder there.");
+                    + "Mount a writable folder, such as an emptyDir or a tmpfs, at /tmp.");
         }
     }
 
     void delete(String name) {
         try {
-            Files.deleteIfExists(path(CONFIGURATION).resolve(name));
+            Files.deleteIfExists(written(name));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

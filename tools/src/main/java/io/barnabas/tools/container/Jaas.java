@@ -2,6 +2,7 @@ package io.barnabas.tools.container;
 
 import io.barnabas.common.security.jaas.JaasConfig;
 import io.barnabas.tools.TerseException;
+import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,7 +18,7 @@ final class Jaas {
 
     /** Whether the JVM gets a JAAS file of the user. The JVM reads only one, and the user's option comes last. */
     static boolean hasUsersFile(Container container, Variables variables) {
-        return container.has(Container.CONFIGURATION + "/" + FILE)
+        return Files.exists(container.written(FILE))
                 || variables.hasJvmOption("-D" + JaasConfig.FILE_PROPERTY);
     }
 

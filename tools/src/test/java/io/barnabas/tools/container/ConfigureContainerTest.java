@@ -154,6 +154,16 @@ class ConfigureContainerTest {
     }
 
     @Test
+    void shouldWriteOnlyIntoTheFolderThatTheStartScriptChose() throws IOException {
+        // When
+        configure(environment("BARNABAS_CONF_DIR=/tmp/barnabas KAFKA_CFG_ZOOKEEPER_CONNECT=zk:2181"));
+
+        // Then
+        assertTrue(Files.exists(inContainer("/tmp/barnabas/kafka.properties")));
+        assertFalse(Files.exists(inContainer(Container.CONFIGURATION)));
+    }
+
+    @Test
     void shouldHideSettingsFromOtherUsers() throws IOException {
         // When
         configure(Map.of("KAFKA_ZOOKEEPER_CONNECT", "zookeeper:2181"));
