@@ -3,11 +3,13 @@ package io.barnabas.coordination.zookeeper;
 import io.barnabas.coordination.CoordinationException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
 import javax.security.auth.login.LoginContext;
 import javax.security.auth.login.LoginException;
 import org.apache.zookeeper.SaslClientCallbackHandler;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.server.auth.DigestLoginModule;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class ClientLogin {
     /** The system property with the file's name. */
     static final String FILE_PROPERTY = "java.security.auth.login.config";
+
+    /** Many files name this class for ZooKeeper too. We do not ship it, and ZooKeeper's own module takes the same options. */
+    private static final String KAFKAS_MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule";
 
     private static final Pattern LINE = Pattern.compile("Line (\\d+)");
 
@@ -33,17 +38,37 @@ final class ClientLogin {
     }
 
     /**
-     * Whether the JAAS file has this section.
+     * Whether the JAAS file has this section. From now on, ZooKeeper can use it even if it names Kafka's module.
      *
      * @throws CoordinationException if the file cannot be used
      */
     static boolean hasSection(String name) {
         try {
-            return Configuration.getConfiguration().getAppConfigurationEntry(name) != null;
+            Configuration file = Configuration.getConfiguration();
+            AppConfigurationEntry[] modules = file.getAppConfigurationEntry(name);
+            if (modules != null
+                    && modules.length == 1
+                    && modules[0].getLoginModuleName().equals(KAFKAS_MODULE)) {
+                replaceModule(file, name, modules[0]);
+            }
+            return modules != null;
         } catch (SecurityException e) {
             throw new CoordinationException(
                     "The JAAS file " + file() + " of -D" + FILE_PROPERTY + " cannot be used: " + reason(e), e);
         }
+    }
+
+    private static void replaceModule(Configuration file, String name, AppConfigurationEntry module) {
+        AppConfigurationEntry digest = new AppConfigurationEntry(
+                DigestLoginModule.class.getName(), module.getControlFlag(), module.getOptions());
+        Configuration.setConfiguration(new Configuration() {
+            @Override
+            public AppConfigurationEntry[] getAppConfigurationEntry(String section) {
+                return section.equals(name)
+                        ? new AppConfigurationEntry[] {digest}
+                        : file.getAppConfigurationEntry(section);
+            }
+        });
     }
 
     /**

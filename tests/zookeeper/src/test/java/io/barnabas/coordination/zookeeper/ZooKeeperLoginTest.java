@@ -90,6 +90,23 @@ class ZooKeeperLoginTest {
     }
 
     @Test
+    void shouldLogInWithKafkasModuleForPasswords() throws IOException {
+        // Given
+        SecuredServer.use(Files.writeString(
+                dir.resolve("client.jaas"),
+                "Client { org.apache.kafka.common.security.plain.PlainLoginModule required username=kafka password=\""
+                        + SecuredServer.PASSWORD + "\"; };"));
+
+        try (MetadataStore store = ZooKeeperConnector.connect(server.config(10_000, true))) {
+            // When it creates a znode that needs an owner
+            Await.value(store.multi(List.of(Write.createEphemeral("/owned", new byte[0]))));
+
+            // Then
+            assertTrue(Await.value(store.exists("/owned", null)).isPresent());
+        }
+    }
+
+    @Test
     void shouldResumeTheSessionAfterRefusedLogins() throws Exception {
         // Given
         SecuredServer.logIn(dir, "kafka", SecuredServer.PASSWORD);
