@@ -26,9 +26,17 @@ final class BitnamiSecurity {
         this.settings = settings;
     }
 
-    /** The folder in which the user mounts settings, a JAAS file and certificates. */
-    static String mountedFolder(Variables variables) {
-        return variables.get("KAFKA_MOUNTED_CONF_DIR", "/bitnami/kafka/config");
+    /** The places where bitnami/kafka looks for a file of the user, such as settings or certificates. */
+    static List<String> places(Variables variables, String name) {
+        String volume = variables.get("KAFKA_VOLUME_DIR", "/bitnami/kafka");
+        return List.of(
+                "/opt/bitnami/kafka/config/" + name, variables.get("KAFKA_MOUNTED_CONF_DIR", volume + "/config") + "/" + name);
+    }
+
+    /** A certificate on the volume replaces that of the installation. */
+    private Path certificate(String name) {
+        List<String> places = places(variables, "certs/" + name);
+        return container.path(places.get(container.has(places.get(1)) ? 1 : 0));
     }
 
     void add() {
@@ -105,13 +113,10 @@ final class BitnamiSecurity {
     private void addCertificates(Listener listener) {
         String type = variables.get("KAFKA_TLS_TYPE", "JKS").toUpperCase(Locale.ROOT);
         String ending = type.toLowerCase(Locale.ROOT);
-        String mounted = mountedFolder(variables) + "/certs";
-        String folder = container.has(mounted) ? mounted : "/opt/bitnami/kafka/config/certs";
-        Path certificates = container.path(folder);
-        Path keystore = certificates.resolve("kafka.keystore." + ending);
+        Path keystore = certificate("kafka.keystore." + ending);
         if (type.equals("PEM")) {
             // Kafka expects the key and its certificates in one file.
-            container.write("keystore.pem", read(certificates.resolve("kafka.keystore.key")) + read(keystore));
+            container.write("keystore.pem", read(certificate("kafka.keystore.key")) + read(keystore));
             keystore = container.written("keystore.pem");
         }
         settings.putIfAbsent("ssl.keystore.location", keystore.toString());
@@ -120,7 +125,7 @@ final class BitnamiSecurity {
                 "ssl.truststore.location",
                 variables.get(
                         "KAFKA_TLS_TRUSTSTORE_FILE",
-                        certificates.resolve("kafka.truststore." + ending).toString()));
+                        certificate("kafka.truststore." + ending).toString()));
         settings.putIfAbsent("ssl.truststore.type", type);
         addClientAuth(listener);
         String password = Container.escaped(variables.get("KAFKA_CERTIFICATE_PASSWORD", ""));

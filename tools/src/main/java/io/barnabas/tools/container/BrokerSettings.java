@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
@@ -44,25 +45,42 @@ final class BrokerSettings {
     private static final Pattern SASL_PROTOCOL = Pattern.compile("sasl\\.(plaintext|ssl)(?!\\.(key|trust|client\\.auth"
             + "|cipher|enabled|endpoint|engine|principal\\.mapping|protocol|provider|secure))");
 
+    /** Files of other images and of older releases. A user may expect them to be read. */
+    private static final List<String> UNREAD = List.of(
+            "/etc/kafka/server.properties",
+            "/etc/kafka/kafka.properties",
+            "/etc/kafka/docker/server.properties",
+            "/etc/kafka/kraft/server.properties",
+            "/opt/bitnami/kafka/conf/server.properties",
+            "/opt/bitnami/kafka/config/kraft/server.properties",
+            "/bitnami/kafka/conf/server.properties",
+            "/bitnami/kafka/config/kraft/server.properties",
+            "/bitnami/kafka/config/server.properties");
+
     private final Container container;
     private final Variables variables;
+    private final MountedFiles mounted;
     private final Map<String, String> settings = new TreeMap<>();
 
-    BrokerSettings(Container container, Variables variables) {
+    BrokerSettings(Container container, Variables variables, MountedFiles mounted) {
+        this.mounted = mounted;
         this.container = container;
         this.variables = variables;
     }
 
     void write() throws IOException {
-        String mounted = BitnamiSecurity.mountedFolder(variables);
-        for (String folder : List.of("/opt/bitnami/kafka/config", mounted)) {
-            if (container.has(folder + "/kafka_jaas.conf")) {
-                container.write(Jaas.FILE, Files.readString(container.path(folder + "/kafka_jaas.conf")));
-            }
+        Optional<Path> jaas = mounted.find(BitnamiSecurity.places(variables, "kafka_jaas.conf"), List.of());
+        if (jaas.isPresent()) {
+            container.write(Jaas.FILE, Files.readString(jaas.get()));
         }
-        read("/mnt/shared/config/server.properties");
-        // With a file of its own, bitnami/kafka ignores the variables.
-        if (!read(mounted + "/server.properties")) {
+        Optional<Path> shared = mounted.first(List.of("/mnt/shared/config/server.properties"));
+        if (shared.isPresent()) {
+            read(shared.get());
+        }
+        Optional<Path> complete = mounted.find(BitnamiSecurity.places(variables, "server.properties"), UNREAD);
+        if (complete.isPresent()) {
+            readInsteadOfVariables(complete.get());
+        } else {
             readVariables();
         }
         variables
@@ -83,16 +101,23 @@ final class BrokerSettings {
         container.write(FILE, settings);
     }
 
-    private boolean read(String path) throws IOException {
-        if (!container.has(path)) {
-            return false;
-        }
+    private void read(Path path) throws IOException {
         Properties file = new Properties();
-        try (InputStream text = Files.newInputStream(container.path(path))) {
+        try (InputStream text = Files.newInputStream(path)) {
             file.load(text);
         }
         file.stringPropertyNames().forEach(name -> settings.put(name, Container.escaped(file.getProperty(name))));
-        return true;
+    }
+
+    /** With a file of its own, bitnami/kafka ignores the variables for settings. */
+    private void readInsteadOfVariables(Path file) throws IOException {
+        read(file);
+        if (settings.getOrDefault(CONNECT, "").isBlank() && !settings.containsKey("process.roles")) {
+            throw new TerseException(file + " does not set " + CONNECT + ". It replaces the variables, so it must be"
+                    + " complete. Variables complete a file that is mounted as /mnt/shared/config/server.properties.");
+        }
+        container.say("The settings are those of " + file + ". Variables do not change them.");
+        variables.acceptRepetitions("KAFKA_CFG_", settings);
     }
 
     private void readVariables() {
@@ -189,6 +214,10 @@ final class BrokerSettings {
                     + quorum.ownPort() + ".");
             // Brokers ignore hidden folders, and the volume of the user has this one.
             Path data = Path.of(settings.get("log.dirs").split(",")[0].strip(), ".zookeeper");
+            if (mounted.first(ZooKeeperSettings.places(variables)).isPresent()) {
+                throw new TerseException("The mounted zoo.cfg would have no effect, so the container does not start."
+                        + " Run ZooKeeper in a container of its own, and set KAFKA_ZOOKEEPER_CONNECT.");
+            }
             new ZooKeeperSettings(container, variables).write(quorum, data);
         } else {
             container.say("The settings describe KRaft. The broker uses the ZooKeeper servers " + quorum.connect()

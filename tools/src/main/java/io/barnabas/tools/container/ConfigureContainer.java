@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -17,6 +18,8 @@ import java.util.regex.Pattern;
 public final class ConfigureContainer {
     /** Users and passwords that must be in ZooKeeper before the broker starts: per line a user, a tab, and its escaped password. */
     static final String SCRAM_USERS = "scram-users";
+
+    private static final String LOG4J = "log4j.properties";
 
     private static final List<String> FILES = List.of(
             "kafka.properties",
@@ -42,12 +45,16 @@ public final class ConfigureContainer {
     private final Path home;
     private final Container container;
     private final Variables variables;
+    private final MountedFiles mounted;
 
     /** @param home the folder of the installation */
     ConfigureContainer(Path home, Path root, Map<String, String> environment, Consumer<String> log) {
         this.home = home;
         this.variables = new Variables(environment);
         this.container = new Container(root, variables.get("BARNABAS_CONF_DIR", Container.CONFIGURATION), log);
+        // Only an image has the copy.
+        Path copy = home.resolve("container/config");
+        this.mounted = new MountedFiles(container, Files.exists(copy) ? copy : home.resolve("config"));
     }
 
     /** Expects the folder of the installation, and the folder that has the container's paths. */
@@ -62,12 +69,12 @@ public final class ConfigureContainer {
 
     void run() {
         FILES.forEach(container::delete);
-        String role = role();
-        container.say("Configuring: " + role);
         try {
+            String role = role();
+            container.say("Configuring: " + role);
             switch (role) {
-                case "broker" -> new BrokerSettings(container, variables).write();
-                case "zookeeper" -> new ZooKeeperSettings(container, variables).write();
+                case "broker" -> new BrokerSettings(container, variables, mounted).write();
+                case "zookeeper" -> new ZooKeeperSettings(container, variables).write(mounted);
                 case "schema-registry" -> writeRegistry();
                 case "connect" -> writeConnect();
                 default ->
@@ -89,7 +96,7 @@ public final class ConfigureContainer {
         }
     }
 
-    private String role() {
+    private String role() throws IOException {
         String role = variables.get("BARNABAS_ROLE", "");
         if (!role.isEmpty()) {
             return role;
@@ -99,8 +106,11 @@ public final class ConfigureContainer {
             return "schema-registry";
         }
         boolean broker = variables.has(
-                "KAFKA_(CFG_.*|ZOOKEEPER_CONNECT|PROCESS_ROLES|BROKER_ID|NODE_ID|LISTENERS|ADVERTISED_LISTENERS)");
-        return !broker && variables.has("(ZOO|ZOOKEEPER)_.*|ALLOW_ANONYMOUS_LOGIN") ? "zookeeper" : "broker";
+                "KAFKA_(CFG_.*|ZOOKEEPER_CONNECT|PROCESS_ROLES|BROKER_ID|NODE_ID|LISTENERS|ADVERTISED_LISTENERS)")
+                || mounted.first(BitnamiSecurity.places(variables, "server.properties")).isPresent();
+        boolean zookeeper = variables.has("(ZOO|ZOOKEEPER)_.*|ALLOW_ANONYMOUS_LOGIN")
+                || ZooKeeperSettings.places(variables).stream().anyMatch(container::has);
+        return !broker && zookeeper ? "zookeeper" : "broker";
     }
 
     private void writeRegistry() {
@@ -119,8 +129,16 @@ public final class ConfigureContainer {
         container.write("connect.properties", settings);
     }
 
-    /** The log goes to the container's output. Variables set its level, and the levels of loggers: name=LEVEL,name=LEVEL. */
+    /**
+     * Without a file of the user, the log goes to the container's output. Variables set its level, and the levels of loggers:
+     * name=LEVEL,name=LEVEL.
+     */
     private void writeLog4j() throws IOException {
+        Optional<Path> file = mounted.first(BitnamiSecurity.places(variables, LOG4J));
+        if (file.isPresent() && Files.size(file.get()) > 0) {
+            container.write(LOG4J, Files.readString(file.get()));
+            return;
+        }
         String level = "INFO";
         StringBuilder loggers = new StringBuilder();
         for (Map.Entry<String, String> variable : variables.startingWith("").entrySet()) {
@@ -133,11 +151,11 @@ public final class ConfigureContainer {
             }
         }
         StringBuilder text = new StringBuilder("log4j.rootLogger=" + level + ", stdout\n");
-        for (String line : Files.readAllLines(home.resolve("config/log4j.properties"))) {
+        for (String line : Files.readAllLines(mounted.examples().resolve(LOG4J))) {
             if (line.startsWith("log4j.appender.stdout") || line.startsWith("log4j.logger.")) {
                 text.append(line.replaceAll(",\\s*\\w+Appender$", "")).append('\n');
             }
         }
-        container.write("log4j.properties", text.append(loggers).toString());
+        container.write(LOG4J, text.append(loggers).toString());
     }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -78,7 +77,8 @@ record Container(Path root, String configuration, Consumer<String> log) {
         try {
             Files.deleteIfExists(written(name));
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new TerseException(written(name) + " cannot be replaced, but the container writes this file. If it is mounted,"
+                    + " mount it as /opt/bitnami/kafka/config/server.properties, or as /conf/zoo.cfg for ZooKeeper.");
         }
     }
 }

@@ -25,9 +25,9 @@ final class Variables {
     private static final Pattern PROTECTION = Pattern.compile(
             "SSL|TLS|SASL|JAAS|AUTH|ACL|USER|PASSWORD|SECUR|CREDENTIAL|(KEY|TRUST)STORE|FIPS|ZOOKEEPER_PROTOCOL");
 
-    /** These only tell the commands of the other images how to log in. */
-    private static final Pattern OF_COMMANDS =
-            Pattern.compile("KAFKA_CLIENT_SASL_MECHANISM|ZOOKEEPER_SASL_ENABLED|ZOO_CLIENT_(USER|PASSWORD)");
+    /** These only grant rights, or tell the commands of the other images how to log in. */
+    private static final Pattern NO_PROTECTION =
+            Pattern.compile("KAFKA_CFG_SUPER_USERS|KAFKA_CLIENT_SASL_MECHANISM|ZOOKEEPER_SASL_ENABLED|ZOO_CLIENT_(USER|PASSWORD)");
 
     private static final Pattern ON = Pattern.compile("(?i)yes|true|1");
     private static final Pattern OFF = Pattern.compile("(?i)no|false|0|");
@@ -93,7 +93,7 @@ final class Variables {
     void throwIfProtectionIsUnread(String prefixes) {
         List<String> names = values.keySet().stream()
                 .filter(name -> name.matches("(" + prefixes + ")_.*") && !read.contains(name))
-                .filter(name -> !OF_COMMANDS.matcher(name).matches())
+                .filter(name -> !NO_PROTECTION.matcher(name).matches())
                 .filter(this::asksForProtection)
                 .toList();
         if (!names.isEmpty()) {
@@ -104,9 +104,11 @@ final class Variables {
 
     private boolean asksForProtection(String name) {
         String value = values.get(name).strip();
-        // A variable that allows something protects when it is off.
-        return (name.contains("ALLOW_") && OFF.matcher(value).matches())
-                || (protects(name) && !value.matches(OFF + "|none|plaintext"));
+        if (name.contains("ALLOW_")) {
+            // A variable that allows something protects when it is off.
+            return OFF.matcher(value).matches();
+        }
+        return protects(name) && !value.matches(OFF + "|none|(,?(\\w+:)?plaintext)+");
     }
 
     /** Whether a variable with this pattern as its whole name is set. */
@@ -134,14 +136,26 @@ final class Variables {
         Map<String, String> properties = new TreeMap<>();
         for (String name : startingWith(prefix).keySet()) {
             if (!ignored.matcher(name).matches()) {
-                String property = name.toLowerCase(Locale.ROOT)
-                        .replace("___", "-")
-                        .replace("__", "\0")
-                        .replace('_', '.')
-                        .replace('\0', '_');
-                properties.put(property, get(prefix + name));
+                properties.put(property(name), get(prefix + name));
             }
         }
         return properties;
+    }
+
+    /** Counts a variable that begins like this as read if it only repeats one of the settings. */
+    void acceptRepetitions(String prefix, Map<String, String> settings) {
+        startingWith(prefix).forEach((name, value) -> {
+            if (value.equals(settings.get(property(name)))) {
+                read.add(prefix + name);
+            }
+        });
+    }
+
+    private static String property(String name) {
+        return name.toLowerCase(Locale.ROOT)
+                .replace("___", "-")
+                .replace("__", "\0")
+                .replace('_', '.')
+                .replace('\0', '_');
     }
 }

@@ -4,12 +4,15 @@ import static java.util.Map.entry;
 
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -57,6 +60,13 @@ final class ZooKeeperSettings {
             + "|REQUIRE_CLIENT_AUTH_SCHEME|JAAS_LOGIN_RENEW|SSL_(QUORUM_)?((KEY|TRUST)STORE_(LOCATION|PASSWORD|TYPE)"
             + "|CLIENT_AUTH|PROTOCOL|ENABLED_PROTOCOLS|HOSTNAME_VERIFICATION|CRL|OCSP)");
 
+    /** Files of other images. A user may expect them to be read. */
+    private static final List<String> UNREAD = List.of(
+            "/etc/kafka/zookeeper.properties",
+            "/opt/kafka/config/zookeeper.properties",
+            "/bitnami/zookeeper/conf/zoo.cfg",
+            "/conf/zoo.cfg");
+
     private static final List<String> UNSUPPORTED =
             List.of("ZOO_TLS_CLIENT_ENABLE", "ZOO_TLS_QUORUM_ENABLE", "ZOO_ENABLE_QUORUM_AUTH");
 
@@ -69,14 +79,17 @@ final class ZooKeeperSettings {
         this.variables = variables;
     }
 
+    /** The places where the other images look for the user's settings. */
+    static List<String> places(Variables variables) {
+        return List.of(variables.get("ZOO_CONF_DIR", "/conf") + "/zoo.cfg", "/opt/bitnami/zookeeper/conf/zoo.cfg");
+    }
+
     /** Writes the settings of a container that only runs ZooKeeper. */
-    void write() throws IOException {
-        for (String mounted :
-                List.of(variables.get("ZOO_CONF_DIR", "/conf") + "/zoo.cfg", "/opt/bitnami/zookeeper/conf/zoo.cfg")) {
-            if (container.has(mounted)) {
-                container.write(FILE, Files.readString(container.path(mounted)));
-                return;
-            }
+    void write(MountedFiles mounted) throws IOException {
+        Optional<Path> file = mounted.find(places(variables), UNREAD);
+        if (file.isPresent()) {
+            copy(Files.readString(file.get()));
+            return;
         }
         for (String variable : UNSUPPORTED) {
             if (variables.isOn(variable, false)) {
@@ -108,6 +121,26 @@ final class ZooKeeperSettings {
             throw new TerseException("ALLOW_ANONYMOUS_LOGIN is off, but ZOO_ENABLE_AUTH is not on.");
         }
         finish();
+    }
+
+    /** The id of a server is not among its settings, so a new volume needs it from a variable. */
+    private void copy(String text) throws IOException {
+        container.write(FILE, text);
+        Properties file = new Properties();
+        file.load(new StringReader(text));
+        Path data = Path.of(file.getProperty("dataDir", "").strip());
+        if (data.isAbsolute() && !id().isEmpty() && !Files.exists(data.resolve("myid"))) {
+            writeId(data, id());
+        }
+    }
+
+    /** Empty if no variable has it. */
+    private String id() {
+        return variables.get("ZOOKEEPER_SERVER_ID", variables.get("ZOO_SERVER_ID", variables.get("ZOO_MY_ID", "")));
+    }
+
+    private static void writeId(Path data, String id) throws IOException {
+        Files.writeString(Files.createDirectories(data).resolve("myid"), id + "\n");
     }
 
     /** Writes the settings of the server that takes the place of a KRaft controller. */
@@ -189,9 +222,9 @@ final class ZooKeeperSettings {
             addClientAddress(list);
             return;
         }
-        String id = variables.get("ZOOKEEPER_SERVER_ID", variables.get("ZOO_SERVER_ID", variables.get("ZOO_MY_ID")));
+        String id = id();
         Path known = Path.of(settings.get("dataDir"), "myid");
-        if (id == null) {
+        if (id.isEmpty()) {
             id = Files.exists(known) ? Files.readString(known).strip() : "1";
         }
         for (int i = 0; i < servers.length; i++) {
@@ -235,9 +268,7 @@ final class ZooKeeperSettings {
         settings.putIfAbsent("syncLimit", "5");
         // The name of the server may belong to an address outside of the container.
         settings.putIfAbsent("quorumListenOnAllIPs", "true");
-        Path data = Path.of(settings.get("dataDir"));
-        Files.createDirectories(data);
-        Files.writeString(data.resolve("myid"), id + "\n");
+        writeId(Path.of(settings.get("dataDir")), id);
     }
 
     /** Users of bitnami/zookeeper. */

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,6 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ConfigureContainerTest {
     private static final String EXPECTED = "--- ";
+    private static final String CHARTS_FILE = "/opt/bitnami/kafka/config/server.properties";
+    private static final String VOLUMES_FILE = "/bitnami/kafka/config/server.properties";
 
     @TempDir
     Path folder;
@@ -75,8 +78,7 @@ class ConfigureContainerTest {
                 Files.createDirectories(inContainer(line.substring("folder ".length())));
             } else if (line.startsWith("file ")) {
                 String[] file = line.substring("file ".length()).split("=", 2);
-                Files.createDirectories(inContainer(file[0]).getParent());
-                Files.writeString(inContainer(file[0]), file[1] + "\n");
+                mount(file[0], file[1] + "\n");
             } else if (!line.startsWith("#")) {
                 String[] variable = line.split("=", 2);
                 variables.put(variable[0], variable[1]);
@@ -122,6 +124,100 @@ class ConfigureContainerTest {
         String settings = written();
         assertTrue(settings.contains("zookeeper.connect=zk:2181\n"), settings);
         assertTrue(settings.contains("super.users=a\\\\b\n"), settings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/etc/kafka/server.properties, BARNABAS_ROLE=broker",
+        "/etc/kafka/kafka.properties, BARNABAS_CONF_DIR=/tmp/barnabas",
+        "/bitnami/kafka/conf/server.properties, KAFKA_CFG_BROKER_ID=1",
+        "/bitnami/kafka/config/server.properties, KAFKA_MOUNTED_CONF_DIR=/other",
+        "/opt/kafka/config/zookeeper.properties, ZOO_MY_ID=1"
+    })
+    void shouldNotStartWithAFileInAPlaceThatIsNotRead(String file, String variables) throws IOException {
+        mount(file, "listeners=SSL://:9092");
+
+        assertRefused(variables, inContainer(file) + " would have no effect");
+    }
+
+    @Test
+    void shouldNotStartWithTwoDifferentFiles() throws IOException {
+        mount(CHARTS_FILE, "zookeeper.connect=zk:2181");
+        mount(VOLUMES_FILE, "zookeeper.connect=zk:2181\nlisteners=SSL://:9092");
+
+        assertRefused("BARNABAS_ROLE=broker", inContainer(VOLUMES_FILE) + " would have no effect");
+    }
+
+    @Test
+    void shouldIgnoreTheMountPointThatAnOlderChartLeftOnTheVolume() throws IOException {
+        mount(CHARTS_FILE, "zookeeper.connect=zk:2181");
+        mount(VOLUMES_FILE, "");
+
+        configure(Map.of());
+
+        assertTrue(written().contains("zookeeper.connect=zk:2181\n"), written());
+    }
+
+    @Test
+    void shouldRunABrokerForItsFileInSpiteOfAVariableOfZooKeeper() throws IOException {
+        mount(CHARTS_FILE, "zookeeper.connect=zk:2181");
+
+        configure(Map.of("ZOOKEEPER_HOST", "zk"));
+
+        assertTrue(written().startsWith("--- kafka.properties"), written());
+    }
+
+    @Test
+    void shouldNotRunAPrivateZooKeeperForAnEmptyFile() throws IOException {
+        mount(CHARTS_FILE, "");
+
+        assertRefused("BARNABAS_ROLE=broker", inContainer(CHARTS_FILE) + " does not set zookeeper.connect");
+    }
+
+    @Test
+    void shouldNotStartIfDockerMountedAFolderForAMissingFile() throws IOException {
+        Files.createDirectories(inContainer(CHARTS_FILE));
+
+        assertRefused("BARNABAS_ROLE=broker", inContainer(CHARTS_FILE) + " is a folder");
+    }
+
+    @Test
+    void shouldNotIgnoreZooKeepersFileInTheContainerOfABroker() throws IOException {
+        mount("/conf/zoo.cfg", "sessionRequireClientSASLAuth=true");
+
+        assertRefused("KAFKA_NODE_ID=1", "The mounted zoo.cfg would have no effect");
+    }
+
+    @Test
+    void shouldNotTakeTheExampleOfTheImageForAMountedFile() throws IOException {
+        // Given
+        String example = "zookeeper.connect=localhost:2181";
+        Files.writeString(home.resolve("config/server.properties"), example);
+        mount(CHARTS_FILE, example);
+
+        // When
+        configure(Map.of("KAFKA_ZOOKEEPER_CONNECT", "zk:2181"));
+
+        // Then
+        assertTrue(written().contains("zookeeper.connect=zk:2181\n"), written());
+    }
+
+    @Test
+    void shouldUseTheMountedSettingsOfTheLog() throws IOException {
+        mount("/opt/bitnami/kafka/config/log4j.properties", "log4j.rootLogger=ERROR, own");
+
+        configure(Map.of());
+
+        assertEquals("log4j.rootLogger=ERROR, own", Files.readString(inContainer("/etc/kafka/log4j.properties")));
+    }
+
+    @Test
+    void shouldGiveAZooKeeperWithAMountedFileItsId() throws IOException {
+        mount("/opt/bitnami/zookeeper/conf/zoo.cfg", "dataDir=" + inContainer("/data"));
+
+        configure(Map.of("ZOO_SERVER_ID", "2"));
+
+        assertEquals("2\n", Files.readString(inContainer("/data/myid")));
     }
 
     @Test
@@ -235,12 +331,12 @@ class ConfigureContainerTest {
         "/conf/zoo.cfg, ZOO_ENABLE_AUTH, true",
         "/conf/zoo.cfg, ALLOW_ANONYMOUS_LOGIN, no",
         "/bitnami/kafka/config/server.properties, KAFKA_CFG_ZOOKEEPER_SET_ACL, true",
+        "/opt/bitnami/kafka/config/server.properties, KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP, 'A:PLAINTEXT,B:SSL'",
         "/bitnami/kafka/config/server.properties, ALLOW_PLAINTEXT_LISTENER, no",
         "/bitnami/kafka/config/server.properties, KAFKA_CFG_ALLOW_EVERYONE_IF_NO_ACL_FOUND, false"
     })
     void shouldNotStartIfAMountedFileHidesAProtection(String file, String variable, String value) throws IOException {
-        Files.createDirectories(inContainer(file).getParent());
-        Files.createFile(inContainer(file));
+        mount(file, "zookeeper.connect=zk:2181");
 
         assertRefused(variable + "=" + value, variable);
     }
@@ -279,6 +375,12 @@ class ConfigureContainerTest {
         TerseException failure = assertThrows(TerseException.class, () -> configure(environment));
 
         assertTrue(failure.getMessage().startsWith(message), failure.getMessage());
+    }
+
+    /** Creates the file, or appends to it. */
+    private void mount(String file, String text) throws IOException {
+        Files.createDirectories(inContainer(file).getParent());
+        Files.writeString(inContainer(file), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
     private Path inContainer(String path) {
