@@ -8,7 +8,7 @@
 
 FROM eclipse-temurin:17-jre-jammy AS broker
 RUN apt-get update \
- && apt-get install -y --no-install-recommends curl netcat-openbsd procps \
+ && apt-get install -y --no-install-recommends curl netcat-openbsd openssl procps \
  && rm -rf /var/lib/apt/lists/*
 ADD scripts/distribution/target/barnabas-*.tar.gz /opt/
 COPY scripts/container /opt/container/

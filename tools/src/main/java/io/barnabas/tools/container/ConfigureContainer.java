@@ -143,12 +143,16 @@ public final class ConfigureContainer {
         StringBuilder loggers = new StringBuilder();
         for (Map.Entry<String, String> variable : variables.startingWith("").entrySet()) {
             if (variable.getKey().matches("\\w+_LOG4J_ROOT_LOGLEVEL|ZOO_LOG_LEVEL")) {
-                level = variable.getValue();
+                level = variables.get(variable.getKey(), level);
             } else if (variable.getKey().matches("\\w+_LOG4J_LOGGERS")) {
                 for (String logger : variable.getValue().split("\\s*,\\s*")) {
                     loggers.append("log4j.logger.").append(logger).append('\n');
                 }
             }
+        }
+        if (variables.has("ZOO_LOG_LEVEL")) {
+            // ZooKeeper's logger has a level of its own in the example, and reports every health check.
+            loggers.insert(0, "log4j.logger.org.apache.zookeeper=" + level + "\n");
         }
         StringBuilder text = new StringBuilder("log4j.rootLogger=" + level + ", stdout\n");
         for (String line : Files.readAllLines(mounted.examples().resolve(LOG4J))) {

@@ -48,6 +48,11 @@ final class Jaas {
         return Arrays.stream(list.split(LIST)).filter(entry -> !entry.isEmpty()).toArray(String[]::new);
     }
 
+    /** A section for ZooKeeper's login with a password. */
+    static String section(String name, String options) {
+        return name + " {\n  org.apache.zookeeper.server.auth.DigestLoginModule required" + options + ";\n};\n";
+    }
+
     /** The options with which a client logs in. */
     static String login(String user, String password) {
         return "username=" + quoted(user) + " password=" + quoted(password);

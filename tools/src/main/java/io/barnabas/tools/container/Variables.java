@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -59,17 +60,19 @@ final class Variables {
 
     /** Null if the variable is not set. */
     String get(String name) {
-        return get(name, null);
+        read.add(name);
+        return values.get(name);
     }
 
+    /** An empty variable counts as not set. Helm charts write those for values that the user has left out. */
     String get(String name, String otherwise) {
-        read.add(name);
-        return values.getOrDefault(name, otherwise);
+        String value = get(name);
+        return value == null || value.isEmpty() ? otherwise : value;
     }
 
     /** @throws TerseException if the value is neither yes, true or 1, nor their opposite */
     boolean isOn(String name, boolean otherwise) {
-        String value = get(name, Boolean.toString(otherwise)).strip();
+        String value = Objects.toString(get(name), Boolean.toString(otherwise)).strip();
         if (!ON.matcher(value).matches() && !OFF.matcher(value).matches()) {
             throw new TerseException(name + " is '" + value + "'. It can be yes or no.");
         }

@@ -21,7 +21,6 @@ import java.util.stream.Collectors;
 final class ZooKeeperSettings {
     static final String FILE = "zookeeper.properties";
     private static final String CLIENT_PORT = "clientPort";
-    private static final String REQUIRE_SASL = "sessionRequireClientSASLAuth";
     private static final String PROVIDER = "AUTH_PROVIDER_";
 
     /** Variables whose properties do not follow from their names. */
@@ -30,6 +29,7 @@ final class ZooKeeperSettings {
             entry("PORT_NUMBER", CLIENT_PORT),
             entry("4LW_COMMANDS_WHITELIST", "4lw.commands.whitelist"),
             entry("ADMINSERVER_ENABLED", "admin.enableServer"),
+            entry("ADMIN_SERVER_PORT_NUMBER", "admin.serverPort"),
             entry("ENABLE_ADMIN_SERVER", "admin.enableServer"),
             entry("AUTOPURGE_INTERVAL", "autopurge.purgeInterval"),
             entry("AUTOPURGE_PURGEINTERVAL", "autopurge.purgeInterval"),
@@ -43,7 +43,7 @@ final class ZooKeeperSettings {
             entry("JUTE_MAX_BUFFER", "jute.maxbuffer"),
             entry("LISTEN_ALLIPS_ENABLED", "quorumListenOnAllIPs"),
             entry("QUORUM_LISTEN_ON_ALL_IPS", "quorumListenOnAllIPs"),
-            entry("SESSION_REQUIRE_CLIENT_SASL_AUTH", REQUIRE_SASL),
+            entry("SESSION_REQUIRE_CLIENT_SASL_AUTH", BitnamiZooKeeperSecurity.REQUIRE_SASL),
             entry("SKIP_ACL", "skipACL"),
             entry("SNAPCOUNT", "snapCount"),
             entry("SSL_CIPHER_SUITES", "ssl.ciphersuites"),
@@ -67,9 +67,6 @@ final class ZooKeeperSettings {
             "/bitnami/zookeeper/conf/zoo.cfg",
             "/conf/zoo.cfg");
 
-    private static final List<String> UNSUPPORTED =
-            List.of("ZOO_TLS_CLIENT_ENABLE", "ZOO_TLS_QUORUM_ENABLE", "ZOO_ENABLE_QUORUM_AUTH");
-
     private final Container container;
     private final Variables variables;
     private final Map<String, String> settings = new TreeMap<>();
@@ -91,12 +88,6 @@ final class ZooKeeperSettings {
             copy(Files.readString(file.get()));
             return;
         }
-        for (String variable : UNSUPPORTED) {
-            if (variables.isOn(variable, false)) {
-                throw new TerseException(
-                        variable + " is not supported. Mount a complete configuration as /conf/zoo.cfg instead.");
-            }
-        }
         for (String prefix : List.of("ZOOKEEPER_", "ZOO_")) {
             variables.startingWith(prefix).keySet().forEach(name -> add(prefix, name));
         }
@@ -115,11 +106,7 @@ final class ZooKeeperSettings {
         if (!settings.containsKey("secureClientPort")) {
             settings.putIfAbsent(CLIENT_PORT, "2181");
         }
-        if (variables.isOn("ZOO_ENABLE_AUTH", false)) {
-            requireLogins();
-        } else if (!variables.isOn("ALLOW_ANONYMOUS_LOGIN", true)) {
-            throw new TerseException("ALLOW_ANONYMOUS_LOGIN is off, but ZOO_ENABLE_AUTH is not on.");
-        }
+        new BitnamiZooKeeperSecurity(container, variables, settings).add();
         finish();
     }
 
@@ -163,9 +150,9 @@ final class ZooKeeperSettings {
                 || KNOWN_PROTECTION.matcher(variable).matches();
         if (known || !(NO_SETTING.matcher(variable).matches() || Variables.protects(variable))) {
             String value = variables.get(prefix + variable);
-            settings.put(
-                    property(variable),
-                    value.equalsIgnoreCase("yes") ? "true" : value.equalsIgnoreCase("no") ? "false" : value);
+            if (!value.isEmpty()) {
+                settings.put(property(variable), value.replaceAll("(?i)^yes$", "true").replaceAll("(?i)^no$", "false"));
+            }
         }
     }
 
@@ -269,22 +256,6 @@ final class ZooKeeperSettings {
         // The name of the server may belong to an address outside of the container.
         settings.putIfAbsent("quorumListenOnAllIPs", "true");
         writeId(Path.of(settings.get("dataDir")), id);
-    }
-
-    /** Users of bitnami/zookeeper. */
-    private void requireLogins() {
-        if (!Jaas.hasUsersFile(container, variables)) {
-            Map<String, String> users = Jaas.users(variables, "ZOO_SERVER", "");
-            if (users.isEmpty()) {
-                throw new TerseException("ZOO_ENABLE_AUTH needs ZOO_SERVER_USERS and ZOO_SERVER_PASSWORDS.");
-            }
-            container.write(
-                    Jaas.FILE,
-                    "Server {\n  org.apache.zookeeper.server.auth.DigestLoginModule required"
-                            + Jaas.accounts(users, "\n  ") + ";\n};\n");
-        }
-        settings.put("authProvider.sasl", "org.apache.zookeeper.server.auth.SASLAuthenticationProvider");
-        settings.put(REQUIRE_SASL, "true");
     }
 
     private void finish() {

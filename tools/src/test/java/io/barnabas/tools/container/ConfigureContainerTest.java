@@ -111,6 +111,14 @@ class ConfigureContainerTest {
     }
 
     @Test
+    void shouldSetTheLevelOfZooKeepersOwnLogger() throws IOException {
+        configure(Map.of("ZOO_LOG_LEVEL", "ERROR"));
+
+        String settings = Files.readString(inContainer("/etc/kafka/log4j.properties"));
+        assertTrue(settings.endsWith("log4j.logger.org.apache.zookeeper=ERROR\n"), settings);
+    }
+
+    @Test
     void shouldPreferAMountedFileToTheVariablesOfBitnami() throws IOException {
         // Given
         Path mounted = inContainer("/bitnami/kafka/config/server.properties");
@@ -280,7 +288,7 @@ class ConfigureContainerTest {
                     KAFKA_NODE_ID=1 KAFKA_CONTROLLER_QUORUM_VOTERS=1@a               ; '1@a' is no controller
                     KAFKA_BROKER_ID=1 KAFKA_SSL_KEY_CREDENTIALS=key                  ; KAFKA_SSL_KEY_CREDENTIALS is key
                     ZOO_MY_ID=3 ZOO_SERVERS=a:2888:3888,b:2888:3888                  ; The id of this ZooKeeper server is 3
-                    ZOO_TLS_CLIENT_ENABLE=true                                       ; ZOO_TLS_CLIENT_ENABLE is not supported
+                    ZOO_TLS_CLIENT_ENABLE=true                                       ; ZOO_TLS_CLIENT_ENABLE needs ZOO_TLS_CLIENT_KEYSTORE_FILE
                     BARNABAS_ROLE=kafka                                              ; BARNABAS_ROLE is 'kafka'
                     """)
     void shouldSayWhichVariableIsWrong(String variables, String message) {
@@ -316,6 +324,9 @@ class ConfigureContainerTest {
                 "ZOO_ENABLE_AUTH=yes",
                 "ZOO_SERVER_USERS=kafka",
                 "ZOO_ENABLE_QUORUM_AUTH=1",
+                "ZOO_ENABLE_QUORUM_AUTH=1 ZOO_QUORUM_LEARNER_USER=a ZOO_QUORUM_LEARNER_PASSWORD=x",
+                "ZOO_TLS_CLIENT_KEYSTORE_FILE=/key.jks",
+                "ZOO_TLS_CLIENT_AUTH=required ZOO_TLS_CLIENT_ENABLE=true ZOO_TLS_CLIENT_KEYSTORE_FILE=/key.jks",
                 "ZOOKEEPER_QUORUM_AUTH_ENABLE_SASL=true",
                 "ZOOKEEPER_SSL_CONTEXT_SUPPLIER_CLASS=a.B"
             })
@@ -355,6 +366,7 @@ class ConfigureContainerTest {
                     username="b" password="y" | KAFKA_INTER_BROKER_USER=b KAFKA_INTER_BROKER_PASSWORD=y \
                     KAFKA_CFG_LISTENERS=SASL_PLAINTEXT://:9092 KAFKA_CFG_SECURITY_INTER_BROKER_PROTOCOL=SASL_PLAINTEXT \
                     KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL=PLAIN
+                    sessionRequireClientSASLAuth=true | ALLOW_ANONYMOUS_LOGIN=no ZOO_ENABLE_AUTH=yes ZOO_SERVER_USERS=a ZOO_SERVER_PASSWORDS=x
                     zookeeper.connect=zk:2181 | KAFKA_ZOOKEEPER_CONNECT=zk:2181 ZOO_ENABLE_AUTH=yes ALLOW_ANONYMOUS_LOGIN=no
                     """)
     void shouldApplyAProtection(String setting, String variables) throws IOException {

@@ -166,6 +166,9 @@ class ContainerIT {
                 "etc/confluent/docker/ensure",
                 "etc/kafka/docker/run",
                 "opt/bitnami/scripts/kafka/run.sh",
+                "opt/bitnami/scripts/zookeeper/healthcheck.sh",
+                "entrypoint.sh",
+                "run.sh",
                 "docker-entrypoint.sh")) {
             assertTrue(Files.isExecutable(root.resolve(script)), script);
         }
