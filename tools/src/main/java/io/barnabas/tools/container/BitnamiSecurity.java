@@ -30,7 +30,8 @@ final class BitnamiSecurity {
     static List<String> places(Variables variables, String name) {
         String volume = variables.get("KAFKA_VOLUME_DIR", "/bitnami/kafka");
         return List.of(
-                "/opt/bitnami/kafka/config/" + name, variables.get("KAFKA_MOUNTED_CONF_DIR", volume + "/config") + "/" + name);
+                "/opt/bitnami/kafka/config/" + name,
+                variables.get("KAFKA_MOUNTED_CONF_DIR", volume + "/config") + "/" + name);
     }
 
     /** A certificate on the volume replaces that of the installation. */
@@ -40,14 +41,7 @@ final class BitnamiSecurity {
     }
 
     void add() {
-        List<Listener> listeners = Listener.all(settings).stream()
-                .filter(listener -> !listener.isController())
-                .toList();
-        if (!variables.isOn("ALLOW_PLAINTEXT_LISTENER", true)
-                && listeners.stream().noneMatch(Listener::isProtected)) {
-            throw new TerseException("ALLOW_PLAINTEXT_LISTENER is off, but no listener uses TLS or SASL.");
-        }
-        for (Listener listener : listeners) {
+        for (Listener listener : listeners()) {
             if (listener.usesTls()) {
                 addCertificates(listener);
             }
@@ -58,12 +52,49 @@ final class BitnamiSecurity {
                 }
             }
         }
+        finish();
+    }
+
+    /** Adds what is not in a mounted server.properties: users in ZooKeeper, and the way to ZooKeeper. */
+    void addToFile() {
+        if (listeners().stream().anyMatch(Listener::usesSasl)
+                && variables.isOn("KAFKA_ZOOKEEPER_BOOTSTRAP_SCRAM_USERS", false)) {
+            scramUsers.putAll(Jaas.users(variables, "KAFKA_CLIENT", "user"));
+            // Charts set these for every mechanism. Their init container has written them into the file.
+            String user = brokerUser();
+            String password = variables.get(BROKER_PASSWORD, "");
+            if (interBrokerMechanism().startsWith("SCRAM") && !password.isEmpty()) {
+                scramUsers.put(user, password);
+            }
+        }
+        finish();
+    }
+
+    private List<Listener> listeners() {
+        return Listener.all(settings).stream()
+                .filter(listener -> !listener.isController())
+                .toList();
+    }
+
+    private void finish() {
+        if (!variables.isOn("ALLOW_PLAINTEXT_LISTENER", true)
+                && listeners().stream().noneMatch(Listener::isProtected)) {
+            throw new TerseException("ALLOW_PLAINTEXT_LISTENER is off, but no listener uses TLS or SASL.");
+        }
         if (!scramUsers.isEmpty()) {
             StringBuilder lines = new StringBuilder();
             scramUsers.forEach((user, password) -> lines.append(user + "\t" + Container.escaped(password) + "\n"));
             container.write(ConfigureContainer.SCRAM_USERS, lines.toString());
         }
-        addZooKeeperLogin();
+        String protocol = variables.get("KAFKA_ZOOKEEPER_PROTOCOL", "PLAINTEXT").toUpperCase(Locale.ROOT);
+        if (!protocol.matches("PLAINTEXT|SASL|SSL|SASL_SSL")) {
+            throw new TerseException(
+                    "KAFKA_ZOOKEEPER_PROTOCOL is '" + protocol + "'. It can be PLAINTEXT, SASL, SSL or SASL_SSL.");
+        }
+        if (protocol.endsWith("SSL")) {
+            addZooKeeperTls();
+        }
+        addZooKeeperLogin(protocol);
     }
 
     private void addLogins(Listener listener, String mechanism) {
@@ -76,14 +107,15 @@ final class BitnamiSecurity {
         }
         Map<String, String> users = Jaas.users(variables, "KAFKA_CLIENT", "user");
         String options = "";
-        if (listener.name().equalsIgnoreCase(interBrokerListener())
-                && mechanism.equals(settings.get("sasl.mechanism.inter.broker.protocol"))) {
+        boolean betweenBrokers = listener.name().equalsIgnoreCase(interBrokerListener());
+        // The generated file had one list of users for all listeners.
+        if ((betweenBrokers || Jaas.expectsGeneratedFile(container, variables))
+                && mechanism.equals(interBrokerMechanism())) {
             String password = variables.get(BROKER_PASSWORD, "");
             if (!password.isEmpty()) {
-                String user = variables.get("KAFKA_INTER_BROKER_USER", "user");
-                users.put(user, password);
-                options = " " + Jaas.login(user, password);
-            } else if (needsSetting) {
+                users.put(brokerUser(), password);
+                options = " " + Jaas.login(brokerUser(), password);
+            } else if (betweenBrokers && needsSetting) {
                 throw noDefault(BROKER_PASSWORD, listener);
             }
         }
@@ -100,6 +132,14 @@ final class BitnamiSecurity {
         }
     }
 
+    private String brokerUser() {
+        return variables.get("KAFKA_INTER_BROKER_USER", "user");
+    }
+
+    private String interBrokerMechanism() {
+        return settings.getOrDefault("sasl.mechanism.inter.broker.protocol", "");
+    }
+
     private String interBrokerListener() {
         return settings.getOrDefault(
                 "inter.broker.listener.name", settings.getOrDefault("security.inter.broker.protocol", "INTERNAL"));
@@ -113,13 +153,7 @@ final class BitnamiSecurity {
     private void addCertificates(Listener listener) {
         String type = variables.get("KAFKA_TLS_TYPE", "JKS").toUpperCase(Locale.ROOT);
         String ending = type.toLowerCase(Locale.ROOT);
-        Path keystore = certificate("kafka.keystore." + ending);
-        if (type.equals("PEM")) {
-            // Kafka expects the key and its certificates in one file.
-            container.write("keystore.pem", read(certificate("kafka.keystore.key")) + read(keystore));
-            keystore = container.written("keystore.pem");
-        }
-        settings.putIfAbsent("ssl.keystore.location", keystore.toString());
+        settings.putIfAbsent("ssl.keystore.location", keystore("kafka", ending).toString());
         settings.putIfAbsent("ssl.keystore.type", type);
         settings.putIfAbsent(
                 "ssl.truststore.location",
@@ -138,6 +172,17 @@ final class BitnamiSecurity {
         }
     }
 
+    /** @param owner "kafka" for the listeners, or "zookeeper" for the client of ZooKeeper */
+    private Path keystore(String owner, String ending) {
+        String name = owner + ".keystore." + ending;
+        if (!ending.equals("pem")) {
+            return certificate(name);
+        }
+        // Kafka expects the key and its certificates in one file.
+        container.write(name, read(certificate(owner + ".keystore.key")) + read(certificate(name)));
+        return container.written(name);
+    }
+
     private void addClientAuth(Listener listener) {
         settings.putIfAbsent("ssl.client.auth", variables.get("KAFKA_TLS_CLIENT_AUTH", "required"));
         String clientAuth = variables.get("KAFKA_TLS_" + listener.name() + "_CLIENT_AUTH", "");
@@ -154,27 +199,46 @@ final class BitnamiSecurity {
         try {
             return Files.readString(file).strip() + "\n";
         } catch (IOException e) {
-            throw new TerseException("A listener uses TLS, but " + file + " cannot be read. Mount it there.");
+            throw new TerseException("TLS is on, but " + file + " cannot be read. Mount it there.");
         }
     }
 
-    private void addZooKeeperLogin() {
-        String protocol = variables.get("KAFKA_ZOOKEEPER_PROTOCOL", "").toUpperCase(Locale.ROOT);
-        if (!List.of("", "PLAINTEXT", "SASL").contains(protocol)) {
-            throw new TerseException("KAFKA_ZOOKEEPER_PROTOCOL=" + protocol + " is not supported. "
-                    + "For TLS, set KAFKA_CFG_ZOOKEEPER_SSL_CLIENT_ENABLE and the settings beside it instead.");
+    private void addZooKeeperTls() {
+        String prefix = "KAFKA_ZOOKEEPER_TLS_";
+        String ending = variables.get(prefix + "TYPE", "JKS").toLowerCase(Locale.ROOT);
+        settings.put("zookeeper.ssl.client.enable", "true");
+        // ZooKeeper may not ask for a certificate.
+        if (Files.exists(certificate("zookeeper.keystore." + ending))) {
+            settings.putIfAbsent(
+                    "zookeeper.ssl.keystore.location",
+                    keystore("zookeeper", ending).toString());
         }
+        settings.putIfAbsent(
+                "zookeeper.ssl.truststore.location",
+                variables.get(
+                        prefix + "TRUSTSTORE_FILE",
+                        certificate("zookeeper.truststore." + ending).toString()));
+        for (String store : List.of("keystore", "truststore")) {
+            String password = variables.get(prefix + store.toUpperCase(Locale.ROOT) + "_PASSWORD", "");
+            if (!password.isEmpty()) {
+                settings.putIfAbsent("zookeeper.ssl." + store + ".password", Container.escaped(password));
+            }
+        }
+        if (!variables.isOn(prefix + "VERIFY_HOSTNAME", true)) {
+            settings.putIfAbsent("zookeeper.ssl.endpoint.identification.algorithm", "");
+        }
+    }
+
+    private void addZooKeeperLogin(String protocol) {
         if (Jaas.hasUsersFile(container, variables)) {
             return;
         }
         String user = variables.get("KAFKA_ZOOKEEPER_USER", "");
         if (!user.isEmpty()) {
             String login = Jaas.login(user, variables.get("KAFKA_ZOOKEEPER_PASSWORD", ""));
-            container.write(
-                    Jaas.FILE,
-                    "Client {\n  org.apache.zookeeper.server.auth.DigestLoginModule required\n  " + login + ";\n};\n");
-        } else if (protocol.equals("SASL")) {
-            throw new TerseException("KAFKA_ZOOKEEPER_PROTOCOL=SASL needs KAFKA_ZOOKEEPER_USER.");
+            container.write(Jaas.FILE, Jaas.section("Client", "\n  " + login));
+        } else if (protocol.startsWith("SASL")) {
+            throw new TerseException("KAFKA_ZOOKEEPER_PROTOCOL=" + protocol + " needs KAFKA_ZOOKEEPER_USER.");
         }
     }
 }

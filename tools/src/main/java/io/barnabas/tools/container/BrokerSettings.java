@@ -31,7 +31,7 @@ final class BrokerSettings {
             + "|(CFG|JMX|LOG4J|TOOLS_LOG4J|KRAFT|CUB|TLS|SKIP|ZOOKEEPER_TLS)_.*"
             + "|CLIENT_(USERS?|PASSWORDS?|LISTENER_NAME|SASL_MECHANISM)"
             + "|((INTER_)?BROKER|CONTROLLER|ZOOKEEPER)_(USER|PASSWORD)|ZOOKEEPER_PROTOCOL"
-            + "|HOME|VERSION|DEBUG|CLUSTER_ID|ENABLE_KRAFT|CERTIFICATE_PASSWORD|CREATE_TOPICS|MOUNTED_CONF_DIR"
+            + "|HOME|VERSION|DEBUG|CLUSTER_ID|ENABLE_KRAFT|CERTIFICATE_PASSWORD|CREATE_TOPICS|(MOUNTED_CONF|VOLUME)_DIR"
             + "|ZOOKEEPER_CLIENT_?CNXN_?SOCKET");
 
     /** Settings that only mean something with KRaft. */
@@ -118,6 +118,7 @@ final class BrokerSettings {
         }
         container.say("The settings are those of " + file + ". Variables do not change them.");
         variables.acceptRepetitions("KAFKA_CFG_", settings);
+        new BitnamiSecurity(container, variables, settings).addToFile();
     }
 
     private void readVariables() {
@@ -147,6 +148,8 @@ final class BrokerSettings {
         }
         addStores();
         if (fromBitnami) {
+            // There, KAFKA_LOG_DIR is the folder of the broker's own log, not that of the data.
+            settings.remove("log.dir", variables.get("KAFKA_LOG_DIR"));
             new BitnamiSecurity(container, variables, settings).add();
         }
     }

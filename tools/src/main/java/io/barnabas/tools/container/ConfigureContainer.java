@@ -106,8 +106,9 @@ public final class ConfigureContainer {
             return "schema-registry";
         }
         boolean broker = variables.has(
-                "KAFKA_(CFG_.*|ZOOKEEPER_CONNECT|PROCESS_ROLES|BROKER_ID|NODE_ID|LISTENERS|ADVERTISED_LISTENERS)")
-                || mounted.first(BitnamiSecurity.places(variables, "server.properties")).isPresent();
+                        "KAFKA_(CFG_.*|ZOOKEEPER_CONNECT|PROCESS_ROLES|BROKER_ID|NODE_ID|LISTENERS|ADVERTISED_LISTENERS)")
+                || mounted.first(BitnamiSecurity.places(variables, "server.properties"))
+                        .isPresent();
         boolean zookeeper = variables.has("(ZOO|ZOOKEEPER)_.*|ALLOW_ANONYMOUS_LOGIN")
                 || ZooKeeperSettings.places(variables).stream().anyMatch(container::has);
         return !broker && zookeeper ? "zookeeper" : "broker";

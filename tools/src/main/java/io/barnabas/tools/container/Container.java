@@ -77,8 +77,9 @@ record Container(Path root, String configuration, Consumer<String> log) {
         try {
             Files.deleteIfExists(written(name));
         } catch (IOException e) {
-            throw new TerseException(written(name) + " cannot be replaced, but the container writes this file. If it is mounted,"
-                    + " mount it as /opt/bitnami/kafka/config/server.properties, or as /conf/zoo.cfg for ZooKeeper.");
+            throw new TerseException(
+                    written(name) + " cannot be replaced, but the container writes this file. If it is mounted,"
+                            + " mount it as /opt/bitnami/kafka/config/server.properties, or as /conf/zoo.cfg for ZooKeeper.");
         }
     }
 }

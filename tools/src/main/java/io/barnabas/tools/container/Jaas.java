@@ -12,14 +12,24 @@ final class Jaas {
     /** The file that {@code scripts/container/run} passes to the JVM. Its name must not be that of a mounted file. */
     static final String FILE = "barnabas_jaas.conf";
 
+    private static final String OPTION = "-D" + JaasConfig.FILE_PROPERTY;
+    private static final String BITNAMI_FILE = "/opt/bitnami/kafka/config/kafka_jaas.conf";
     private static final String LIST = "[;,\\s]+";
 
     private Jaas() {}
 
+    /**
+     * Whether an option names a JAAS file that Bitnami's image would generate, as its charts up to 23 do. The start script removes
+     * that option.
+     */
+    static boolean expectsGeneratedFile(Container container, Variables variables) {
+        return variables.hasJvmOption(OPTION + "=" + BITNAMI_FILE) && !container.has(BITNAMI_FILE);
+    }
+
     /** Whether the JVM gets a JAAS file of the user. The JVM reads only one, and the user's option comes last. */
     static boolean hasUsersFile(Container container, Variables variables) {
         return Files.exists(container.written(FILE))
-                || variables.hasJvmOption("-D" + JaasConfig.FILE_PROPERTY);
+                || (variables.hasJvmOption(OPTION) && !expectsGeneratedFile(container, variables));
     }
 
     /**

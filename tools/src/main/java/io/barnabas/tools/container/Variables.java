@@ -27,8 +27,8 @@ final class Variables {
             "SSL|TLS|SASL|JAAS|AUTH|ACL|USER|PASSWORD|SECUR|CREDENTIAL|(KEY|TRUST)STORE|FIPS|ZOOKEEPER_PROTOCOL");
 
     /** These only grant rights, or tell the commands of the other images how to log in. */
-    private static final Pattern NO_PROTECTION =
-            Pattern.compile("KAFKA_CFG_SUPER_USERS|KAFKA_CLIENT_SASL_MECHANISM|ZOOKEEPER_SASL_ENABLED|ZOO_CLIENT_(USER|PASSWORD)");
+    private static final Pattern NO_PROTECTION = Pattern.compile(
+            "KAFKA_CFG_SUPER_USERS|KAFKA_CLIENT_SASL_MECHANISM|ZOOKEEPER_SASL_ENABLED|ZOO_CLIENT_(USER|PASSWORD)");
 
     private static final Pattern ON = Pattern.compile("(?i)yes|true|1");
     private static final Pattern OFF = Pattern.compile("(?i)no|false|0|");

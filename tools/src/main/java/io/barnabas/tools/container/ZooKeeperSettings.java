@@ -151,7 +151,9 @@ final class ZooKeeperSettings {
         if (known || !(NO_SETTING.matcher(variable).matches() || Variables.protects(variable))) {
             String value = variables.get(prefix + variable);
             if (!value.isEmpty()) {
-                settings.put(property(variable), value.replaceAll("(?i)^yes$", "true").replaceAll("(?i)^no$", "false"));
+                settings.put(
+                        property(variable),
+                        value.replaceAll("(?i)^yes$", "true").replaceAll("(?i)^no$", "false"));
             }
         }
     }

@@ -314,6 +314,9 @@ class ConfigureContainerTest {
                 "KAFKA_CFG_TLS_CLIENT_AUTH=required KAFKA_CFG_LISTENERS=SSL://:9092",
                 "KAFKA_ZOOKEEPER_SSL_TRUSTSTORE_FILENAME=trust.jks KAFKA_ZOOKEEPER_CONNECT=zk:2182",
                 "KAFKA_ZOOKEEPER_PROTOCOL=SSL KAFKA_ZOOKEEPER_CONNECT=zk:2182",
+                "KAFKA_ZOOKEEPER_PROTOCOL=TLS KAFKA_CFG_ZOOKEEPER_CONNECT=zk:2182",
+                "KAFKA_ZOOKEEPER_PROTOCOL=SASL_SSL KAFKA_CFG_ZOOKEEPER_CONNECT=zk:2182",
+                "KAFKA_ZOOKEEPER_TLS_KEYSTORE_PASSWORD=x KAFKA_CFG_ZOOKEEPER_CONNECT=zk:2182",
                 "KAFKA_ZOOKEEPER_PROTOCOL=SASL KAFKA_CFG_ZOOKEEPER_CONNECT=zk:2181",
                 "KAFKA_ZOOKEEPER_USER=a KAFKA_CFG_BROKER_ID=1 KAFKA_OPTS=-Djava.security.auth.login.config=/other",
                 "ALLOW_PLAINTEXT_LISTENER=no KAFKA_CFG_ZOOKEEPER_CONNECT=zk:2181",
@@ -343,6 +346,7 @@ class ConfigureContainerTest {
         "/conf/zoo.cfg, ALLOW_ANONYMOUS_LOGIN, no",
         "/bitnami/kafka/config/server.properties, KAFKA_CFG_ZOOKEEPER_SET_ACL, true",
         "/opt/bitnami/kafka/config/server.properties, KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP, 'A:PLAINTEXT,B:SSL'",
+        "/opt/bitnami/kafka/config/server.properties, KAFKA_ZOOKEEPER_BOOTSTRAP_SCRAM_USERS, true",
         "/bitnami/kafka/config/server.properties, ALLOW_PLAINTEXT_LISTENER, no",
         "/bitnami/kafka/config/server.properties, KAFKA_CFG_ALLOW_EVERYONE_IF_NO_ACL_FOUND, false"
     })
