@@ -68,7 +68,7 @@ public final class Events {
     }
 
     /** The same with further settings of the consumer. */
-    static Map<Integer, List<ConsumerRecord<String, String>>> read(
+    public static Map<Integer, List<ConsumerRecord<String, String>>> read(
             String bootstrap, String topic, Map<String, String> further) {
         Map<Integer, List<ConsumerRecord<String, String>>> found = new TreeMap<>();
         forEach(bootstrap, topic, further, record -> found.computeIfAbsent(record.partition(), p -> new ArrayList<>())
