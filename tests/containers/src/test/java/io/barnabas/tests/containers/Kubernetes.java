@@ -3,8 +3,8 @@ package io.barnabas.tests.containers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.RunningProcess;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +26,10 @@ final class Kubernetes implements AutoCloseable {
 
     static final Duration LIMIT = Duration.ofMinutes(15);
 
+    private static final String SCRIPT = Installation.HOME
+            .resolve("tests/containers/src/test/resources/kubernetes")
+            .toString();
+
     private final Path dir;
     private final RunningProcess cluster;
 
@@ -37,10 +41,12 @@ final class Kubernetes implements AutoCloseable {
     /** Skips the test if this machine lacks a program or a privilege. */
     static void assumeAvailable() {
         RunningProcess check = script(Path.of("."), "check");
-        assumeTrue(check.awaitExit(LIMIT) == 0, () -> "See the class Kubernetes for what it needs.\n" + check.transcript());
+        assumeTrue(
+                check.awaitExit(LIMIT) == 0,
+                () -> "See the class Kubernetes for what it needs.\n" + check.transcript());
     }
 
-    /** Starts a cluster, or skips the test. Its state and logs go to the existing folder {@code dir}. */
+    /** Starts a cluster, or skips the test. Its volumes and logs go to the existing folder {@code dir}. */
     static Kubernetes start(Path dir) {
         assumeAvailable();
         Kubernetes kubernetes = new Kubernetes(dir);
@@ -84,12 +90,15 @@ final class Kubernetes implements AutoCloseable {
 
     /** The command line that runs a command on the node. */
     List<String> inside(String... command) {
-        return List.of(join(List.of("bash", scriptFile(), "enter", dir.toString()), command));
+        return List.of(join(List.of("bash", SCRIPT, "enter", dir.toString()), command));
     }
 
     /** The pods, the last warnings and the end of each container's log, for the message of a failure. */
     String state() {
-        return run("sh", "-c", """
+        return run(
+                "sh",
+                "-c",
+                """
                 kubectl get pods --output wide
                 kubectl events --types Warning | tail -n 20
                 for pod in $(kubectl get pods --output name); do kubectl logs "$pod" --all-containers --prefix --tail 30; done
@@ -97,22 +106,15 @@ final class Kubernetes implements AutoCloseable {
                 """);
     }
 
-    private static String output(RunningProcess process) {
+    /** Waits for a command, which must succeed, and returns its standard output. */
+    static String output(RunningProcess process) {
         assertEquals(0, process.awaitExit(LIMIT), process::transcript);
         return String.join("\n", process.out());
     }
 
     private static RunningProcess script(Path dir, String... arguments) {
-        List<String> command = List.of(join(List.of("bash", scriptFile()), arguments));
+        List<String> command = List.of(join(List.of("bash", SCRIPT), arguments));
         return RunningProcess.start("kubernetes " + arguments[0], dir, Map.of(), command);
-    }
-
-    private static String scriptFile() {
-        try {
-            return Path.of(Kubernetes.class.getResource("/kubernetes").toURI()).toString();
-        } catch (URISyntaxException e) {
-            throw new AssertionError(e);
-        }
     }
 
     private static String[] join(List<String> first, String... rest) {

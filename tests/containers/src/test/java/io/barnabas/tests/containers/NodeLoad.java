@@ -101,7 +101,8 @@ final class NodeLoad implements AutoCloseable {
         Await.until(
                 "partition " + partition + " acknowledges a record",
                 Duration.ofMinutes(3),
-                () -> ledger.acknowledged(partition) > before || !ledger.failures().isEmpty(),
+                () -> ledger.acknowledged(partition) > before
+                        || !ledger.failures().isEmpty(),
                 ledger::toString);
     }
 }
