@@ -23,7 +23,7 @@ class ScriptsTest {
         // Given
         assumeTrue(isInstalled("shellcheck"), "shellcheck is not installed");
         List<String> command = new ArrayList<>(List.of("shellcheck", "--severity=warning"));
-        for (String folder : List.of("bin", "scripts", ".ci", "config/kubernetes")) {
+        for (String folder : List.of("bin", "scripts", ".ci", "config/kubernetes", "tests/containers/src")) {
             List<String> scripts = Sources.below(Sources.top().resolve(folder)).stream()
                     .filter(ScriptsTest::isShellScript)
                     .map(Path::toString)
