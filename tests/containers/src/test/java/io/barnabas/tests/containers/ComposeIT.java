@@ -1,0 +1,95 @@
+package io.barnabas.tests.containers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The files in {@code config/compose}, used as their first lines say. */
+@Tag("containers")
+class ComposeIT {
+    private static final String ONE = "docker-compose -f config/compose/one-broker.yaml ";
+    private static final String THREE = "docker-compose -f config/compose/three-brokers.yaml ";
+    private static final String CURL = "curl --silent --show-error --fail ";
+
+    @RegisterExtension
+    final Docker docker = new Docker();
+
+    @BeforeEach
+    void buildImage() {
+        docker.locate("docker-compose");
+        // The name server of Docker needs it.
+        docker.locate("iptables");
+        docker.engine().docker("tag", Images.build(docker.engine(), "broker"), "barnabas");
+    }
+
+    @Test
+    void shouldKeepARecordWithItsSchemaAndShowBothInTheConsole() {
+        // Given
+        String avro =
+                " --bootstrap-server 127.0.0.1:9092 --topic orders --property schema.registry.url=http://127.0.0.1:8081";
+        docker.shell(ONE + "up --wait");
+        docker.shell("echo 4711 | kafka-avro-console-producer.sh" + avro + " --property 'value.schema=\"long\"'");
+
+        // When
+        docker.shell(ONE + "down");
+        docker.shell(ONE + "up --wait");
+
+        // Then
+        assertEquals(
+                "4711",
+                docker.shell("kafka-avro-console-consumer.sh" + avro
+                        + " --from-beginning --max-messages 1 --timeout-ms 180000"));
+        docker.await(CURL + "127.0.0.1:8090/topics", "orders");
+        docker.await(CURL + "127.0.0.1:8090/schemas", "orders-value");
+        assertEquals(List.of("127.0.0.1:8081", "127.0.0.1:8090", "127.0.0.1:9092"), publishedPorts());
+    }
+
+    @Test
+    void shouldServeWithoutABrokerAndAZooKeeperServerAndKeepItsData() {
+        // Given
+        String brokers = "127.0.0.1:9092,127.0.0.1:9093,127.0.0.1:9094";
+        String produce = " | kafka-console-producer.sh --bootstrap-server " + brokers + " --topic orders";
+        docker.shell(THREE + "up --wait");
+        docker.shell("seq 1 100" + produce);
+
+        // When
+        docker.shell(THREE + "stop broker-2");
+        docker.shell(THREE + "stop --timeout 120 zookeeper-3");
+        docker.shell("seq 101 200" + produce);
+        docker.shell(THREE + "down");
+        docker.shell(THREE + "up --wait");
+
+        // Then
+        assertEquals(
+                IntStream.rangeClosed(1, 200).boxed().toList(),
+                docker.consume(brokers, "orders", 200).stream()
+                        .map(Integer::valueOf)
+                        .sorted()
+                        .toList());
+        String topic = docker.shell("kafka-topics.sh --bootstrap-server " + brokers + " --describe --topic orders");
+        assertEquals(
+                3,
+                topic.lines()
+                        .filter(line -> line.matches(".*Isr: \\d,\\d,\\d\\b.*"))
+                        .count(),
+                topic);
+        for (int port = 8090; port <= 8092; port++) {
+            docker.await(CURL + "127.0.0.1:" + port + "/topics", "orders");
+        }
+        List<String> ports = publishedPorts();
+        assertEquals(6, ports.size(), ports::toString);
+        assertTrue(ports.stream().allMatch(port -> port.startsWith("127.0.0.1:")), ports::toString);
+    }
+
+    private List<String> publishedPorts() {
+        return docker.shell("docker ps --quiet | xargs -n 1 docker port | sed 's/.* -> //' | sort")
+                .lines()
+                .toList();
+    }
+}
