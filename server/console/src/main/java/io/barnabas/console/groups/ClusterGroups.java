@@ -51,6 +51,9 @@ public final class ClusterGroups {
     /** About 20 MB of memory for one call. */
     static final int MAX_OFFSETS = 200_000;
 
+    /** A link fails if more than 1,000 requests wait, and all pages share it. */
+    private static final int MAX_WAITING = 100;
+
     /** With the states and types of groups. */
     private static final int LIST_VERSION = 5;
     /** With static members. */
@@ -219,6 +222,16 @@ public final class ClusterGroups {
      */
     public Map<String, List<GroupOffset>> committed(Collection<String> ids) {
         AtomicInteger left = new AtomicInteger(MAX_OFFSETS);
+        Map<String, List<GroupOffset>> committed = new HashMap<>();
+        List<String> all = List.copyOf(ids);
+        for (int first = 0; first < all.size(); first += MAX_WAITING) {
+            addCommitted(all.subList(first, Math.min(all.size(), first + MAX_WAITING)), committed, left);
+        }
+        addShareGroups(committed, left);
+        return committed;
+    }
+
+    private void addCommitted(List<String> ids, Map<String, List<GroupOffset>> committed, AtomicInteger left) {
         Map<String, CompletableFuture<List<GroupOffset>>> answers = new LinkedHashMap<>();
         for (String id : ids) {
             int broker = coordinator(id);
@@ -232,15 +245,12 @@ public final class ClusterGroups {
                                 (OffsetFetchResponseData response) -> offsets(response, left)));
             }
         }
-        Map<String, List<GroupOffset>> committed = new HashMap<>();
         answers.forEach((id, answer) -> {
             List<GroupOffset> offsets = BrokerClient.await(answer);
             if (offsets != null) {
                 committed.put(id, offsets);
             }
         });
-        addShareGroups(committed, left);
-        return committed;
     }
 
     /** A share group has no committed offsets, and other groups have no start offsets. */
