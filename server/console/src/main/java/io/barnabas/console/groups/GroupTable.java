@@ -25,6 +25,9 @@ public final class GroupTable {
     /** No request finds the groups of a topic, so each group is asked. */
     static final int MAX_REQUESTED = 500;
 
+    /** The most groups whose members and offsets one page reads, in order to sort them. */
+    static final int MAX_SORTED = 5_000;
+
     private final ClusterGroups groups;
     private final PartitionOffsets offsets;
 
@@ -73,7 +76,8 @@ public final class GroupTable {
 
     /** One row for each group, with its lag in the topics that the user may describe. */
     private List<Row> rows(List<ListedGroup> listed, User user) {
-        Map<String, GroupDescription> described = groups.describe(ids(visible(listed, user)));
+        List<ListedGroup> first = listed.subList(0, Math.min(listed.size(), MAX_SORTED));
+        Map<String, GroupDescription> described = groups.describe(ids(visible(first, user)));
         return rows(listed, described, committed(described.keySet(), user::maySeeTopic));
     }
 

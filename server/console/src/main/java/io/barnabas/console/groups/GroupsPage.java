@@ -83,6 +83,11 @@ public final class GroupsPage implements Page {
         List<ListedGroup> inState = found.stream()
                 .filter(group -> state.isEmpty() || group.groupState().equals(state))
                 .toList();
+        List<String> problems = GroupTable.problems(listing);
+        if (GroupTable.needsAll(by) && inState.size() > GroupTable.MAX_SORTED) {
+            problems.add("Only the first " + Format.count(GroupTable.MAX_SORTED)
+                    + " groups by name are sorted by this column. Search for a part of the name, or choose a state.");
+        }
         return new Groups(
                 address.apply(from),
                 GroupTable.needsAll(by) && inState.size() > Slice.ROWS ? 60 : 5,
@@ -91,7 +96,7 @@ public final class GroupsPage implements Page {
                 states(found, search, state),
                 by,
                 table.slice(inState, by, from, address, user),
-                GroupTable.problems(listing));
+                problems);
     }
 
     private static List<StateCount> states(List<ListedGroup> found, String search, String selected) {

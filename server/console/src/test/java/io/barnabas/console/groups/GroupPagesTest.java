@@ -83,6 +83,19 @@ class GroupPagesTest {
     }
 
     @Test
+    void shouldReadALimitedNumberOfGroupsForSorting() {
+        for (int i = 0; i < GroupTable.MAX_SORTED; i++) {
+            cluster.group("a" + i, 1, Map.of());
+        }
+
+        String page = Html.visible(groups.show(Html.request("sort", "lag"), user));
+
+        assertFalse(page.contains("billing"), page);
+        assertTrue(page.contains("Only the first 5,000 groups by name are sorted"), page);
+        assertFalse(Html.visible(groups.show(Html.request(), user)).contains("Only the first"));
+    }
+
+    @Test
     void shouldShowALowerLimitIfALeaderDoesNotAnswer() {
         cluster.silent.add(2);
         String page = Html.visible(groups.show(Html.request(), user));
