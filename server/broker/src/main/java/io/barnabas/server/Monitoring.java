@@ -67,7 +67,7 @@ final class Monitoring {
     RequestObserver observer(KafkaConfig config, Time time) {
         RequestObserver all = requests.and(new RequestLogger(LoggerFactory.getLogger(RequestLogger.LOGGER)));
         if (config.get(BarnabasConfigs.HTTP_ACTIONS)) {
-            brokerCallers = new BrokerCallers();
+            brokerCallers = new BrokerCallers(config.listeners().betweenBrokers());
             all = all.and(brokerCallers);
         }
         long slowMs = config.get(BarnabasConfigs.SLOW_REQUEST_MS);
