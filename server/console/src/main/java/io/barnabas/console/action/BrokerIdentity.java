@@ -59,15 +59,25 @@ record BrokerIdentity(
         String listener = config.listeners().interBrokerListenerName();
         broker.broker().metadataCache().image().brokers().values().forEach(each -> each.endPoint(listener)
                 .ifPresent(endPoint -> addresses.addAll(resolve(endPoint.host()))));
+        return of(config, principals, addresses);
+    }
+
+    /** Adds what the settings tell. */
+    static BrokerIdentity of(KafkaConfig config, Set<KafkaPrincipal> principals, Set<InetAddress> addresses) {
+        List<String> withLogins = config.listeners().betweenBrokers().stream()
+                .filter(listener ->
+                        config.listeners().securityProtocol(listener).usesSasl())
+                .toList();
         String mechanism = config.get(SaslConfigs.SASL_MECHANISM_INTER_BROKER_PROTOCOL);
         ScramMechanism scram = ScramMechanism.forName(mechanism)
-                .filter(any -> config.listeners().interBrokerSecurityProtocol().usesSasl())
+                .filter(any -> !withLogins.isEmpty())
                 .orElse(null);
         Set<String> scramUsers = new HashSet<>();
         if (scram != null) {
             principals.forEach(principal -> scramUsers.add(principal.name()));
             // A principal builder can give the principal another name.
-            new BrokerLogins(config, listener).user(mechanism).ifPresent(scramUsers::add);
+            withLogins.forEach(listener ->
+                    new BrokerLogins(config, listener).user(mechanism).ifPresent(scramUsers::add));
         }
         return new BrokerIdentity(principals, addresses, scram, scramUsers, AuthorizerConfig.of(config));
     }
