@@ -80,9 +80,14 @@ public final class SubjectPage implements Page {
             return Response.text(
                     403, user.principal() + " may neither read the topic of this subject nor alter the cluster.");
         }
+        String version = request.parameter(VERSION);
+        // A proxy in front of the registry may decode slashes and resolve dots, and so reach another subject.
+        if (!version.matches("(-?[0-9]+|latest)?")) {
+            return Response.text(400, "The version must be a number.");
+        }
         Subject subject;
         try {
-            subject = subject(name, request.parameter(VERSION));
+            subject = subject(name, version);
         } catch (IOException e) {
             subject = new Subject(name, e.getMessage(), List.of(), null, "", null, List.of());
         }

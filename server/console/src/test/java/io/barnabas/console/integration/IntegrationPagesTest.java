@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class IntegrationPagesTest {
@@ -111,6 +112,19 @@ class IntegrationPagesTest {
         assertTrue(show(new ConnectorsPage(this::responseTo, 1, templates)).contains("does not answer"));
         assertTrue(show(new SubjectsPage(null, 1, templates)).contains("confluent.schema.registry.url"));
         assertEquals(1, show(new ConnectorsPage(null, 1, templates)).split("barnabas.connect.url").length - 1);
+    }
+
+    @Test
+    void shouldNotPassOnAVersionThatLeadsToAnotherSubject() {
+        SubjectPage page = new SubjectPage(this::responseTo, 1, templates);
+        Function<String, Integer> status =
+                version -> page.show(Html.request("subject", "orders-value", "version", version), USER)
+                        .status();
+
+        assertEquals(400, status.apply("../../salaries-value/versions/1"));
+        assertEquals(400, status.apply(".."));
+        // A reference can name the latest version like this.
+        assertEquals(200, status.apply("-1"));
     }
 
     @Test
