@@ -51,7 +51,9 @@ final class BrokerSite implements Site {
             reply.accept(Response.text(404, "Not found. This broker has " + String.join(", ", pages.keySet()) + "."));
         } else if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
             reply.accept(Response.text(405, "Only GET and HEAD are supported.", ALLOW_READ));
-        } else if (startsWork(request) && isCrossOrigin(request) && !"none".equals(request.header("Sec-Fetch-Site"))) {
+        } else if ((startsWork(request) || isEmbedded(request))
+                && isCrossOrigin(request)
+                && !"none".equals(request.header("Sec-Fetch-Site"))) {
             reply.accept(
                     Response.text(403, "Another web site cannot start this. Open the console, and start it there."));
         } else {
@@ -65,6 +67,15 @@ final class BrokerSite implements Site {
      */
     private static boolean startsWork(Request request) {
         return request.path().startsWith("/actions/") || request.isTrue("download") || request.isTrue("plan");
+    }
+
+    /**
+     * Whether a page loads this in the background. A foreign page cannot read the response, but can measure its time. With a filter,
+     * that would reveal the content of messages.
+     */
+    private static boolean isEmbedded(Request request) {
+        String destination = request.header("Sec-Fetch-Dest");
+        return destination != null && !destination.equals("document") && !FOR_ANY_NAME.contains(request.path());
     }
 
     private static void handleChange(Site change, Request request, Consumer<Response> reply) {

@@ -95,6 +95,21 @@ class BrokerSiteTest {
         assertEquals(List.of(expected), statuses);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "cross-site, document, 200",
+        "cross-site, empty, 403",
+        "same-site, image, 403",
+        "cross-site, iframe, 403",
+        "same-origin, empty, 200"
+    })
+    void shouldLetForeignPagesOnlyLinkToAPage(String from, String destination, int expected) {
+        var headers = Map.of("Host", "broker1", "Sec-Fetch-Site", from, "Sec-Fetch-Dest", destination);
+
+        assertEquals(expected, response("GET", "/metrics", headers).status());
+        assertEquals(200, response("GET", "/health", headers).status());
+    }
+
     @Test
     void shouldNameThePagesThatExist() throws IOException {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
