@@ -47,7 +47,10 @@ public final class ClientsFeature implements Feature {
 
     private CompletableFuture<DescribeClientsResponseData> describe(
             RequestContext context, DescribeClientsRequestData request) {
-        Permissions.requireCluster(context, AclOperation.DESCRIBE);
+        // Brokers ask each other for the totals every minute, and ClusterAction may be their only permission.
+        if (!request.onlyTotals() || !Permissions.isClusterAllowed(context, AclOperation.CLUSTER_ACTION)) {
+            Permissions.requireCluster(context, AclOperation.DESCRIBE);
+        }
         DescribeClientsResponseData response = request.onlyTotals()
                 ? new DescribeClientsResponseData().setUptimeMs(tracker.nowMs())
                 : tracker.describe(request.outdated());
