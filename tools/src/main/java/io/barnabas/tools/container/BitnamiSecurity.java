@@ -186,8 +186,8 @@ final class BitnamiSecurity {
     private void addClientAuth(Listener listener) {
         settings.putIfAbsent("ssl.client.auth", variables.get("KAFKA_TLS_CLIENT_AUTH", "required"));
         String clientAuth = variables.get("KAFKA_TLS_" + listener.name() + "_CLIENT_AUTH", "");
-        if (clientAuth.isEmpty() && listener.usesSasl()) {
-            // SASL_SSL ignores the setting for all listeners.
+        if (clientAuth.isEmpty() && listeners().stream().noneMatch(other -> other.usesTls() && !other.usesSasl())) {
+            // SASL_SSL ignores the setting for all listeners, so the variable would have no effect.
             clientAuth = variables.get("KAFKA_TLS_CLIENT_AUTH", "");
         }
         if (!clientAuth.isEmpty()) {

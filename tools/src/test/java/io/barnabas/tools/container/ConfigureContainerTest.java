@@ -379,6 +379,15 @@ class ConfigureContainerTest {
         assertTrue(written().contains(setting), written());
     }
 
+    @Test
+    void shouldAskNoSaslClientForACertificateBecauseOfAnotherListener() throws IOException {
+        configure(environment("KAFKA_CFG_LISTENERS=SSL://:9092,SASL_SSL://:9094 KAFKA_TLS_CLIENT_AUTH=required"
+                + " KAFKA_CLIENT_PASSWORDS=x"));
+
+        assertTrue(written().contains("\nssl.client.auth=required\n"), written());
+        assertFalse(written().contains("sasl_ssl.ssl.client.auth"), written());
+    }
+
     private static Map<String, String> environment(String variables) {
         return Arrays.stream(variables.split(" "))
                 .map(variable -> variable.split("=", 2))
