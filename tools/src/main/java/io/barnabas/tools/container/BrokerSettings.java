@@ -203,6 +203,7 @@ final class BrokerSettings {
 
     /** Returns whether this container runs a broker. */
     private boolean replaceKRaft() throws IOException {
+        throwIfKRaftHasData();
         Set<String> roles = new HashSet<>(Arrays.asList(
                 settings.getOrDefault("process.roles", "broker,controller").split("\\s*,\\s*")));
         String node = settings.getOrDefault("node.id", settings.getOrDefault("broker.id", "1"));
@@ -235,6 +236,18 @@ final class BrokerSettings {
         settings.computeIfPresent(LISTENERS, (name, listeners) -> without(names, listeners));
         settings.computeIfPresent(ADVERTISED, (name, listeners) -> without(names, listeners));
         return roles.contains("broker");
+    }
+
+    /** Nothing may be written there: older brokers do not start beside ZooKeeper's folder, which would close the way back. */
+    private void throwIfKRaftHasData() throws IOException {
+        String folders = settings.get("log.dirs") + "," + settings.getOrDefault("metadata.log.dir", "");
+        for (String folder : folders.split(",", -1)) {
+            Path file = Path.of(folder.strip(), "meta.properties");
+            if (Files.exists(file) && Files.readAllLines(file).contains("version=1")) {
+                throw new TerseException(file.getParent() + " was written in KRaft mode, and cannot be read. Nothing"
+                        + " was changed. Go back to the old image, or use an empty volume.");
+            }
+        }
     }
 
     /** The address for the ZooKeeper server that replaces a controller; empty for all addresses. */

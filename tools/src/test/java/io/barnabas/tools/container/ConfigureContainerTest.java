@@ -388,6 +388,16 @@ class ConfigureContainerTest {
         assertFalse(written().contains("sasl_ssl.ssl.client.auth"), written());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"KAFKA_CFG_LOG_DIRS", "KAFKA_CFG_METADATA_LOG_DIR"})
+    void shouldRunNoZooKeeperOnTheVolumeOfAKRaftController(String variable) throws IOException {
+        mount("/kraft/meta.properties", "node.id=1\nversion=1\n");
+        Path data = inContainer("/kraft");
+
+        assertRefused(
+                "KAFKA_CFG_PROCESS_ROLES=controller " + variable + "=" + data, data + " was written in KRaft mode");
+    }
+
     private static Map<String, String> environment(String variables) {
         return Arrays.stream(variables.split(" "))
                 .map(variable -> variable.split("=", 2))
