@@ -45,6 +45,17 @@ final class BrokerSettings {
     private static final Pattern SASL_PROTOCOL = Pattern.compile("sasl\\.(plaintext|ssl)(?!\\.(key|trust|client\\.auth"
             + "|cipher|enabled|endpoint|engine|principal\\.mapping|protocol|provider|secure))");
 
+    /** Settings for which bitnami/kafka prefers the older KAFKA_X to KAFKA_CFG_X. */
+    private static final Pattern OLDER_NAME = Pattern.compile("(advertised\\.)?listeners|(broker|node)\\.id"
+            + "|listener\\.security\\.protocol\\.map|inter\\.broker\\.listener\\.name|zookeeper\\.connect"
+            + "|log\\.(dirs|retention\\.(bytes|hours)|segment\\.bytes)|message\\.max\\.bytes|num\\.partitions"
+            + "|(default|offsets\\.topic|transaction\\.state\\.log)\\.replication\\.factor"
+            + "|(delete\\.topic|auto\\.create\\.topics)\\.enable");
+
+    /** The settings behind the variables of bitnami/kafka whose names say something else. */
+    private static final Map<String, String> MISNAMED = Map.of(
+            "logs.dirs", "log.dirs", "segment.bytes", "log.segment.bytes", "max.message.bytes", "message.max.bytes");
+
     /** Files of other images and of older releases. A user may expect them to be read. */
     private static final List<String> UNREAD = List.of(
             "/etc/kafka/server.properties",
@@ -148,9 +159,24 @@ final class BrokerSettings {
         }
         addStores();
         if (fromBitnami) {
-            // There, KAFKA_LOG_DIR is the folder of the broker's own log, not that of the data.
-            settings.remove("log.dir", variables.get("KAFKA_LOG_DIR"));
+            readAsBitnamiDoes();
             new BitnamiSecurity(container, variables, settings).add();
+        }
+    }
+
+    private void readAsBitnamiDoes() {
+        variables.properties("KAFKA_", NO_SETTING).forEach((name, value) -> {
+            String setting = MISNAMED.getOrDefault(name, name);
+            if (!value.isEmpty() && OLDER_NAME.matcher(setting).matches()) {
+                settings.remove(name);
+                settings.put(setting, value);
+            }
+        });
+        // KAFKA_LOG_DIR is the folder of the broker's own log, not that of the data.
+        settings.remove("log.dir", variables.get("KAFKA_LOG_DIR"));
+        if (container.has("/bitnami")) {
+            // That image always sets log.dirs, so log.dir has never said where the data are.
+            settings.putIfAbsent("log.dirs", dataFolder());
         }
     }
 

@@ -398,6 +398,22 @@ class ConfigureContainerTest {
                 "KAFKA_CFG_PROCESS_ROLES=controller " + variable + "=" + data, data + " was written in KRaft mode");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "log.dirs=/old, KAFKA_LOGS_DIRS=/old",
+        "log.dirs=/old, KAFKA_LOG_DIRS=/old KAFKA_CFG_LOG_DIRS=/new",
+        "log.dirs=$ROOT/bitnami/kafka/data, KAFKA_CFG_LOG_DIR=/never/used",
+        "log.retention.hours=-1, KAFKA_LOG_RETENTION_HOURS=-1 KAFKA_CFG_LOG_RETENTION_HOURS=168",
+        "map=A:SSL, KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=A:SSL KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP=A:PLAINTEXT"
+    })
+    void shouldChooseAmongVariablesAsBitnamisImageDoes(String setting, String variables) throws IOException {
+        Files.createDirectories(inContainer("/bitnami"));
+
+        configure(environment("KAFKA_CFG_ZOOKEEPER_CONNECT=zk:2181 " + variables));
+
+        assertTrue(written().contains(setting.replace("$ROOT", root.toString()) + "\n"), written());
+    }
+
     private static Map<String, String> environment(String variables) {
         return Arrays.stream(variables.split(" "))
                 .map(variable -> variable.split("=", 2))
