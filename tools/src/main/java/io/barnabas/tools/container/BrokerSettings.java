@@ -32,7 +32,7 @@ final class BrokerSettings {
             + "|CLIENT_(USERS?|PASSWORDS?|LISTENER_NAME|SASL_MECHANISM)"
             + "|((INTER_)?BROKER|CONTROLLER|ZOOKEEPER)_(USER|PASSWORD)|ZOOKEEPER_PROTOCOL"
             + "|HOME|VERSION|DEBUG|CLUSTER_ID|ENABLE_KRAFT|CERTIFICATE_PASSWORD|CREATE_TOPICS|(MOUNTED_CONF|VOLUME)_DIR"
-            + "|ZOOKEEPER_CLIENT_?CNXN_?SOCKET");
+            + "|ZOOKEEPER_CLIENT_?CNXN_?SOCKET|EXTRA_FLAGS");
 
     /** Settings that only mean something with KRaft. */
     private static final Pattern KRAFT = Pattern.compile("process\\.roles|node\\.id|controller\\.(quorum|listener)\\..*"
@@ -94,6 +94,7 @@ final class BrokerSettings {
         } else {
             readVariables();
         }
+        addOverrides();
         variables
                 .properties("BARNABAS_HTTP_", NO_SETTING)
                 .forEach((name, value) -> settings.put("barnabas.http." + name, value));
@@ -177,6 +178,19 @@ final class BrokerSettings {
         if (container.has("/bitnami")) {
             // That image always sets log.dirs, so log.dir has never said where the data are.
             settings.putIfAbsent("log.dirs", dataFolder());
+        }
+    }
+
+    /** Bitnami's image passes this variable to the broker's command line. */
+    private void addOverrides() {
+        String[] overrides = variables.get("KAFKA_EXTRA_FLAGS", "").split("(^|\\s+)--override[=\\s]+", -1);
+        for (int i = 0; i < overrides.length; i++) {
+            String[] setting = overrides[i].strip().split("=", 2);
+            if (i > 0 && setting.length == 2) {
+                settings.put(setting[0], Container.escaped(setting[1]));
+            } else if (!overrides[i].isBlank()) {
+                throw new TerseException("KAFKA_EXTRA_FLAGS can only have options of the form --override NAME=VALUE.");
+            }
         }
     }
 

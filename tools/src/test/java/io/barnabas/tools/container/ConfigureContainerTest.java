@@ -306,6 +306,7 @@ class ConfigureContainerTest {
                         + " KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL=SCRAM-SHA-512",
                 "KAFKA_CLIENT_PASSWORDS=x KAFKA_CFG_LISTENERS=PLAINTEXT://:9092",
                 "KAFKA_CLIENT_USER=ann KAFKA_CLIENT_PASSWORDS=x KAFKA_CFG_LISTENERS=SASL_PLAINTEXT://:9092",
+                "KAFKA_EXTRA_FLAGS=zookeeper.set.acl=true",
                 "KAFKA_BROKER_PASSWORD=x KAFKA_CFG_BROKER_ID=1",
                 "KAFKA_CONTROLLER_PASSWORD=x KAFKA_CFG_NODE_ID=1",
                 "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=CONTROLLER:SASL_PLAINTEXT KAFKA_LISTENERS=CONTROLLER://127.0.0.1:1",
@@ -412,6 +413,16 @@ class ConfigureContainerTest {
         configure(environment("KAFKA_CFG_ZOOKEEPER_CONNECT=zk:2181 " + variables));
 
         assertTrue(written().contains(setting.replace("$ROOT", root.toString()) + "\n"), written());
+    }
+
+    @Test
+    void shouldApplyTheExtraFlagsAlsoToAMountedFile() throws IOException {
+        mount(CHARTS_FILE, "zookeeper.connect=zk:2181\nzookeeper.set.acl=false");
+
+        configure(Map.of("KAFKA_EXTRA_FLAGS", "--override=zookeeper.set.acl=true --override super.users=User:CN=a b"));
+
+        assertTrue(written().contains("zookeeper.set.acl=true\n"), written());
+        assertTrue(written().contains("super.users=User:CN=a b\n"), written());
     }
 
     private static Map<String, String> environment(String variables) {
