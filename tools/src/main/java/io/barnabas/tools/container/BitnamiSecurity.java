@@ -12,6 +12,7 @@ import java.util.TreeMap;
 /** Users and certificates from the variables of bitnami/kafka. The other images take Kafka's own settings for these. */
 final class BitnamiSecurity {
     private static final String MODULES = "org.apache.kafka.common.security.";
+    private static final String INSTALLED = "/opt/bitnami/kafka/config/";
     private static final String BROKER_PASSWORD = "KAFKA_INTER_BROKER_PASSWORD";
 
     private final Container container;
@@ -29,9 +30,7 @@ final class BitnamiSecurity {
     /** The places where bitnami/kafka looks for a file of the user, such as settings or certificates. */
     static List<String> places(Variables variables, String name) {
         String volume = variables.get("KAFKA_VOLUME_DIR", "/bitnami/kafka");
-        return List.of(
-                "/opt/bitnami/kafka/config/" + name,
-                variables.get("KAFKA_MOUNTED_CONF_DIR", volume + "/config") + "/" + name);
+        return List.of(INSTALLED + name, variables.get("KAFKA_MOUNTED_CONF_DIR", volume + "/config") + "/" + name);
     }
 
     /** A certificate on the volume replaces that of the installation. */
@@ -67,6 +66,11 @@ final class BitnamiSecurity {
                 scramUsers.put(user, password);
             }
         }
+        if (listeners().stream().anyMatch(Listener::usesTls)) {
+            // Charts up to 23 always describe their stores. The file has to name them itself.
+            List.of("KAFKA_TLS_TYPE", "KAFKA_TLS_TRUSTSTORE_FILE", "KAFKA_CERTIFICATE_PASSWORD")
+                    .forEach(variables::get);
+        }
         finish();
     }
 
@@ -76,7 +80,18 @@ final class BitnamiSecurity {
                 .toList();
     }
 
+    /** Bitnami's image copies the files of the volume into its installation, so settings name them there. */
+    private String original(String value) {
+        if (!value.startsWith(INSTALLED)) {
+            return value;
+        }
+        String onVolume =
+                places(variables, value.substring(INSTALLED.length()).strip()).get(1);
+        return container.has(onVolume) ? container.path(onVolume).toString() : value;
+    }
+
     private void finish() {
+        settings.replaceAll((name, value) -> original(value));
         if (!variables.isOn("ALLOW_PLAINTEXT_LISTENER", true)
                 && listeners().stream().noneMatch(Listener::isProtected)) {
             throw new TerseException("ALLOW_PLAINTEXT_LISTENER is off, but no listener uses TLS or SASL.");

@@ -425,6 +425,22 @@ class ConfigureContainerTest {
         assertTrue(written().contains("super.users=User:CN=a b\n"), written());
     }
 
+    @Test
+    void shouldFindTheCertificatesOfAMountedFileAsBitnamisImageDoes() throws IOException {
+        // Given
+        String certs = "/opt/bitnami/kafka/config/certs/";
+        mount(VOLUMES_FILE, "zookeeper.connect=zk:2181\nlisteners=SSL://:9092\n");
+        mount(VOLUMES_FILE, "ssl.keystore.location=" + certs + "key\nssl.truststore.location=" + certs + "trust");
+        mount("/bitnami/kafka/config/certs/key", "KEY");
+
+        // When
+        configure(environment("KAFKA_TLS_TYPE=JKS KAFKA_CERTIFICATE_PASSWORD=x KAFKA_TLS_TRUSTSTORE_FILE=/trust"));
+
+        // Then
+        assertTrue(written().contains("=" + inContainer("/bitnami/kafka/config/certs/key") + "\n"), written());
+        assertTrue(written().contains("=" + certs + "trust\n"), written());
+    }
+
     private static Map<String, String> environment(String variables) {
         return Arrays.stream(variables.split(" "))
                 .map(variable -> variable.split("=", 2))
