@@ -136,7 +136,7 @@ final class BitnamiSecurity {
         }
         if (scram) {
             scramUsers.putAll(users);
-        } else if (users.isEmpty()) {
+        } else if (users.isEmpty() && !betweenBrokers) {
             throw noDefault("KAFKA_CLIENT_PASSWORDS", listener);
         }
         if (needsSetting) {

@@ -441,6 +441,15 @@ class ConfigureContainerTest {
         assertTrue(written().contains("=" + certs + "trust\n"), written());
     }
 
+    @Test
+    void shouldNeedNoClientsPasswordIfOnlyBrokersLogIn() throws IOException {
+        configure(environment("KAFKA_CFG_LISTENERS=INTERNAL://:9093,CLIENT://:9092 KAFKA_INTER_BROKER_PASSWORD=x"
+                + " KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP=INTERNAL:SASL_PLAINTEXT,CLIENT:PLAINTEXT"
+                + " KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL=SCRAM-SHA-512"));
+
+        assertTrue(written().contains("PlainLoginModule required;\n"), written());
+    }
+
     private static Map<String, String> environment(String variables) {
         return Arrays.stream(variables.split(" "))
                 .map(variable -> variable.split("=", 2))
