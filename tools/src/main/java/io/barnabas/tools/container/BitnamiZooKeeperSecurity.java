@@ -63,7 +63,7 @@ record BitnamiZooKeeperSecurity(Container container, Variables variables, Map<St
             return "";
         }
         settings.put("authProvider.sasl", "org.apache.zookeeper.server.auth.SASLAuthenticationProvider");
-        settings.put(REQUIRE_SASL, "true");
+        settings.putIfAbsent(REQUIRE_SASL, "true");
         return Jaas.hasUsersFile(container, variables) ? "" : accounts("Server", "ZOO_ENABLE_AUTH", "ZOO_SERVER");
     }
 

@@ -450,6 +450,14 @@ class ConfigureContainerTest {
         assertTrue(written().contains("PlainLoginModule required;\n"), written());
     }
 
+    @Test
+    void shouldAdmitBrokersWithoutALoginToZooKeeperOnRequest() throws IOException {
+        configure(environment("ZOO_ENABLE_AUTH=yes ZOO_SERVER_USERS=a ZOO_SERVER_PASSWORDS=x"
+                + " ZOOKEEPER_SESSION_REQUIRE_CLIENT_SASL_AUTH=false"));
+
+        assertTrue(written().contains("sessionRequireClientSASLAuth=false\n"), written());
+    }
+
     private static Map<String, String> environment(String variables) {
         return Arrays.stream(variables.split(" "))
                 .map(variable -> variable.split("=", 2))
