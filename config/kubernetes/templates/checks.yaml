@@ -27,7 +27,7 @@
 {{- range $key, $value := $broker.settings }}
   {{- if or (hasKey $fixed $key) (eq $key "log.dir") }}
     {{- fail (printf "The chart sets %s from its other values. Remove it from broker.settings." $key) }}
-  {{- else if and (regexMatch "(password|secret|jaas\\.config|keystore\\.key)$" $key) (not (contains "${" (toString $value))) }}
+  {{- else if and (regexMatch "(password|secret|jaas\\.config|(keystore|secret|master)\\.key|user\\.info)$" $key) (not (contains "${" (toString $value))) }}
     {{- fail (printf "Everyone who may read pods could read %s in broker.settings. Put its value into the Secret, and write ${dir:/mnt/secret:KEY}." $key) }}
   {{- else if and (not $.Values.sasl.enabled) (regexMatch "^(listener\\.name\\..+\\.)?sasl\\." $key) }}
     {{- fail (printf "%s in broker.settings protects nothing without SASL. Set sasl.enabled=true." $key) }}

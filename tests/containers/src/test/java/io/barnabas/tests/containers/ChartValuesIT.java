@@ -71,6 +71,8 @@ class ChartValuesIT {
             {broker: {settings: {log.dirs: /tmp}}}                             | The chart sets log.dirs
             {broker: {settings: {log: {retention: {hours: 1}}}}}               | settings
             {broker: {settings: {password.encoder.secret: abc}}}               | Put its value into the Secret
+            {broker: {settings: {delegation.token.secret.key: abc}}}           | Put its value into the Secret
+            {broker: {settings: {confluent.basic.auth.user.info: 'a:b'}}}      | Put its value into the Secret
             {broker: {settings: {super.users: 'User:administrator'}}}          | Add ;User:admin
             {broker: {settings: {ssl.client.auth: required}}}                  | Set tls.secret
             {broker: {settings: {log.retention.ms: 9223372036854775807}}}      | Put the number in quotes
