@@ -33,6 +33,8 @@
     {{- fail (printf "%s in broker.settings protects nothing without SASL. Set sasl.enabled=true." $key) }}
   {{- else if and (not $.Values.tls.secret) (regexMatch "^(listener\\.name\\.\\w+\\.)?ssl\\." $key) }}
     {{- fail (printf "%s in broker.settings protects nothing without TLS. Set tls.secret." $key) }}
+  {{- else if and $.Values.sasl.enabled (eq $key "ssl.client.auth") }}
+    {{- fail "ssl.client.auth in broker.settings has no effect on listeners with SASL. Name the listener, as in listener.name.external.ssl.client.auth." }}
   {{- else if and (hasSuffix "replication.factor" $key) (gt (int $value) (int $broker.replicas)) }}
     {{- fail (printf "%s in broker.settings is more than broker.replicas, so such a topic could not be created. Lower it." $key) }}
   {{- else if and (regexMatch "min\\.(isr|insync\\.replicas)$" $key) (gt (int $value) (int $broker.replicationFactor)) }}

@@ -75,6 +75,7 @@ class ChartValuesIT {
             {broker: {settings: {confluent.basic.auth.user.info: 'a:b'}}}      | Put its value into the Secret
             {broker: {settings: {super.users: 'User:administrator'}}}          | Add ;User:admin
             {broker: {settings: {ssl.client.auth: required}}}                  | Set tls.secret
+            {tls: {secret: t}, broker: {settings: {ssl.client.auth: required}}} | Name the listener
             {broker: {settings: {log.retention.ms: 9223372036854775807}}}      | Put the number in quotes
             {sasl: {enabled: false}, broker: {settings: {sasl.enabled.mechanisms: PLAIN}}} | Set sasl.enabled=true
             {external: {host: a}}                                              | without external.type
