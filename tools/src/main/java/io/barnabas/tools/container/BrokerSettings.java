@@ -178,6 +178,17 @@ final class BrokerSettings {
         if (container.has("/bitnami")) {
             // That image always sets log.dirs, so log.dir has never said where the data are.
             settings.putIfAbsent("log.dirs", dataFolder());
+            throwIfRetentionWouldChange();
+        }
+    }
+
+    /** Bitnami's image has ignored these variables, so its volume can have records that they would delete. */
+    private void throwIfRetentionWouldChange() {
+        for (String name : List.of("LOG_RETENTION_MS", "LOG_RETENTION_MINUTES", "LOG_CLEANUP_POLICY")) {
+            if (variables.has("KAFKA_" + name) && !variables.has("KAFKA_CFG_" + name)) {
+                throw new TerseException("KAFKA_" + name + " had no effect in Bitnami's image, and could delete records"
+                        + " here. Remove it, or rename it to KAFKA_CFG_" + name + " if you want it to apply.");
+            }
         }
     }
 

@@ -416,6 +416,17 @@ class ConfigureContainerTest {
     }
 
     @Test
+    void shouldNotDeleteByARetentionThatBitnamisImageHasIgnored() throws IOException {
+        String variables = "KAFKA_CFG_ZOOKEEPER_CONNECT=zk:2181 KAFKA_LOG_RETENTION_MS=1";
+        configure(environment(variables));
+        Files.createDirectories(inContainer("/bitnami"));
+
+        assertRefused(variables, "KAFKA_LOG_RETENTION_MS had no effect");
+        configure(environment(variables + " KAFKA_CFG_LOG_RETENTION_MS=2"));
+        assertTrue(written().contains("log.retention.ms=2\n"), written());
+    }
+
+    @Test
     void shouldApplyTheExtraFlagsAlsoToAMountedFile() throws IOException {
         mount(CHARTS_FILE, "zookeeper.connect=zk:2181\nzookeeper.set.acl=false");
 
