@@ -42,6 +42,9 @@ public final class CelFilter implements FieldFilter {
     /** Of all regular expressions together. */
     private static final int MAX_INSTRUCTIONS = 5_000;
 
+    /** Each {@code a[b]} can double the size of a type, unless b is a constant. */
+    private static final int MAX_COMPUTED_INDEXES = 6;
+
     private static final CelOptions OPTIONS = CelOptions.current()
             // The other parser needs ANTLR, whose static cache grows with each new expression.
             .enablePrattParser(true)
@@ -65,6 +68,7 @@ public final class CelFilter implements FieldFilter {
     private final Map<String, Pattern> patterns = new HashMap<>();
     private final Cost cost;
     private final CelRuntime.Program program;
+    private int computedIndexes;
 
     /**
      * @param regexCompiler throws an exception with a message for the user if a regular expression is invalid or too large
@@ -108,6 +112,12 @@ public final class CelFilter implements FieldFilter {
             throw new IllegalArgumentException("A filter cannot create maps or objects. Compare their fields.");
         }
         List<CelExpr> arguments = node.callOrDefault().args();
+        if (node.callOrDefault().function().equals("_[_]")
+                && arguments.get(1).getKind() != Kind.CONSTANT
+                && ++computedIndexes > MAX_COMPUTED_INDEXES) {
+            throw new IllegalArgumentException(
+                    "A filter may have at most " + MAX_COMPUTED_INDEXES + " indexes that are not constants.");
+        }
         if (node.callOrDefault().function().equals("matches") && !arguments.isEmpty()) {
             CelConstant regex = arguments.get(arguments.size() - 1).constantOrDefault();
             if (regex.getKind() != CelConstant.Kind.STRING_VALUE) {

@@ -113,6 +113,16 @@ class CelFilterTest {
         assertThrows(ParseException.class, () -> test("[".repeat(40) + "]".repeat(40) + " == []", ORDER));
     }
 
+    @Test
+    void shouldRefuseAnExpressionWhoseTypesDouble() throws ParseException {
+        String doubling = ".map(x,[].filter(m,m[x]==x))";
+
+        assertEquals(Outcome.NO_MATCH, test("[[1]]" + doubling.repeat(6) + " == []", ORDER));
+        ParseException error =
+                assertThrows(ParseException.class, () -> test("[[1]]" + doubling.repeat(27) + " == []", ORDER));
+        assertTrue(error.getMessage().contains("indexes"), error.getMessage());
+    }
+
     static List<String> attacks() {
         return List.of(
                 "value.list.all(a, value.list.all(b, value.list.all(c, true)))",
