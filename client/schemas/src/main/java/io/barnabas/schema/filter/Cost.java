@@ -31,6 +31,8 @@ final class Cost implements CelEvaluationListener {
 
     /** The ids of the nodes whose results may be read with all that they contain. */
     private final Set<Long> readWhole;
+    /** The ids of the arguments of {@code duration}. Its parser copies the rest of the text for each unit. */
+    private final Set<Long> durations;
 
     private long units;
     private int steps;
@@ -40,6 +42,11 @@ final class Cost implements CelEvaluationListener {
         readWhole = nodes.stream()
                 .filter(Cost::isReadWhole)
                 .map(CelNavigableExpr::id)
+                .collect(Collectors.toSet());
+        durations = nodes.stream()
+                .map(node -> node.expr().callOrDefault())
+                .filter(call -> call.function().equals("duration"))
+                .map(call -> call.args().get(0).id())
                 .collect(Collectors.toSet());
     }
 
@@ -75,6 +82,9 @@ final class Cost implements CelEvaluationListener {
         }
         add(steps > UNTIMED_STEPS && System.nanoTime() - startNs > MAX_NS ? MAX_UNITS + 1 : STEP_UNITS);
         addSize(result, readWhole.contains(node.id()));
+        if (result instanceof String text && durations.contains(node.id())) {
+            add((long) text.length() * text.length());
+        }
     }
 
     private void addSize(Object value, boolean isWhole) {

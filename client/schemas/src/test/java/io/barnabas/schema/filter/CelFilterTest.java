@@ -133,6 +133,7 @@ class CelFilterTest {
                 "[1]" + ".map(x, [x, x, x, x, x, x, x, x])".repeat(12) + ".all(x, x == x)",
                 "value.list.map(x, value.text + 'b') == []",
                 "(value.text + value.text).contains(value.text + 'b')",
+                "duration(['1s']" + ".map(x, x + x + x + x)".repeat(8) + "[0]) == duration('1s')",
                 "value.text.matches('(a?){500}b')");
     }
 
