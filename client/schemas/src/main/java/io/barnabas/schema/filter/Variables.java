@@ -120,7 +120,8 @@ final class Variables implements CelVariableResolver {
                 yield elements;
             }
             case VALUE_NUMBER_INT -> integer(json.getBigIntegerValue());
-            case VALUE_NUMBER_FLOAT -> json.getDoubleValue();
+            // The sum turns -0.0 into 0.0. CEL takes the first for less than the integer 0.
+            case VALUE_NUMBER_FLOAT -> json.getDoubleValue() + 0.0;
             case VALUE_TRUE, VALUE_FALSE -> json.getBooleanValue();
             case VALUE_NULL -> NullValue.NULL_VALUE;
             default -> json.getText();

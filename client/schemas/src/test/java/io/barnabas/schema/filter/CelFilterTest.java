@@ -20,7 +20,7 @@ class CelFilterTest {
     private static final String ORDER =
             """
             {"amount": 120, "price": 19.99, "whole": 5.0, "id": 9007199254740993, "unsigned": 18446744073709551615,
-             "huge": 100000000000000000000, "address": {"city": "Lisbon"}, "note": null, "paid": true,
+             "huge": 100000000000000000000, "address": {"city": "Lisbon"}, "note": null, "paid": true, "zero": -0.0,
              "items": [{"count": 1}, {"count": 3}]}""";
 
     private record Sample(
@@ -51,6 +51,7 @@ class CelFilterTest {
             value.price > 19 && value.price == 19.99 && value.whole == 5 && value.price < value.amount; MATCH
             value.id == 9007199254740993 && value.id != 9007199254740992; MATCH
             value.unsigned == 18446744073709551615u && value.unsigned > 1 && value.huge > 1; MATCH
+            value.zero == 0 && value.zero >= 0; MATCH
             value.note == null && value.paid && has(value.note) && !has(value.other); MATCH
             value.items.exists(item, item.count > 2) && value.items[0].count == 1 && size(value.items) == 2; MATCH
             value.address.city.contains("sb") && value.address.city.matches("(?i)^lis") && matches(key, "2$"); MATCH
