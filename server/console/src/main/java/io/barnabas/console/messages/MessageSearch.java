@@ -97,7 +97,9 @@ public final class MessageSearch {
             searchNext(query.topic(), open, budget, problems);
             open = open(scans);
         }
-        Map<Integer, Long> next = new TreeMap<>();
+        // A partition whose leader has not answered keeps its position.
+        Map<Integer, Long> next = new TreeMap<>(query.positions());
+        next.keySet().removeAll(ends.keySet());
         scans.stream().filter(scan -> !scan.isExhausted()).forEach(scan -> next.put(scan.partition, scan.position()));
         List<String> sentences = new ArrayList<>();
         problems.forEach((partition, problem) -> sentences.add("Partition " + partition + ": " + problem));

@@ -56,11 +56,7 @@ final class Tail {
             Map<Integer, Long> next = new TreeMap<>(query.positions());
             next.putAll(result.ends());
             return new Step(
-                    messages,
-                    next,
-                    !query.newestFirst() && !result.next().isEmpty(),
-                    result.tally(),
-                    result.problems());
+                    messages, next, !query.newestFirst() && result.left() > 0, result.tally(), result.problems());
         } finally {
             steps.release();
         }

@@ -236,6 +236,17 @@ class FilteredSearchTest {
     }
 
     @Test
+    void shouldComeBackToAPartitionWhoseLeaderDidNotAnswer() {
+        append(0, 0, List.of("a"));
+        cluster.silent.add(1);
+
+        String html = html("text", "a", "before", "0-1");
+
+        assertSays("Partition 0: Its leader does not answer.", html);
+        assertTrue(html.contains("before=0-1\">Search older messages"), html);
+    }
+
+    @Test
     void shouldMarkTheMistakeAlsoForADownload() {
         String html = html("filter", "key == '<b>' && amount > 1", "download", "true");
 
