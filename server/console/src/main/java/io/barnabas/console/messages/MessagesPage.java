@@ -374,7 +374,11 @@ public final class MessagesPage implements Page {
                             .toList(),
                     milliseconds(form.time()));
             start = partition -> {
-                long offset = found.getOrDefault(new TopicPartition(form.topic(), partition), PartitionOffsets.NONE);
+                Long offset = found.get(new TopicPartition(form.topic(), partition));
+                if (offset == null) {
+                    throw new IllegalArgumentException("Partition " + partition
+                            + ": Its leader does not answer. Try again, choose another partition, or remove the time.");
+                }
                 return offset == PartitionOffsets.NONE ? Long.MAX_VALUE : offset;
             };
         }

@@ -27,6 +27,7 @@ public final class FakeLogs {
     private int coldPartition = -1;
     private long localStart;
     private int slowFetches;
+    private boolean failsSearchesByTime;
 
     public FakeLogs(FakeCluster cluster) {
         cluster.sendResponse(FetchRequestData.class, this::fetch);
@@ -48,6 +49,11 @@ public final class FakeLogs {
     public void moveToTier(long offset, int emptyFetches) {
         localStart = offset;
         slowFetches = emptyFetches;
+    }
+
+    /** The leaders tell only the starts and the ends of partitions. */
+    void failSearchesByTime() {
+        failsSearchesByTime = true;
     }
 
     private List<MemoryRecords> log(String topic, int partition) {
@@ -105,6 +111,7 @@ public final class FakeLogs {
                         .map(topic -> new ListOffsetsTopicResponse()
                                 .setName(topic.name())
                                 .setPartitions(topic.partitions().stream()
+                                        .filter(asked -> asked.timestamp() < 0 || !failsSearchesByTime)
                                         .map(asked -> new ListOffsetsPartitionResponse()
                                                 .setPartitionIndex(asked.partitionIndex())
                                                 .setOffset(offset(

@@ -246,6 +246,15 @@ class FilteredSearchTest {
         assertTrue(html.contains("before=0-1\">Search older messages"), html);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "true"})
+    void shouldNotTakeAPartitionForEmptyIfItsLeaderDoesNotFindTheTime(String download) {
+        append(0, 0, List.of("a"));
+        logs.failSearchesByTime();
+
+        assertSays("Partition 0: Its leader", html("text", "a", "time", "1970-01-01T00:00", "download", download));
+    }
+
     @Test
     void shouldMarkTheMistakeAlsoForADownload() {
         String html = html("filter", "key == '<b>' && amount > 1", "download", "true");
