@@ -82,13 +82,23 @@ final class BackwardScan extends PartitionScan {
             partBytes = maxPartBytes;
             return;
         }
+        double growth = Math.min(MAX_GROWTH, FILL * maxPartBytes / bytes);
+        long minStep = Math.min((long) (MAX_GROWTH * step), usefulStep(records.firstBatch()));
+        step = Math.max(minStep, (long) (growth * step));
         end = low;
         tally.add(searched);
-        double growth = Math.min(MAX_GROWTH, FILL * maxPartBytes / bytes);
-        step = Math.max(1, (long) (growth * step));
         partBytes = (int) Math.max(MIN_PART_BYTES, Math.min(maxPartBytes, growth * bytes / FILL));
         onPartSearched();
         select();
+    }
+
+    /** A smaller step saves nothing, because the first batch comes whole even if it is larger than an answer. */
+    private long usefulStep(RecordBatch first) {
+        if (first == null || first.headerOffset() >= end) {
+            // Compaction has left nothing in this part.
+            return Long.MAX_VALUE;
+        }
+        return (first.headerOffset() < low ? low : first.nextOffset()) - first.headerOffset();
     }
 
     private boolean keep(Message message) {

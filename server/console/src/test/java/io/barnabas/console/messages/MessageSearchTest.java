@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -89,6 +90,28 @@ class MessageSearchTest {
         append(2, CompressionType.NONE, record(0, 30, "k", "c"));
         assertEquals(List.of("e", "d", "c"), values(search(true, ALL, 3)));
         assertEquals(List.of("a", "b", "c", "d", "e"), values(search(false, ALL, 10)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1_000_000})
+    void shouldSearchBackThroughBatchesThatFillAnAnswer(long gap) {
+        // Given batches of 400 kB. Compaction can leave gaps between them
+        for (int batch = 0; batch < 3; batch++) {
+            long first = batch * (1_000 + gap);
+            append(
+                    0,
+                    CompressionType.NONE,
+                    LongStream.range(first, first + 1_000)
+                            .mapToObj(offset -> record(offset, offset, "k", "a".repeat(400)))
+                            .toArray(Record[]::new));
+        }
+
+        // When
+        Result result = search(true, new Filter("", "b"), 50);
+
+        // Then
+        assertEquals(3_000, result.tally().total());
+        assertEquals(Map.of(), result.next());
     }
 
     @Test
