@@ -36,7 +36,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -408,8 +407,9 @@ final class StoreTopicAdmin implements TopicAdmin {
             } else if (cause instanceof MetadataStoreException e && e.code() == Code.BAD_VERSION) {
                 cause = new ApiException(
                         Errors.REQUEST_TIMED_OUT, "The topic was changed at the same time; try again.", e);
-            } else if (cause instanceof CompletionException) {
-                cause = cause.getCause() == null ? cause : cause.getCause();
+            } else if (!(cause instanceof ApiException)) {
+                // The client gets only UNKNOWN_SERVER_ERROR.
+                LOG.error("A topic could not be created, extended or deleted", cause);
             }
             return CompletableFuture.failedFuture(cause);
         });
