@@ -28,6 +28,7 @@ import io.barnabas.metadata.TopicAssignment;
 import io.barnabas.metadata.TopicNames;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,8 +80,6 @@ final class StoreTopicAdmin implements TopicAdmin {
                 : CompletableFuture.completedFuture(false);
         CompletableFuture<Facts> facts = Futures.all(List.of(view, limits, obstacles, byDefault))
                 .thenApply(nothing -> new Facts(view.join(), limits.join(), obstacles.join(), byDefault.join()));
-        Map<String, CompletableFuture<CreatedTopic>> outcomes = new LinkedHashMap<>();
-        Set<String> taken = new HashSet<>();
         CompletableFuture<Void> tierCheck = topics.stream().anyMatch(topic -> Tiering.isOn(topic.configs()))
                 ? new StoreTierRegistry(store).checkBrokers()
                 : CompletableFuture.completedFuture(null);
@@ -89,11 +88,22 @@ final class StoreTopicAdmin implements TopicAdmin {
                 : CompletableFuture.completedFuture(null);
         CompletableFuture<Facts> known =
                 Futures.allSettled(List.of(tierCheck, onlyOurs)).thenCompose(nothing -> facts);
+        // One callback for all topics. With one for each, the caller's thread and the store's would run them at once.
+        CompletableFuture<Map<String, CompletableFuture<CreatedTopic>>> begun = known.thenApply(read -> {
+            Map<String, CompletableFuture<CreatedTopic>> creations = new HashMap<>();
+            Set<String> taken = new HashSet<>();
+            for (NewTopic topic : topics) {
+                CompletableFuture<Void> allowed =
+                        needsOurBrokers(topic) ? onlyOurs : CompletableFuture.completedFuture(null);
+                creations.put(
+                        topic.name(),
+                        allowed.thenCompose(nothing -> createTopic(topic, read, tierCheck, taken, validateOnly)));
+            }
+            return creations;
+        });
+        Map<String, CompletableFuture<CreatedTopic>> outcomes = new LinkedHashMap<>();
         for (NewTopic topic : topics) {
-            CompletableFuture<Facts> allowed = needsOurBrokers(topic) ? onlyOurs.thenCompose(nothing -> known) : known;
-            outcomes.put(
-                    topic.name(),
-                    unwrapped(allowed.thenCompose(read -> createTopic(topic, read, tierCheck, taken, validateOnly))));
+            outcomes.put(topic.name(), unwrapped(begun.thenCompose(all -> requireNonNull(all.get(topic.name())))));
         }
         return outcomes;
     }
@@ -118,7 +128,7 @@ final class StoreTopicAdmin implements TopicAdmin {
      * Validates one topic, places its replicas and writes it.
      *
      * @param tierCheck complete; it has failed if no topic may be tiered
-     * @param taken names taken by topics earlier in the same request; touched on the store's thread only
+     * @param taken names taken by topics earlier in the same request
      */
     private CompletableFuture<CreatedTopic> createTopic(
             NewTopic topic, Facts facts, CompletableFuture<Void> tierCheck, Set<String> taken, boolean validateOnly) {

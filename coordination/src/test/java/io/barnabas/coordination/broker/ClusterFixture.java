@@ -41,6 +41,7 @@ abstract class ClusterFixture {
     final Set<String> responding = ConcurrentHashMap.newKeySet();
     final Set<String> refusing = ConcurrentHashMap.newKeySet();
     final Set<String> responded = ConcurrentHashMap.newKeySet();
+    final Set<Thread> validatingThreads = ConcurrentHashMap.newKeySet();
     private final List<ClusterCoordination> started = new ArrayList<>();
 
     /** A client of the test's own tree. */
@@ -80,6 +81,7 @@ abstract class ClusterFixture {
         CoordinationEnvironment environment = new CoordinationEnvironment(
                 Time.SYSTEM, bound -> 0, Uuid::randomUuid, this::probe, memory, new SystemThreads(), new Metrics());
         TopicAdminConfig admin = new TopicAdminConfig(2, (short) 1, true, (topic, configs) -> {
+            validatingThreads.add(Thread.currentThread());
             if (configs.containsKey("no.such.config")) {
                 throw new ApiException(Errors.INVALID_CONFIG, "Unknown topic config name: no.such.config");
             }

@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Await;
 import io.barnabas.common.message.ListPartitionReassignmentsRequestData;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.SessionListener;
+import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.coordination.controller.StoreController;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
@@ -18,10 +20,16 @@ import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.ProgressZNode;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -39,6 +47,46 @@ class InMemoryClusterCoordinationTest extends ClusterFixture {
     @Override
     InMemoryMetadataStore connect() {
         return server.connect();
+    }
+
+    @Test
+    void shouldCheckTheTopicsOfALargeRequestOneAfterTheOther() {
+        // Given a store that answers when half of the request is read
+        InMemoryMetadataStore store = connect();
+        ClusterCoordination cluster = join(store, new NoRegistrationMemory());
+        Await.until("elected", startBroker(cluster, 0)::isActive);
+        AtomicBoolean isSuspended = new AtomicBoolean(true);
+        store.suspend();
+        List<NewTopic> list = IntStream.range(0, 2_000)
+                .mapToObj(i -> topic((i % 2 == 0 ? "t." : "t_") + i / 2, 1, 1))
+                .toList();
+        Collection<NewTopic> topics = new ArrayDeque<>(list) {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            public Iterator<NewTopic> iterator() {
+                return list.stream()
+                        .peek(topic -> {
+                            if (topic.name().equals("t.500") && isSuspended.getAndSet(false)) {
+                                store.reconnect();
+                                Await.until("the checks begin", () -> !validatingThreads.isEmpty());
+                            }
+                        })
+                        .iterator();
+            }
+        };
+
+        // When
+        var outcomes = cluster.topicAdmin().createTopics(topics, false);
+
+        // Then
+        assertEquals(1, validatingThreads.size());
+        for (int i = 0; i < topics.size() / 2; i++) {
+            Await.value(outcomes.get("t." + i));
+            assertEquals(
+                    Errors.INVALID_TOPIC_EXCEPTION,
+                    refusal(Map.of("", outcomes.get("t_" + i))).error());
+        }
     }
 
     @Test
