@@ -322,9 +322,14 @@ function onKey(event) {
 /** A choice that equals the system's theme is not stored, so that the page follows the system again. */
 function switchTheme() {
   const { style } = document.documentElement;
-  style.colorScheme = style.colorScheme ? "" : systemIsDark.matches ? "light" : "dark";
-  localStorage.setItem("barnabas-theme", style.colorScheme);
+  const [system, other] = systemIsDark.matches ? ["dark", "light"] : ["light", "dark"];
+  style.colorScheme = (style.colorScheme || system) === system ? other : "";
   redrawGraphs();
+  try {
+    localStorage.setItem("barnabas-theme", style.colorScheme);
+  } catch {
+    // The browser blocks storage, so the choice ends with this page.
+  }
 }
 
 onNewContent();
