@@ -275,7 +275,7 @@ function pauseLivePart(event) {
 /** A refresh replaces the link that has the focus. Without this, the keyboard would begin again at the top of the page. */
 function keepFocus(event) {
   const { target } = event.detail;
-  if (!target.id || !target.contains(document.activeElement)) return;
+  if (!event.detail.shouldSwap || !target.id || !target.contains(document.activeElement)) return;
   const stops = () => [...document.getElementById(target.id).querySelectorAll("a, button, summary, [tabindex]")];
   const index = stops().indexOf(document.activeElement);
   const restore = () => {
@@ -284,19 +284,22 @@ function keepFocus(event) {
   document.addEventListener("htmx:afterSwap", restore, { once: true });
 }
 
-/** A refresh keeps the problems open that were open, also if a number in a title changes, and does not scroll a page with graphs. */
+/** A refresh keeps the scroll positions, and the problems open that were open, also if a number in a title changes. */
 function keepView(event) {
-  if (!event.detail.target.querySelector(".problems, .chart")) return;
+  if (!event.detail.shouldSwap || !event.detail.target.querySelector(".scroll, .problems, .chart")) return;
   const problems = () => [...document.querySelectorAll(".problems details")];
+  const tables = () => [...document.querySelectorAll(".scroll")];
   const title = (problem) => problem.firstElementChild.textContent;
   const before = problems();
+  const lefts = tables().map((table) => table.scrollLeft);
   const top = scrollY;
   const restore = () => {
     problems().forEach((problem, index) => {
       problem.open = (before.find((old) => title(old) === title(problem)) ?? before[index] ?? problem).open;
     });
+    tables().forEach((table, index) => (table.scrollLeft = lefts[index] ?? 0));
     // uPlot sets the size of a graph after this event.
-    requestAnimationFrame(() => scrollTo({ top }));
+    if (charts.size > 0) requestAnimationFrame(() => scrollTo({ top }));
   };
   document.addEventListener("htmx:afterSwap", restore, { once: true });
 }
