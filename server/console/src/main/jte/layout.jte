@@ -13,7 +13,7 @@
 <head>
   <meta charset="utf-8">
   <meta name="viewport" content="width=device-width, initial-scale=1">
-  <meta name="htmx-config" content='{"includeIndicatorStyles": false, "allowEval": false}'>
+  <meta name="htmx-config" content='{"includeIndicatorStyles": false, "allowEval": false, "timeout": 60000}'>
   <title>${frame.title()} - ${frame.cluster()}</title>
   <link rel="icon" href="/assets/icon.svg">
   <link rel="stylesheet" href="/assets/uPlot.min.css?v=${Assets.VERSION}">
@@ -71,7 +71,7 @@
     <div id="suggestions"></div>
   </form>
   <button id="theme" class="plain" aria-label="Switch between light and dark">@template.icon(name = "theme")</button>
-  <p id="stale" role="status" hidden>This broker does not answer. The page shows what was known before.</p>
+  <p id="stale" role="status" hidden></p>
 </header>
 <main>
   <div id="top" tabindex="-1"></div>

@@ -304,6 +304,15 @@ function keepView(event) {
   document.addEventListener("htmx:afterSwap", restore, { once: true });
 }
 
+/** A refresh also fails if the topic or group was deleted, or the permission was revoked. */
+function showIfStale({ detail: { successful, xhr } }) {
+  const notice = document.getElementById("stale");
+  notice.textContent = [401, 403, 404].includes(xhr.status)
+    ? "This page is no longer available. Reload it to see why."
+    : "This broker does not answer. The page shows what was known before.";
+  notice.hidden = successful;
+}
+
 /** "/" goes to the search box, the arrows go through its suggestions, and Escape closes them. */
 function onKey(event) {
   const stops = [...document.querySelectorAll("#jump :is(input, a)")];
@@ -344,6 +353,4 @@ document.addEventListener("htmx:beforeSwap", keepView);
 document.addEventListener("htmx:beforeSwap", keepFocus);
 document.addEventListener("htmx:afterSwap", onNewContent);
 document.addEventListener("htmx:beforeRequest", pauseLivePart);
-document.addEventListener("htmx:afterRequest", (event) => {
-  document.getElementById("stale").hidden = event.detail.successful;
-});
+document.addEventListener("htmx:afterRequest", showIfStale);
