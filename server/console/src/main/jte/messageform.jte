@@ -8,7 +8,7 @@
   <div>
     <label>Filter by field
       <input name="filter" value="${form.filter()}" placeholder='value.amount > 100 && value.address.city == "Lisbon"' spellcheck="false" autocapitalize="off"
-        aria-invalid="${isWrong ? "true" : "false"}" aria-describedby="${isWrong ? "mistake" : null}">
+        aria-invalid="${isWrong ? "true" : "false"}" aria-describedby="${isWrong ? "mistake" : null}" autofocus="${isWrong}">
     </label>
     <div class="buttons">
       <button>@template.icon(name = "search")Search</button>

@@ -284,6 +284,12 @@ function keepFocus(event) {
   document.addEventListener("htmx:afterSwap", restore, { once: true });
 }
 
+/** Sorting loads the page again. The header that was chosen links to the same address in the reverse order. */
+function focusSortedColumn() {
+  const unsigned = (address) => address.search.replaceAll("=-", "=");
+  [...document.querySelectorAll("th[aria-sort] a")].findLast((link) => unsigned(link) === unsigned(location))?.focus();
+}
+
 /** A refresh keeps the scroll positions, and the problems open that were open, also if a number in a title changes. */
 function keepView(event) {
   if (!event.detail.shouldSwap || !event.detail.target.querySelector(".scroll, .problems, .chart")) return;
@@ -313,19 +319,23 @@ function showIfStale({ detail: { successful, xhr } }) {
   notice.hidden = successful;
 }
 
-/** "/" goes to the search box, the arrows go through its suggestions, and Escape closes them. */
+/** "/" goes to the search box, the arrows go through its suggestions, and Escape leaves it. */
 function onKey(event) {
   const stops = [...document.querySelectorAll("#jump :is(input, a)")];
   const index = stops.indexOf(event.target);
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (event.key === "/" && !event.target.matches("input, textarea, select") && !event.ctrlKey && !event.metaKey) {
     stops[0].focus();
+    stops[0].select();
   } else if (index >= 0 && step) {
     stops.at((index + step) % stops.length).focus();
   } else if (index >= 0 && event.key === "Escape") {
-    stops[0].focus();
+    stops[0].value = "";
     document.getElementById("suggestions").replaceChildren();
+    document.getElementById("top").focus({ preventScroll: true });
   } else {
+    // Typing on a suggestion continues the text.
+    if (index > 0 && (event.key.length === 1 || event.key === "Backspace")) stops[0].focus();
     return;
   }
   event.preventDefault();
@@ -345,6 +355,7 @@ function switchTheme() {
 }
 
 onNewContent();
+focusSortedColumn();
 systemIsDark.addEventListener("change", redrawGraphs);
 document.getElementById("theme").addEventListener("click", switchTheme);
 document.getElementById("back")?.addEventListener("click", () => history.back());
