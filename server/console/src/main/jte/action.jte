@@ -4,11 +4,12 @@
 @param Step page
 @template.layout(frame = frame, content = @`
   <h1>${page.title()}</h1>
+  !{boolean isDone = page.next() != null && page.problems().isEmpty();}
   @for(var problem : page.problems())
     <article class="problem">${problem}</article>
   @endfor
   @for(var note : page.notes())
-    <p>${note}</p>
+    <p class="${isDone ? "well" : null}">${note}</p>
   @endfor
   @if(!page.rows().isEmpty())
     <table class="plan">
@@ -35,10 +36,12 @@
     <form method="post" action="/actions/confirm">
       <input type="hidden" name="token" value="${page.token()}">
       <button class="${page.problems().isEmpty() ? null : "destructive"}">${page.title()}</button>
-      <button type="button" class="plain" id="back">Cancel</button>
+      <a class="button" href="/" id="back">Cancel</a>
+      <small class="hint">This is a preview. Nothing has changed yet.</small>
     </form>
-  @endif
-  @if(page.next() != null)
-    <p><a class="button primary" href="${page.next()}">Show the result</a></p>
+  @elseif(page.next() != null)
+    <p><a class="button primary" href="${page.next()}" autofocus>Show the result</a></p>
+  @else
+    <p><a class="button" href="/" id="back">Back</a></p>
   @endif
 `)

@@ -341,6 +341,14 @@ function onKey(event) {
   event.preventDefault();
 }
 
+/** Returns to the form with what was entered. A page that was not opened from the console follows the link instead. */
+function goBack(event) {
+  if (history.length > 1 && document.referrer.startsWith(`${location.origin}/`)) {
+    event.preventDefault();
+    history.back();
+  }
+}
+
 /** A choice that equals the system's theme is not stored, so that the page follows the system again. */
 function switchTheme() {
   const { style } = document.documentElement;
@@ -358,7 +366,7 @@ onNewContent();
 focusSortedColumn();
 systemIsDark.addEventListener("change", redrawGraphs);
 document.getElementById("theme").addEventListener("click", switchTheme);
-document.getElementById("back")?.addEventListener("click", () => history.back());
+document.getElementById("back")?.addEventListener("click", goBack);
 document.addEventListener("keydown", onKey);
 document.addEventListener("htmx:beforeSwap", keepView);
 document.addEventListener("htmx:beforeSwap", keepFocus);

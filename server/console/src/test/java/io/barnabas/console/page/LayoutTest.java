@@ -29,7 +29,7 @@ class LayoutTest {
         Response page = error("text/html,application/xhtml+xml");
 
         assertEquals(404, page.status());
-        assertEquals("Not found There is no topic &lt;b&gt;.", Html.visible(page));
+        assertEquals("Not found There is no topic &lt;b&gt;. Back", Html.visible(page));
         assertTrue(page.headers().containsKey("Content-Security-Policy"));
         assertEquals("There is no topic <b>.", Html.of(error("*/*")).strip());
     }
