@@ -20,7 +20,7 @@
         @template.th(by = by, column = "replicas", title = "Replicas")
         @template.th(by = by, column = "out-of-sync", title = "Not in sync")
         @template.th(by = by, column = "address", title = "Address")
-        @template.th(by = by, column = "disks", title = "Disks")
+        @template.th(by = by, column = "disks", title = "Disk used")
         <th><span class="unseen">Links</span></th>
       </tr></thead>
       <tbody>
@@ -42,7 +42,7 @@
               ${broker.address()} @if(!broker.rack().isEmpty())<small>rack ${broker.rack()}</small>@endif
             @endif
           </td>
-          <td>
+          <td class="number">
             @if(broker.disks() == null)
               ${broker.isRunning() ? "no answer" : ""}
             @else
@@ -52,8 +52,8 @@
                     ${disk.path()} <mark class="bad">failed</mark>
                   @elseif(disk.isKnown())
                     <small>${disk.path()}</small>
+                    @template.usage(percent = disk.usedPercent(), isNearlyFull = disk.isNearlyFull())
                     <small>${Format.bytes(disk.usableBytes())} of ${Format.bytes(disk.totalBytes())} free</small>
-                    <meter min="0" max="100" high="90" value="${disk.usedPercent()}" aria-label="Used space" title="${disk.usedPercent()} % used"></meter>
                   @else
                     <small>${disk.path()}, size unknown</small>
                   @endif

@@ -37,7 +37,7 @@
     @if(page.canBeDeleted())
       <form action="/actions/delete-group">
         <input type="hidden" name="group" value="${page.id()}">
-        <button class="destructive">Delete the group</button>
+        <button class="destructive" aria-label="Delete the group">Delete</button>
       </form>
     @endif
   </div>
@@ -51,7 +51,7 @@
       <div><dt>Lag</dt><dd>${page.lag()}<small>messages</small></dd></div>
       <div><dt>Time lag</dt><dd>${page.timeLag().isEmpty() ? "unknown" : page.timeLag()}<small>oldest unread message</small></dd></div>
       <div><dt>Members</dt><dd>${page.memberCount()}</dd></div>
-      <div><dt>Coordinator</dt><dd>broker ${page.coordinator()}</dd></div>
+      <div><dt>Coordinator</dt><dd>Broker ${page.coordinator()}</dd></div>
     </dl>
     @if(!page.members().isEmpty())
       <h2>Members</h2>

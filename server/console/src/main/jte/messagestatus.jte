@@ -16,7 +16,8 @@
         <p><mark>The tail has stopped after ten minutes.</mark></p>
       @elseif(page.live() != null)
         <p id="step" hx-get="${page.live().next()}" hx-trigger="every 1s, resume" hx-sync="this:drop" hx-select="#rows > tr" hx-target="#rows"
-          hx-swap="afterbegin" hx-select-oob="#status"><mark class="good running">Live</mark><mark class="halted">Stopped</mark> New messages appear at the top.</p>
+          hx-swap="afterbegin" hx-select-oob="#status"><mark class="good running">Live</mark><mark class="halted">Stopped</mark>
+          <span class="running">New messages appear at the top.</span></p>
       @elseif(page.goesOn())
         <%-- The timer repeats a step that has failed. --%>
         <p id="step" class="search" hx-get="${progress.step()}" hx-trigger="load delay:200ms, every 2s, resume" hx-sync="this:drop" hx-select="#rows > tr"

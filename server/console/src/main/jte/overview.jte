@@ -75,8 +75,7 @@
                 @if(disk == null)
                   &ndash;
                 @else
-                  <svg class="${disk.isNearlyFull() ? "usage bad" : "usage"}" aria-hidden="true"><rect width="${disk.usedPercent()}%" height="100%"></rect></svg>
-                  ${disk.usedPercent()} %
+                  @template.usage(percent = disk.usedPercent(), isNearlyFull = disk.isNearlyFull())
                   <small class="line">${Format.bytes(disk.usableBytes())} free${broker.disks().size() > 1 ? ", fullest of " + broker.disks().size() : ""}</small>
                 @endif
               </td>

@@ -7,5 +7,5 @@
   <input type="hidden" name="partition" value="${row.partition()}">
   <input type="hidden" name="offset" value="${row.offset()}">
   <label>To topic <input name="to" required value="${topic}"></label>
-  <button>Send again</button>
+  <button>Preview</button>
 </form>

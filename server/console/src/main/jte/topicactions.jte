@@ -8,7 +8,7 @@
     <label class="wide">Value, as text. With a schema, key and value are JSON <textarea name="value" rows="4"></textarea></label>
     <label class="wide">Headers, one on each line <textarea name="headers" rows="2" placeholder="source=console"></textarea></label>
     <label class="wide"><input type="checkbox" name="tombstone" value="true"> No value (a tombstone)</label>
-    <button>Show what will be sent</button>
+    <button>Preview</button>
   </form>
 </details>
 <form action="/actions/empty-topic">

@@ -231,14 +231,14 @@ function colorVisibleJson() {
   }
 }
 
-/** Stops a search or a live tail after its current step, or lets it go on. The broker keeps nothing between steps. */
-function stopOrGoOn({ target: button }) {
+/** Stops a search or a live tail after its current step, or resumes it. The broker keeps nothing between steps. */
+function stopOrResume({ target: button }) {
   const isStopped = button.parentElement.classList.toggle("stopped");
-  button.textContent = isStopped ? "Go on" : "Stop";
+  button.textContent = isStopped ? "Resume" : "Stop";
   if (!isStopped) htmx.trigger("#step", "resume");
 }
 
-document.getElementById("stop")?.addEventListener("click", stopOrGoOn);
+document.getElementById("stop")?.addEventListener("click", stopOrResume);
 document.addEventListener("toggle", colorVisibleJson, true);
 
 /** A wide table scrolls by itself. The keyboard can scroll only what it can focus. */

@@ -175,7 +175,7 @@ class GroupPagesTest {
         String page = Html.visible(group.show(Html.request("name", "billing"), user));
         assertTrue(
                 page.contains(
-                        "State Stable Lag 2,500 messages Time lag 42 s oldest unread message Members 1 Coordinator broker 1"),
+                        "State Stable Lag 2,500 messages Time lag 42 s oldest unread message Members 1 Coordinator Broker 1"),
                 page);
         assertTrue(page.contains("0 orders 0 10.0.0.7"), page);
         assertTrue(page.contains("gone 0 5 deleted"), page);
