@@ -13,7 +13,7 @@
         <a class="button" href="/actions/leaders" title="Gives each broker back the partitions that it led before its restart">Elect preferred leaders</a>
       @endif
     </div>
-    <table class="brokers">
+    <table class="brokers wide">
       <thead><tr>
         @template.th(by = by, column = "id", title = "Broker")
         @template.th(by = by, column = "leaders", title = "Leads")

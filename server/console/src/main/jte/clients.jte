@@ -32,7 +32,7 @@
     @if(page.rows().rows().isEmpty())
       <p class="empty">${query.outdated() && query.search().isEmpty() ? "No request was seen that Kafka 4 would refuse." : "No client was found."}</p>
     @else
-      <table>
+      <table class="wide">
         <thead><tr>
           @for(var field : query.fields())
             @template.th(by = page.by(), column = field.toString(), title = field.title())

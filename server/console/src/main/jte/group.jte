@@ -20,7 +20,7 @@
             @endfor
           </datalist>
           <label>Partition <input name="partition" type="number" min="0" placeholder="all"></label>
-          <label>Continue with
+          <label class="long">Continue with
             <select name="to">
               <option value="earliest">the oldest messages</option>
               <option value="latest">new messages only</option>
@@ -28,7 +28,7 @@
               <option value="offset">the offset</option>
             </select>
           </label>
-          <label>Time (UTC) <input name="time" type="datetime-local" step="1"></label>
+          <label class="long">Time (UTC) <input name="time" type="datetime-local" step="1"></label>
           <label>Offset <input name="offset" type="number" min="0"></label>
           <button>Preview</button>
         </form>

@@ -14,7 +14,7 @@
 !{String produce = page.commands().of("kafka-console-producer", topic);}
 !{String consume = page.commands().of("kafka-console-consumer", topic + " --group readers --from-beginning");}
 @template.layout(frame = frame, content = @`
-  <div id="live" class="overview" hx-get="${page.address()}" hx-trigger="every 5s" hx-select="#live" hx-swap="outerHTML">
+  <div id="live" hx-get="${page.address()}" hx-trigger="every 5s" hx-select="#live" hx-swap="outerHTML">
     <h1>Overview</h1>
     @if(problems.isEmpty())
       <p class="well">@template.icon(name = "good") <span><strong>No problems.</strong> ZooKeeper is connected, and every partition has a leader that answers and all its replicas.</span></p>
