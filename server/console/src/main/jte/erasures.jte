@@ -15,7 +15,7 @@
           <p>These replicas have not signed, and may still have the records:</p>
           @template.replicanotes(notes = open.unsigned())
         @endif
-        <pre class="command"><code>${page.commands().of("kafka-erase", "--status --id " + open.erasure().id())}</code></pre>
+        <pre><code>${page.commands().of("kafka-erase", "--status --id " + open.erasure().id())}</code></pre>
       </article>
     @endfor
     @if(page.problem() != null)

@@ -42,7 +42,7 @@
         <h2>${problem.title()}</h2>
         <p>${problem.explanation()}</p>
         @if(!problem.command().isEmpty())
-          <pre class="command"><code>${problem.command()}</code></pre>
+          <pre><code>${problem.command()}</code></pre>
         @endif
       </article>
     @endfor
@@ -50,7 +50,7 @@
       <article class="problem">
         <h2>Encryption is not settled on ${Format.count(page.encryption().unsettled().size(), "replica")}</h2>
         @template.replicanotes(notes = page.encryption().unsettled())
-        <pre class="command"><code>${page.commands().of("kafka-encryption", "--status --topic " + name)}</code></pre>
+        <pre><code>${page.commands().of("kafka-encryption", "--status --topic " + name)}</code></pre>
       </article>
     @endif
     <div class="${count <= 12 ? "graphs" : null}">
