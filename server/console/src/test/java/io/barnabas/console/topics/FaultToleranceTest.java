@@ -45,9 +45,9 @@ class FaultToleranceTest {
     @CsvSource({
         "1 2 3, 1 2 3, 1, 2, 2, several brokers can lose",
         "1 2 3, 1 2 3, 3, 0, 2, add-config min.insync.replicas=2",
-        "1 2 3, 1 2,   2, 0, 1, broker 3 runs",
+        "1 2 3, 1 2,   2, 0, 1, broker 3 have caught up",
         "1 2 3, 1,     2, 0, 0, acks=all cannot write",
-        "1 2 4, 1 2,   1, 1, 1, broker 4 runs",
+        "1 2 4, 1 2,   1, 1, 1, broker 4 have caught up",
         "4 2 3, 4,     1, 0, 0, have no leader",
         "4 2 3, 4,     2, 0, 0, 'Start broker 4, but not with an empty disk'",
         "4,     ,      1, 0, 0, Start broker 4",
