@@ -1,6 +1,5 @@
 package io.barnabas.console.integration;
 
-
 import io.barnabas.console.access.User;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -71,9 +71,7 @@ public final class TopicPages {
         Map<String, Page> pages = new HashMap<>();
         tabs.forEach((tab, reader) -> pages.put(tab.path(), new TopicPage(tab, reader, metadata, id, templates)));
         pages.put(Section.TOPICS.path(), new TopicsPage(metadata, statistics, id, templates));
-        pages.put(
-                MessagesPage.PATH,
-                new MessagesPage(search, schemas, offsets, metadata, id, templates));
+        pages.put(MessagesPage.PATH, new MessagesPage(search, schemas, offsets, metadata, id, templates));
         return pages;
     }
 }
