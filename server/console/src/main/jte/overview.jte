@@ -5,7 +5,7 @@
 @param Frame frame
 @param Overview page
 !{var problems = page.problems();}
-!{int first = Math.min(problems.size(), Overview.FIRST_PROBLEMS);}
+!{int first = page.firstProblems();}
 !{var order = page.order();}
 !{var brokers = page.brokers();}
 !{long sampledMs = page.history().latestMs();}

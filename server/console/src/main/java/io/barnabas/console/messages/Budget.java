@@ -32,8 +32,4 @@ final class Budget {
     boolean isSpent() {
         return bytes >= maxBytes || time.nanoseconds() - startNs >= TimeUnit.MILLISECONDS.toNanos(maxMs);
     }
-
-    long bytes() {
-        return bytes;
-    }
 }

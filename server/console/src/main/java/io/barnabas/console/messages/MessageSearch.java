@@ -69,7 +69,6 @@ public final class MessageSearch {
      * @param next positions for the next part. It is empty if everything was searched
      * @param ends of the partitions when the search began. Those whose leaders have not answered are missing
      * @param tally of the records that were compared with the filter
-     * @param searchedBytes their size before they were unpacked
      * @param left the number of offsets that the next parts have
      * @param problems why messages of a partition can be missing, one sentence each
      */
@@ -78,7 +77,6 @@ public final class MessageSearch {
             Map<Integer, Long> next,
             Map<Integer, Long> ends,
             Tally tally,
-            long searchedBytes,
             long left,
             List<String> problems) {}
 
@@ -110,7 +108,7 @@ public final class MessageSearch {
         Tally tally = new Tally();
         scans.forEach(scan -> tally.add(scan.tally));
         long left = scans.stream().mapToLong(scan -> Math.max(0, scan.left())).sum();
-        return new Result(selection.takeAll(), next, ends, tally, budget.bytes(), left, sentences);
+        return new Result(selection.takeAll(), next, ends, tally, left, sentences);
     }
 
     /** Reads one message, as completely as possible. Returns null if it is not there, or its leader does not answer. */

@@ -38,9 +38,7 @@ public record Overview(
         Commands commands,
         User user,
         String sort) {
-    /** Further problems are folded, so that the rest of the page stays in sight. */
-    public static final int FIRST_PROBLEMS = 4;
-
+    private static final int FIRST_PROBLEMS = 4;
     private static final int MINUTES = 60;
     private static final int MAX_BROKERS = 12;
     private static final int MAX_RANKED = 6;
@@ -94,6 +92,11 @@ public record Overview(
         public String area() {
             return sparkline.replaceFirst("(\\d+),.* (\\d+),\\d+", "$1,100 $0 $2,100");
         }
+    }
+
+    /** The number of problems that are not folded, so that the rest of the page stays in sight. */
+    public int firstProblems() {
+        return Math.min(problems.size(), FIRST_PROBLEMS);
     }
 
     public String address() {

@@ -24,6 +24,7 @@ import java.util.Map;
 /** Partitions with records, which all brokers of a cluster have. */
 public final class FakeLogs {
     private final Map<TopicPartition, List<MemoryRecords>> logs = new HashMap<>();
+    long fetchedBytes;
     private int coldPartition = -1;
     private long localStart;
     private int slowFetches;
@@ -78,6 +79,7 @@ public final class FakeLogs {
                     part = MemoryRecords.EMPTY;
                 }
                 left = Math.max(0, left - part.sizeInBytes());
+                fetchedBytes += part.sizeInBytes();
                 isEmpty &= part.sizeInBytes() == 0;
                 parts.add(
                         new PartitionData().setPartitionIndex(asked.partition()).setRecords(part));

@@ -206,8 +206,10 @@ class MessageSearchTest {
         // Then
         assertEquals(List.of("found"), values(result));
         assertEquals(Map.of(), result.next());
-        long everything = search(false, new Filter("rare", ""), 5).searchedBytes();
-        assertTrue(result.searchedBytes() < 2 * everything, result.searchedBytes() + " of " + everything);
+        long backwards = logs.fetchedBytes;
+        search(false, new Filter("rare", ""), 5);
+        long everything = logs.fetchedBytes - backwards;
+        assertTrue(backwards < 2 * everything, backwards + " of " + everything);
     }
 
     @Test
