@@ -18,7 +18,7 @@ public final class RestartChecks implements AutoCloseable {
     /** The limit of one check. */
     public static final int TIMEOUT_MS = 60_000;
 
-    private static final long PAGE_WAIT_MS = 1_000;
+    private static final long PAGE_WAIT_MS = 500;
     private static final int REUSE_FACTOR = 10;
 
     private final BrokerClient brokers;
