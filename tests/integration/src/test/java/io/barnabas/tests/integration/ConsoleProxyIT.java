@@ -32,9 +32,9 @@ class ConsoleProxyIT {
     private static final String ORIGIN = "https://" + NAME;
     private static final int VISITS_PER_PATH = 3;
     private static final int TIMEOUT_MS = 60_000;
-    /** Also finds addresses in attributes that the broker does not know. */
+    /** Also finds addresses in attributes that the broker does not know. The slash in aria-keyshortcuts is a key. */
     private static final Pattern ADDRESS =
-            Pattern.compile("\\s(?:(?:href|src|action)=|[\\w-]+=(?=[\"']/))[\"']([^\"']*)[\"']");
+            Pattern.compile("\\s(?!aria-key)(?:(?:href|src|action)=|[\\w-]+=(?=[\"']/))[\"']([^\"']*)[\"']");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path work;
@@ -127,7 +127,9 @@ class ConsoleProxyIT {
             assertTrue(List.of(200, 400, 405).contains(head.status()), page + " of " + sources.get(page) + ": " + head);
             String html = head.text().contains("text/html") ? get(NAME, path).text() : "";
             for (Matcher address = ADDRESS.matcher(html); address.find(); ) {
-                URI link = page.resolve(address.group(1).replace("&amp;", "&").replaceFirst("#.*", ""));
+                String target = address.group(1).replace("&amp;", "&").replaceFirst("#.*", "");
+                // An anchor stays on the page, and so does its own form, which would lack the topic without its fields.
+                URI link = target.isEmpty() || target.equals(page.getPath()) ? page : page.resolve(target);
                 assertTrue(link.toString().startsWith(ORIGIN + "/kafka/"), page + " has" + address.group());
                 if (sources.putIfAbsent(link, page) == null
                         && paths.merge(link.getPath(), 1, Integer::sum) <= VISITS_PER_PATH) {
