@@ -20,7 +20,7 @@
     <tests.forks>2</tests.forks>
     <message.specs>${project.build.directory}/message-specs</message.specs>
     <!-- The specs that are taken from Kafka 4. Its others lack old versions and the requests of a ZooKeeper controller. -->
-    <message.specs.kafka4>**/*Share*.json,**/ConsumerGroup*.json,**/ListConfigResources*.json</message.specs.kafka4>
+    <message.specs.kafka4>**/*Share*.json,**/ConsumerGroup*.json,**/ListConfigResources*.json,**/TransactionLogValue.json</message.specs.kafka4>
     <!-- Their predecessors in 3.9, which are drafts or have another name. -->
     <message.specs.replaced>${message.specs.kafka4},**/ListClientMetricsResources*.json</message.specs.replaced>
     <message.sources>${project.build.directory}/generated-sources/messages</message.sources>
@@ -138,6 +138,7 @@
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka-transaction-coordinator</artifactId>
                   <version>${kafka.version}</version>
+                  <excludes>${message.specs.replaced}</excludes>
                   <outputDirectory>${message.specs}/kafka3</outputDirectory>
                 </artifactItem>
                 <artifactItem>
@@ -150,6 +151,13 @@
                 <artifactItem>
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka-group-coordinator</artifactId>
+                  <version>${kafka4.version}</version>
+                  <includes>${message.specs.kafka4}</includes>
+                  <outputDirectory>${message.specs}/kafka4</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-transaction-coordinator</artifactId>
                   <version>${kafka4.version}</version>
                   <includes>${message.specs.kafka4}</includes>
                   <outputDirectory>${message.specs}/kafka4</outputDirectory>

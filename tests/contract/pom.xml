@@ -97,7 +97,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <test>HeaderContractTest,HostileInputTest,MessageContractTest,TablesContractTest</test>
+              <test>AddedVersionsContractTest,HeaderContractTest,HostileInputTest,MessageContractTest,TablesContractTest</test>
               <reportNameSuffix>kafka4</reportNameSuffix>
               <classpathDependencyExcludes>org.apache.kafka:*</classpathDependencyExcludes>
               <additionalClasspathDependencies>
@@ -126,6 +126,17 @@
                 <dependency>
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka-share-coordinator</artifactId>
+                  <version>${kafka4.version}</version>
+                  <exclusions>
+                    <exclusion>
+                      <groupId>*</groupId>
+                      <artifactId>*</artifactId>
+                    </exclusion>
+                  </exclusions>
+                </dependency>
+                <dependency>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-transaction-coordinator</artifactId>
                   <version>${kafka4.version}</version>
                   <exclusions>
                     <exclusion>

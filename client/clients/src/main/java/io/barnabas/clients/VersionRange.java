@@ -11,9 +11,15 @@ import io.barnabas.common.protocol.ApiKeys;
 public record VersionRange(short min, short max) {
     private static final VersionRange NONE = new VersionRange((short) 0, (short) -1);
 
-    /** All versions of the spec that are final. */
+    /** The versions that this library can use: those that are final, without those of transaction version 2. */
     public static VersionRange of(ApiKeys api) {
-        short newest = api.latestVersion();
+        short newest =
+                switch (api) {
+                    case PRODUCE -> 11;
+                    case END_TXN, TXN_OFFSET_COMMIT -> 4;
+                    case WRITE_TXN_MARKERS -> 1;
+                    default -> api.latestVersion();
+                };
         return new VersionRange(
                 api.oldestVersion(), api.messageType.latestVersionUnstable() ? (short) (newest - 1) : newest);
     }

@@ -1,5 +1,6 @@
 package io.barnabas.message;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -13,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Main class: {@code MessageGenerator OUTPUT_DIR SPEC_DIR...}. It writes a file only if its text has changed, and
- * deletes files without a specification, so that incremental compilation sees exactly the changes.
+ * deletes files without a specification, so that incremental compilation sees exactly the changes. The last directory
+ * may have a file {@code additions.jsonc}, which adds versions and fields to the specs of the others.
  */
 public final class MessageGenerator {
     private final Path output;
@@ -29,20 +31,22 @@ public final class MessageGenerator {
             throw new IllegalArgumentException("Usage: MessageGenerator OUTPUT_DIR SPEC_DIR...");
         }
         TreeMap<String, MessageSpec> messages = new TreeMap<>();
+        JsonNode additions = SpecReader.readAdditions(Path.of(arguments[arguments.length - 1], "additions.jsonc"));
         for (int i = 1; i < arguments.length; i++) {
-            readSpecs(Path.of(arguments[i]), messages);
+            readSpecs(Path.of(arguments[i]), additions, messages);
         }
         new MessageGenerator(Path.of(arguments[0])).generate(messages);
     }
 
-    private static void readSpecs(Path directory, TreeMap<String, MessageSpec> messages) throws IOException {
+    private static void readSpecs(Path directory, JsonNode additions, TreeMap<String, MessageSpec> messages)
+            throws IOException {
         int before = messages.size();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.json")) {
             for (Path file : files) {
-                MessageSpec message = SpecReader.read(file);
+                MessageSpec message = SpecReader.read(file, additions);
                 if (messages.put(message.root().className(), message) != null) {
-                    throw new IOException(
-                            "Two specs give the class " + message.root().className());
+                    throw new IOException("Two specs give the class "
+                            + message.root().className() + ". If one is from an older build, run mvn clean");
                 }
             }
         }

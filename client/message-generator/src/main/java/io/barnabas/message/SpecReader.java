@@ -4,7 +4,10 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -54,13 +57,33 @@ final class SpecReader {
         this.name = name;
     }
 
+    /** Reads the newer versions and fields that the file adds to specs, by their names. A missing file adds none. */
+    static JsonNode readAdditions(Path file) throws IOException {
+        return Files.exists(file) ? JSON.readTree(file.toFile()) : JSON.createObjectNode();
+    }
+
     /** Reads one file. Every error message names the file. */
-    static MessageSpec read(Path file) throws IOException {
+    static MessageSpec read(Path file, JsonNode additions) throws IOException {
         try {
-            JsonNode root = JSON.readTree(file.toFile());
-            return new SpecReader(root.path("name").asText()).readMessage(root);
+            ObjectNode root = (ObjectNode) JSON.readTree(file.toFile());
+            String name = root.path("name").asText();
+            if (additions.has(name)) {
+                root.set("validVersions", additions.get(name).get("validVersions"));
+                addFields(root, additions.get(name));
+            }
+            return new SpecReader(name).readMessage(root);
         } catch (RuntimeException e) {
             throw new IOException("Cannot understand message spec " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static void addFields(JsonNode struct, JsonNode addition) {
+        for (JsonNode added : addition.path("fields")) {
+            ArrayNode fields = (ArrayNode) struct.get("fields");
+            fields.valueStream()
+                    .filter(field -> field.get("name").equals(added.get("name")))
+                    .findFirst()
+                    .ifPresentOrElse(field -> addFields(field, added), () -> fields.add(added));
         }
     }
 
@@ -111,7 +134,7 @@ final class SpecReader {
                 node.path("name").asText(),
                 FieldType.parse(
                         node.path("type").asText(), node.path("zeroCopy").asBoolean(false)),
-                versions(node, "versions", null),
+                versions(node, node.has("versions") ? "versions" : "taggedVersions", null),
                 versions(node, "nullableVersions", Versions.NONE),
                 versions(node, "taggedVersions", Versions.NONE),
                 node.path("tag").asInt(-1),

@@ -3,6 +3,7 @@ package io.barnabas.tools.admin;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
 import io.barnabas.clients.BootstrapException;
+import io.barnabas.clients.VersionRange;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.BrokerApiVersions;
 import io.barnabas.clients.admin.BrokerApiVersions.ApiVersion;
@@ -116,13 +117,16 @@ public final class BrokerApiVersionsCommand extends AdminTool {
         }
         if (known) {
             ApiKeys api = ApiKeys.forId(version.apiKey());
-            if (api.latestVersion() < version.minVersion()) {
+            short newest = api.messageType.latestVersionUnstable()
+                    ? api.latestVersion()
+                    : VersionRange.of(api).max();
+            if (newest < version.minVersion()) {
                 text.append(" [unusable: node too new]");
             } else if (version.maxVersion() < api.oldestVersion()) {
                 text.append(" [unusable: node too old]");
             } else {
                 text.append(" [usable: ")
-                        .append(Math.min(api.latestVersion(), version.maxVersion()))
+                        .append(Math.min(newest, version.maxVersion()))
                         .append(']');
             }
         }

@@ -76,7 +76,7 @@ class HostileInputTest {
     }
 
     private static byte[] valid(Class<?> type, short version, RandomMessages random) {
-        if (Release.defines(type.getSimpleName())) {
+        if (Release.defines(type.getSimpleName()) && version <= Release.newestVersion(OurMessages.create(type))) {
             return OurMessages.write(
                     random.fill(OurMessages.create(type), KafkaMessages.schema(type, version)), version);
         }

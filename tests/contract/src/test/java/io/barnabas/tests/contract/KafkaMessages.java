@@ -21,6 +21,12 @@ final class KafkaMessages {
             "org.apache.kafka.coordinator.share.generated.",
             "org.apache.kafka.coordinator.transaction.generated.");
 
+    /** The fields of Kafka 4 that we have added to messages of 3.9. */
+    private static final List<String> ADDED_FIELDS = List.of(
+            "EndTxnResponseData.ProducerId",
+            "EndTxnResponseData.ProducerEpoch",
+            "WritableTxnMarker.TransactionVersion");
+
     private KafkaMessages() {}
 
     /** Kafka's class of the same name as one of ours, nested or not. */
@@ -88,7 +94,12 @@ final class KafkaMessages {
         Class<?> type = classFor(ours.getClass());
         Message mirror = (Message) Reflection.create(type);
         for (Reflection.Property property : Reflection.properties(ours.getClass())) {
-            Method setter = Reflection.setter(type, property.name());
+            String field = ours.getClass().getSimpleName() + "." + property.name();
+            if (!Release.IS_KAFKA_4 && ADDED_FIELDS.contains(field)) {
+                continue;
+            }
+            boolean renamed = Release.IS_KAFKA_4 && field.equals("TxnOffsetCommitRequestData.GenerationId");
+            Method setter = Reflection.setter(type, renamed ? "GenerationIdOrMemberEpoch" : property.name());
             Object value = convert(property.get(ours), setter.getParameterTypes()[0]);
             Reflection.invoke(setter, mirror, value);
         }

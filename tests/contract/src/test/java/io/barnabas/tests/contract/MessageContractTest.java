@@ -41,14 +41,14 @@ class MessageContractTest {
     @MethodSource("messages")
     void shouldWriteAndReadWhatKafkaWritesAndReads(Class<?> type) {
         ApiMessage sample = OurMessages.create(type);
-        for (short version = sample.lowestSupportedVersion(); version <= sample.highestSupportedVersion(); version++) {
+        for (short version = sample.lowestSupportedVersion(); version <= Release.newestVersion(sample); version++) {
             for (int round = 0; round < ROUNDS; round++) {
                 exchange(type, version, SEED + round);
             }
         }
     }
 
-    private static void exchange(Class<?> type, short version, long seed) {
+    static void exchange(Class<?> type, short version, long seed) {
         // Given
         String what = type.getSimpleName() + " v" + version + " -Dseed=" + seed;
         Schema schema = KafkaMessages.schema(type, version);
@@ -72,7 +72,7 @@ class MessageContractTest {
     @MethodSource("messages")
     void shouldRefuseToDropWhatKafkaRefusesToDrop(Class<?> type) {
         ApiMessage sample = OurMessages.create(type);
-        for (short version = sample.lowestSupportedVersion(); version <= sample.highestSupportedVersion(); version++) {
+        for (short version = sample.lowestSupportedVersion(); version <= Release.newestVersion(sample); version++) {
             for (int round = 0; round < ROUNDS; round++) {
                 // Given
                 String what = type.getSimpleName() + " v" + version + " -Dseed=" + (SEED + round);
@@ -114,6 +114,6 @@ class MessageContractTest {
         // Then
         assertEquals(theirs, KafkaMessages.mirror(ours));
         assertEquals(theirs.lowestSupportedVersion(), ours.lowestSupportedVersion());
-        assertEquals(theirs.highestSupportedVersion(), ours.highestSupportedVersion());
+        assertEquals(theirs.highestSupportedVersion(), Release.newestVersion(ours));
     }
 }

@@ -56,7 +56,7 @@ class RequestLoggerContractTest {
     @MethodSource("messages")
     void shouldDescribeMessagesAsApacheDoes(Class<?> type) {
         ApiMessage sample = OurMessages.create(type);
-        for (short version = sample.lowestSupportedVersion(); version <= sample.highestSupportedVersion(); version++) {
+        for (short version = sample.lowestSupportedVersion(); version <= Release.newestVersion(sample); version++) {
             for (int round = 0; round < ROUNDS; round++) {
                 // Given
                 long seed = SEED + round;

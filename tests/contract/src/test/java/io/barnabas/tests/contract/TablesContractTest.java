@@ -42,7 +42,7 @@ class TablesContractTest {
         assertEquals(theirs.name, api.name);
         assertEquals(theirs.clusterAction, api.clusterAction);
         assertEquals(theirs.oldestVersion(), api.oldestVersion());
-        assertEquals(theirs.latestVersion(), api.latestVersion());
+        assertEquals(theirs.latestVersion(), Release.newestVersion(ApiMessages.newRequest(api)));
         assertEquals(theirs.messageType.latestVersionUnstable(), api.messageType.latestVersionUnstable());
         assertEquals(theirs.messageType.listeners().toString(), sorted(api));
         for (short version = -1; version <= api.latestVersion() + 1; version++) {
