@@ -52,6 +52,11 @@ public final class BatchingSender<K, T> {
 
         short version(List<T> batch);
 
+        /** The version for a broker that lacks {@link #version}. If the two differ, ApiVersions decides. */
+        default short fallbackVersion(List<T> batch) {
+            return version(batch);
+        }
+
         void onResponse(int brokerId, List<T> batch, ApiMessage response);
 
         /**
@@ -100,9 +105,11 @@ public final class BatchingSender<K, T> {
         /** Whether {@link #drain} will run without a further item: it is scheduled, or follows a response. */
         private boolean active;
 
-        // Only the link's loop uses these two.
+        // Only the link's loop uses these three.
         private int inFlight;
         private boolean supported = settings.requiredVersions().isEmpty();
+        /** Whether the broker needs no fallback version. If it does, it is asked again each time, because it may have been replaced. */
+        private boolean upToDate;
 
         Destination(Peer peer) {
             this.peer = peer;
@@ -139,8 +146,8 @@ public final class BatchingSender<K, T> {
                     }
                     batch = batcher.take(lanes);
                 }
-                if (supported) {
-                    send(batch);
+                if (supported && (upToDate || batcher.version(batch) == batcher.fallbackVersion(batch))) {
+                    send(batch, Map.of());
                 } else {
                     request(new ApiVersionsRequestData(), (short) 0, batch, response -> onVersions(batch, response));
                 }
@@ -152,21 +159,24 @@ public final class BatchingSender<K, T> {
             supported = settings.requiredVersions().entrySet().stream()
                     .allMatch(api -> known.getOrDefault(api.getKey().id, (short) -1) >= api.getValue());
             if (supported) {
-                send(batch);
+                send(batch, known);
             } else {
                 failBatch(batch, Errors.UNSUPPORTED_VERSION, "the broker does not support the request");
             }
         }
 
-        private void send(List<T> taken) {
+        /** @param known the broker's newest versions, if it was asked for this batch */
+        private void send(List<T> taken, Map<Short, Short> known) {
             List<T> batch = new ArrayList<>(taken.size());
             List<T> expired = new ArrayList<>(0);
             taken.forEach(item -> (batcher.isExpired(item) ? expired : batch).add(item));
             fail(expired, Errors.REQUEST_TIMED_OUT, "it is too late to send the request");
             if (!batch.isEmpty()) {
+                ApiMessage request = batcher.request(batch);
+                upToDate |= known.getOrDefault(request.apiKey(), (short) -1) >= batcher.version(batch);
                 request(
-                        batcher.request(batch),
-                        batcher.version(batch),
+                        request,
+                        upToDate ? batcher.version(batch) : batcher.fallbackVersion(batch),
                         batch,
                         response -> batcher.onResponse(peer.brokerId, batch, response));
             }
@@ -189,6 +199,7 @@ public final class BatchingSender<K, T> {
                         inFlight--;
                         // Another version may run there now.
                         supported = settings.requiredVersions().isEmpty();
+                        upToDate = false;
                         // A link can fail a request before send returns, so a direct call could recurse for each batch.
                         scheduleDrain();
                         failBatch(batch, Errors.NETWORK_EXCEPTION, failure.getMessage());

@@ -3,6 +3,7 @@ package io.barnabas.server.replica;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.AppendContext;
@@ -12,9 +13,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Holds appends that would begin a transaction in a partition while its coordinator verifies them (KIP-890 part 1). Later batches of the
+ * Holds appends that would begin a transaction in a partition while its coordinator verifies them, or adds the partition (KIP-890). Later batches of the
  * same producer wait behind the first one, to keep their order. Other producers continue. All methods are called in an event of the
  * partition's owner.
  */
@@ -57,6 +59,10 @@ final class PendingVerifications implements AppendCheck {
             append.context(AppendContext.CLIENT_IN_TRANSACTION);
             return Step.CONTINUE;
         }
+        if (check.version() == TransactionVersion.V2) {
+            // Each transaction has an epoch of its own, so its first batch is known even if the producer is not.
+            partition.log().awaitRetry(producer.id(), producer.epoch(), 0);
+        }
         if (!append.tryHoldCopies(0)) {
             return tooManyWait();
         }
@@ -79,6 +85,7 @@ final class PendingVerifications implements AppendCheck {
                         check.transactionalId(),
                         producer.id(),
                         producer.epoch(),
+                        check.version(),
                         List.of(tp),
                         outcomes -> hosted.executeAlways(() -> onOutcome(producer, verification, outcomes.get(tp))));
     }
@@ -95,7 +102,7 @@ final class PendingVerifications implements AppendCheck {
         return new Reject(Errors.REQUEST_TIMED_OUT.exception("Too many requests wait for a verification"));
     }
 
-    private static void resume(PartitionAppend append, VerificationGuard guard) {
+    private static void resume(PartitionAppend append, @Nullable VerificationGuard guard) {
         append.context(new AppendContext(AppendOrigin.CLIENT, guard));
         append.resume(Step.CONTINUE);
     }
@@ -106,7 +113,11 @@ final class PendingVerifications implements AppendCheck {
         }
         for (PartitionAppend append : verification.waiting()) {
             if (outcome == Errors.NONE) {
-                resume(append, verification.guard());
+                resume(
+                        append,
+                        verification
+                                .guard()
+                                .afterSuccessIn(append.transactionCheck().version()));
             } else {
                 append.resume(new Reject(append.transactionCheck().refusal(outcome)));
             }

@@ -2,6 +2,7 @@ package io.barnabas.server.replica;
 
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 
 /**
  * The transactional fields of a request that are needed to verify its records.
@@ -9,8 +10,10 @@ import io.barnabas.common.protocol.Errors;
  * @param transactionalId the id of the transaction
  * @param verifier asks the coordinator
  * @param abortable whether the client's version has TRANSACTION_ABORTABLE
+ * @param version the transaction version that the request implies
  */
-public record TransactionCheck(String transactionalId, TransactionVerifier verifier, boolean abortable) {
+public record TransactionCheck(
+        String transactionalId, TransactionVerifier verifier, boolean abortable, TransactionVersion version) {
     /** Verification failed. The client receives this text. */
     public static final class Refusal extends ApiException {
         private static final long serialVersionUID = 1L;
@@ -22,6 +25,9 @@ public record TransactionCheck(String transactionalId, TransactionVerifier verif
 
     /** Maps a coordinator's error to one that producers of every version handle correctly. */
     ApiException refusal(Errors outcome) {
+        if (outcome == Errors.CONCURRENT_TRANSACTIONS && version == TransactionVersion.V2) {
+            return new ApiException(outcome);
+        }
         return switch (outcome) {
             case TRANSACTION_ABORTABLE ->
                 abortable

@@ -4,6 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LogAppendInfo;
@@ -26,8 +27,10 @@ public final class TransactionMarkerOperation extends ProduceOperation {
      * @param producerEpoch the epoch from which on the producer may write; older ones are fenced
      * @param committed whether the transaction is committed, else it is aborted
      * @param coordinatorEpoch leader epoch of the coordinator's partition of {@code __transaction_state}
+     * @param version 2 if the epoch is newer than that of the transaction's records
      */
-    public record Marker(long producerId, short producerEpoch, boolean committed, int coordinatorEpoch) {
+    public record Marker(
+            long producerId, short producerEpoch, boolean committed, int coordinatorEpoch, TransactionVersion version) {
         /** A batch that holds the marker. */
         MemoryRecords records(long timestampMs) {
             ControlRecordType type = committed ? ControlRecordType.COMMIT : ControlRecordType.ABORT;
@@ -63,7 +66,9 @@ public final class TransactionMarkerOperation extends ProduceOperation {
 
     @Override
     AppendContext context() {
-        return AppendContext.COORDINATOR;
+        return marker.version() == TransactionVersion.V2
+                ? AppendContext.MARKER_THAT_RAISES_EPOCH
+                : AppendContext.COORDINATOR;
     }
 
     /** Runs tasks at once, because a marker is written alone in any case. */

@@ -26,6 +26,10 @@ public record AppendContext(AppendOrigin origin, VerificationGuard guard, boolea
     /** The context for records of a coordinator of this broker. */
     public static final AppendContext COORDINATOR = new AppendContext(AppendOrigin.COORDINATOR);
 
+    /** The context for a marker of transaction version 2. */
+    public static final AppendContext MARKER_THAT_RAISES_EPOCH =
+            new AppendContext(AppendOrigin.COORDINATOR, VerificationGuard.RAISES_EPOCH);
+
     /** Creates a context without transaction verification. */
     public AppendContext(AppendOrigin origin) {
         this(origin, null);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of the producers of one partition. Before an append, {@link #findDuplicate} and {@link
@@ -69,9 +70,7 @@ public final class ProducerStateManager {
      */
     public VerificationGuard startVerification(long producerId, short producerEpoch, int sequence, long nowMs) {
         ProducerStateEntry entry = producers.get(producerId);
-        return entry != null && entry.hasOngoingTransaction()
-                ? null
-                : verifications.start(producerId, producerEpoch, sequence, nowMs);
+        return isOpen(entry, producerEpoch) ? null : verifications.start(producerId, producerEpoch, sequence, nowMs);
     }
 
     /**
@@ -106,6 +105,12 @@ public final class ProducerStateManager {
         if (entry != null) {
             new AppendRules(topicPartition, entry, firstOffset).throwIfBroken(batch, origin);
         }
+        if (guard == VerificationGuard.RAISES_EPOCH && isOpen(entry, batch.producerEpoch())) {
+            throw new ApiException(
+                    Errors.INVALID_PRODUCER_EPOCH,
+                    "The marker of producer " + batch.producerId() + " in " + topicPartition
+                            + " is late: the next transaction has begun with its epoch " + batch.producerEpoch());
+        }
         if (origin == AppendOrigin.CLIENT && !batch.isControlBatch()) {
             throwIfOvertaking(batch, firstOffset);
         }
@@ -133,9 +138,17 @@ public final class ProducerStateManager {
         }
     }
 
-    private void throwIfUnverified(RecordBatch batch, ProducerStateEntry entry, VerificationGuard guard) {
-        boolean ongoing = entry != null && entry.hasOngoingTransaction();
-        if (batch.isTransactional() && !ongoing && !verifications.isValid(batch.producerId(), guard)) {
+    /** Whether a batch of this epoch begins no transaction. With a newer epoch it does, though the previous one awaits its marker. */
+    private static boolean isOpen(@Nullable ProducerStateEntry entry, short epoch) {
+        return entry != null && entry.hasOngoingTransaction() && epoch <= entry.producerEpoch();
+    }
+
+    private void throwIfUnverified(RecordBatch batch, @Nullable ProducerStateEntry entry, VerificationGuard guard) {
+        boolean isFenced = entry != null && batch.producerEpoch() < entry.producerEpoch();
+        if (batch.isTransactional()
+                && !isFenced
+                && !isOpen(entry, batch.producerEpoch())
+                && !verifications.isValid(batch.producerId(), guard)) {
             throw new ApiException(Errors.INVALID_TXN_STATE, "Record was not part of an ongoing transaction");
         }
     }

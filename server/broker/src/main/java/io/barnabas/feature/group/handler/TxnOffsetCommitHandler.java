@@ -14,6 +14,7 @@ import io.barnabas.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitRes
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.feature.group.coordinator.GroupCoordinator;
 import io.barnabas.feature.group.rules.common.AppendErrors;
 import io.barnabas.feature.group.rules.common.GroupRequest;
@@ -34,15 +35,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Handles TxnOffsetCommit 0 to 4. Partitions that do not exist get UNKNOWN_TOPIC_OR_PARTITION. Before the first commit in a transaction is
+ * Handles TxnOffsetCommit 0 to 5. Partitions that do not exist get UNKNOWN_TOPIC_OR_PARTITION. Before the first commit in a transaction is
  * appended, the transaction's coordinator must confirm the transaction (KIP-890 part 1). So a delayed request cannot leave offsets pending
- * forever.
+ * forever. Version 5 belongs to transaction version 2, and adds the group's partition to the transaction instead.
  */
 public final class TxnOffsetCommitHandler implements RequestHandler<TxnOffsetCommitRequestData> {
     /** Producers before this version take COORDINATOR_LOAD_IN_PROGRESS as final. */
     private static final short FIRST_VERSION_THAT_AWAITS_LOADING = 2;
 
     private static final short FIRST_VERSION_WITH_TRANSACTION_ABORTABLE = 4;
+    private static final short FIRST_VERSION_THAT_ADDS_PARTITION = 5;
 
     private final GroupCoordinator coordinator;
     private final MetadataCache metadataCache;
@@ -74,7 +76,7 @@ public final class TxnOffsetCommitHandler implements RequestHandler<TxnOffsetCom
 
     @Override
     public short maxVersion() {
-        return 4;
+        return 5;
     }
 
     /** A request in progress: its content, and the data that this broker has for it. */
@@ -150,13 +152,15 @@ public final class TxnOffsetCommitHandler implements RequestHandler<TxnOffsetCom
             return;
         }
         GroupRequest from = GroupHandler.requestOf(context, coordinator);
+        boolean adds = context.apiVersion() >= FIRST_VERSION_THAT_ADDS_PARTITION;
         coordinator.runInTransaction(
                 request.groupId(),
                 new VerificationRequest(
                         request.transactionalId(),
                         request.producerId(),
                         request.producerEpoch(),
-                        verifies.getAsBoolean() ? verifier : null),
+                        adds ? TransactionVersion.V2 : TransactionVersion.V1,
+                        adds || verifies.getAsBoolean() ? verifier : null),
                 (shard, producer) -> shard.commitTransactionalOffsets(from, producer, request, commit::reply),
                 error -> commit.refuse(AppendErrors.ofOffsets(error)));
     }

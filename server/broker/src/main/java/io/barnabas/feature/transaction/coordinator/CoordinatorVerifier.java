@@ -8,6 +8,7 @@ import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.coordinator.common.GroupPartitioner;
 import io.barnabas.feature.transaction.coordinator.VerificationBatcher.Producer;
@@ -76,9 +77,10 @@ public final class CoordinatorVerifier implements TransactionVerifier, AutoClose
             String transactionalId,
             long producerId,
             short producerEpoch,
+            TransactionVersion version,
             Collection<TopicPartition> partitions,
             Consumer<Map<TopicPartition, Errors>> done) {
-        Producer producer = new Producer(transactionalId, producerId, producerEpoch);
+        Producer producer = new Producer(transactionalId, producerId, producerEpoch, version);
         int coordinator = coordinatorOf(transactionalId);
         long beginNs = time.nanoseconds();
         Verification counted = new Verification(producer, partitions, outcomes -> {

@@ -62,6 +62,7 @@ final class MarkerRequests {
                     .setProducerEpoch(each.marker().producer().epoch())
                     .setTransactionResult(each.marker().commit())
                     .setCoordinatorEpoch(each.marker().coordinatorEpoch())
+                    .setTransactionVersion(each.marker().version().id())
                     .setTopics(byTopic(each.partitions())));
         }
         return new WriteTxnMarkersRequestData().setMarkers(markers);

@@ -1,18 +1,22 @@
 package io.barnabas.feature.transaction.coordinator;
 
 import io.barnabas.common.InternalTopics;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.message.ListTransactionsResponseData;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.CompressionType;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.coordination.ProducerIdAllocator;
 import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.GroupPartitioner;
+import io.barnabas.feature.transaction.rules.EndTransactionRequest;
 import io.barnabas.feature.transaction.rules.InitProducerIdRequest;
-import io.barnabas.feature.transaction.rules.InitProducerIdResult;
+import io.barnabas.feature.transaction.rules.ProducerEpochResult;
+import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
 import io.barnabas.feature.transaction.rules.TransactionConfig;
 import io.barnabas.feature.transaction.rules.TransactionFilter;
 import io.barnabas.feature.transaction.rules.TransactionMarkers;
@@ -38,6 +42,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -191,29 +196,83 @@ public final class TransactionCoordinator {
     }
 
     /** Handles InitProducerId with a transactional id, which must not be empty; a new producer id is fetched if one is needed. */
-    public void initProducerId(InitProducerIdRequest request, Consumer<InitProducerIdResult> reply) {
+    public void initProducerId(InitProducerIdRequest request, Consumer<ProducerEpochResult> reply) {
+        Consumer<ProducerEpochResult> orRetry = orWithFreshId(
+                request.transactionalId(),
+                reply,
+                id -> initProducerId(request.withFreshProducerId(nowMs(), id), reply));
         run(
                 request.transactionalId(),
-                shard -> shard.initProducerId(request, result -> {
-                    if (result.needsProducerId()) {
-                        fetchProducerId(request, reply);
-                    } else {
-                        reply.accept(result);
-                    }
-                }),
-                error -> reply.accept(InitProducerIdResult.failed(error)));
+                shard -> shard.initProducerId(request, orRetry),
+                error -> reply.accept(ProducerEpochResult.failed(error)));
     }
 
-    private void fetchProducerId(InitProducerIdRequest request, Consumer<InitProducerIdResult> reply) {
-        producerIds.nextProducerId().whenComplete((id, failure) -> {
-            if (failure == null) {
-                initProducerId(request.withFreshProducerId(nowMs(), id), reply);
-            } else {
-                LOG.warn("{}Could not allocate a producer id for {}", prefix, request.transactionalId(), failure);
-                // ZooKeeper does not answer: the client tries again.
-                reply.accept(InitProducerIdResult.failed(Errors.COORDINATOR_LOAD_IN_PROGRESS));
+    /** Handles EndTxn of transaction version 2; a new producer id is fetched if the epoch overflows. */
+    public void endTransaction(EndTransactionRequest request, Consumer<ProducerEpochResult> reply) {
+        Consumer<ProducerEpochResult> orRetry = orWithFreshId(
+                request.transactionalId(),
+                reply,
+                id -> endTransaction(request.withFreshProducerId(nowMs(), id), reply));
+        run(
+                request.transactionalId(),
+                shard -> shard.endTransaction(request, orRetry),
+                error -> reply.accept(ProducerEpochResult.failed(error)));
+    }
+
+    /** Passes a result on to {@code reply}, or calls {@code retry} with an unused producer id if the shard needs one. */
+    private Consumer<ProducerEpochResult> orWithFreshId(
+            String transactionalId, Consumer<ProducerEpochResult> reply, LongConsumer retry) {
+        return result -> {
+            if (!result.needsProducerId()) {
+                reply.accept(result);
+                return;
             }
-        });
+            producerIds.nextProducerId().whenComplete((id, failure) -> {
+                if (failure == null) {
+                    retry.accept(id);
+                } else {
+                    LOG.warn("{}Could not allocate a producer id for {}", prefix, transactionalId, failure);
+                    // ZooKeeper does not answer: the client tries again.
+                    reply.accept(ProducerEpochResult.failed(Errors.COORDINATOR_LOAD_IN_PROGRESS));
+                }
+            });
+        };
+    }
+
+    /**
+     * Adds partitions to a transaction, with the errors of {@link TransactionShard#addPartitions}. In version 2, it waits a moment
+     * for an earlier change of the transactional id, because the producer has no request of its own that it could repeat soon.
+     */
+    public void addPartitions(
+            String transactionalId,
+            ProducerIdAndEpoch producer,
+            TransactionVersion version,
+            List<TopicPartition> partitions,
+            Consumer<Errors> reply) {
+        Function<TransactionShard, CoordinatorResult> add =
+                shard -> shard.addPartitions(nowMs(), transactionalId, producer, version, partitions, reply);
+        if (version == TransactionVersion.V2) {
+            runWhenFree(transactionalId, threads.time().nanoseconds(), add, reply);
+        } else {
+            run(transactionalId, add, reply);
+        }
+    }
+
+    private void runWhenFree(
+            String transactionalId,
+            long beginNs,
+            Function<TransactionShard, CoordinatorResult> event,
+            Consumer<Errors> refused) {
+        Runnable retry = () -> runWhenFree(transactionalId, beginNs, event, refused);
+        run(
+                transactionalId,
+                shard -> {
+                    long waitedMs = TimeUnit.NANOSECONDS.toMillis(threads.time().nanoseconds() - beginNs);
+                    boolean waits = waitedMs < TransactionShard.MAX_WAIT_MS
+                            && shard.waitIfBusy(nowMs(), transactionalId, retry);
+                    return waits ? CoordinatorResult.nothing() : event.apply(shard);
+                },
+                refused);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.feature.transaction.coordinator.MarkerRequests.Lane;
 import io.barnabas.feature.transaction.rules.TransactionMarker;
 import io.barnabas.feature.transaction.rules.TransactionMarkers;
@@ -42,6 +43,7 @@ public final class TransactionMarkerSender {
             LoggerFactory.getLogger("kafka.coordinator.transaction.TransactionMarkerChannelManager");
 
     private static final long RETRY_BACKOFF_MS = 100;
+    private static final short FIRST_WITH_TRANSACTION_VERSION = 2;
 
     /**
      * The settings of the sender.
@@ -211,6 +213,13 @@ public final class TransactionMarkerSender {
 
         @Override
         public short version(List<OutgoingMarker> batch) {
+            boolean raisesEpochs = batch.stream().anyMatch(each -> each.marker().version() == TransactionVersion.V2);
+            return raisesEpochs ? FIRST_WITH_TRANSACTION_VERSION : settings.version();
+        }
+
+        /** One of Apache's brokers may lead a partition again before the last transaction of version 2 has ended. */
+        @Override
+        public short fallbackVersion(List<OutgoingMarker> batch) {
             return settings.version();
         }
 

@@ -9,6 +9,7 @@ import io.barnabas.common.message.AddPartitionsToTxnResponseData.AddPartitionsTo
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.server.link.BatchingSender;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ final class VerificationBatcher
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.AddPartitionsToTxnManager");
 
     /** The producer of a transaction. */
-    record Producer(String transactionalId, long id, short epoch) {}
+    record Producer(String transactionalId, long id, short epoch, TransactionVersion version) {}
 
     /** The partitions that one caller wants verified. */
     record Verification(
@@ -106,7 +107,7 @@ final class VerificationBatcher
                 .setTransactionalId(producer.transactionalId())
                 .setProducerId(producer.id())
                 .setProducerEpoch(producer.epoch())
-                .setVerifyOnly(true)
+                .setVerifyOnly(producer.version() == TransactionVersion.V1)
                 .setTopics(new ArrayList<>(topics.values()));
     }
 
@@ -139,13 +140,20 @@ final class VerificationBatcher
         for (var topic : result.topicResults()) {
             for (var partition : topic.resultsByPartition()) {
                 Errors error = Errors.forCode(partition.partitionErrorCode());
-                // Producers and coordinators use different errors for a fenced producer.
-                outcomes.put(
-                        new TopicPartition(topic.name(), partition.partitionIndex()),
-                        error == Errors.PRODUCER_FENCED ? Errors.INVALID_PRODUCER_EPOCH : error);
+                outcomes.put(new TopicPartition(topic.name(), partition.partitionIndex()), forProducer(error));
             }
         }
         return outcomes;
+    }
+
+    private static Errors forProducer(Errors error) {
+        return switch (error) {
+            // Producers and coordinators use different errors for a fenced producer.
+            case PRODUCER_FENCED -> Errors.INVALID_PRODUCER_EPOCH;
+            // The coordinator has not heard of another partition in the request yet.
+            case OPERATION_NOT_ATTEMPTED -> Errors.COORDINATOR_NOT_AVAILABLE;
+            default -> error;
+        };
     }
 
     @Override
@@ -153,8 +161,13 @@ final class VerificationBatcher
         if (error == Errors.NETWORK_EXCEPTION) {
             LOG.warn("AddPartitionsToTxnRequest failed for node {} with a network exception: {}", coordinator, reason);
             completeAll(items, error);
+        } else if (error == Errors.UNSUPPORTED_VERSION) {
+            // An old coordinator cannot verify, so the producer is trusted. But in version 2 nothing else would add the
+            // partitions.
+            items.forEach(each -> each.complete(
+                    partition -> each.producer().version() == TransactionVersion.V1 ? Errors.NONE : error));
         } else {
-            completeAll(items, error == Errors.UNSUPPORTED_VERSION ? Errors.NONE : Errors.COORDINATOR_NOT_AVAILABLE);
+            completeAll(items, Errors.COORDINATOR_NOT_AVAILABLE);
         }
     }
 

@@ -9,6 +9,7 @@ import io.barnabas.common.message.AddOffsetsToTxnResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.feature.group.coordinator.GroupCoordinator;
 import io.barnabas.feature.transaction.coordinator.TransactionCoordinator;
 import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
@@ -62,14 +63,11 @@ public final class AddOffsetsToTxnHandler implements RequestHandler<AddOffsetsTo
         }
         TopicPartition offsets =
                 new TopicPartition(InternalTopics.GROUP_METADATA, groups.partitionFor(request.groupId()));
-        coordinator.run(
+        coordinator.addPartitions(
                 transactionalId,
-                shard -> shard.addPartitions(
-                        coordinator.nowMs(),
-                        transactionalId,
-                        new ProducerIdAndEpoch(request.producerId(), request.producerEpoch()),
-                        List.of(offsets),
-                        reply),
+                new ProducerIdAndEpoch(request.producerId(), request.producerEpoch()),
+                TransactionVersion.V1,
+                List.of(offsets),
                 reply);
     }
 

@@ -16,6 +16,7 @@ import io.barnabas.common.message.AddPartitionsToTxnResponseData.AddPartitionsTo
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.feature.transaction.coordinator.TransactionCoordinator;
 import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
 import io.barnabas.server.coordinator.runtime.ShardResponses;
@@ -31,7 +32,7 @@ import java.util.function.Predicate;
 
 /**
  * Handles AddPartitionsToTxn 0 to 5: partitions are added to a producer's transaction before it writes to them. From version 4 on it is
- * between brokers: several transactions at once, and some only verify that partitions belong to one (KIP-890).
+ * between brokers: the leader of a partition verifies that it belongs to a transaction of version 1, or adds it to one of version 2 (KIP-890).
  */
 public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartitionsToTxnRequestData> {
     private static final short FIRST_BATCHED = 4;
@@ -135,16 +136,15 @@ public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartit
             coordinator.run(
                     transactionalId,
                     shard -> shard.verifyPartitions(
+                            coordinator.nowMs(),
                             transactionalId,
                             producer,
                             partitions,
                             errors -> reply.accept(topics(transaction.topics(), errors::get))),
                     replyAll);
         } else {
-            coordinator.run(
-                    transactionalId,
-                    shard -> shard.addPartitions(coordinator.nowMs(), transactionalId, producer, partitions, replyAll),
-                    replyAll);
+            TransactionVersion used = version < FIRST_BATCHED ? TransactionVersion.V1 : TransactionVersion.V2;
+            coordinator.addPartitions(transactionalId, producer, used, partitions, replyAll);
         }
     }
 

@@ -8,13 +8,19 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.feature.transaction.coordinator.TransactionCoordinator;
+import io.barnabas.feature.transaction.rules.EndTransactionRequest;
 import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import java.util.function.Consumer;
 
-/** Handles EndTxn 0 to 4: a producer commits or aborts. The response is sent when the decision is committed. The markers follow. */
+/**
+ * Handles EndTxn 0 to 5: a producer commits or aborts. The response is sent when the decision is committed. The markers follow.
+ * Version 5 belongs to transaction version 2, and its response has the producer's next epoch.
+ */
 public final class EndTxnHandler implements RequestHandler<EndTxnRequestData> {
+    private static final short FIRST_VERSION_THAT_RAISES_EPOCH = 5;
+
     private final TransactionCoordinator coordinator;
 
     public EndTxnHandler(TransactionCoordinator coordinator) {
@@ -28,7 +34,7 @@ public final class EndTxnHandler implements RequestHandler<EndTxnRequestData> {
 
     @Override
     public short maxVersion() {
-        return 4;
+        return 5;
     }
 
     @Override
@@ -45,15 +51,26 @@ public final class EndTxnHandler implements RequestHandler<EndTxnRequestData> {
             reply.accept(Errors.INVALID_REQUEST);
             return;
         }
-        coordinator.run(
-                transactionalId,
-                shard -> shard.endTransaction(
+        ProducerIdAndEpoch producer = new ProducerIdAndEpoch(request.producerId(), request.producerEpoch());
+        if (context.apiVersion() < FIRST_VERSION_THAT_RAISES_EPOCH) {
+            coordinator.run(
+                    transactionalId,
+                    shard -> shard.endTransaction(
+                            coordinator.nowMs(), transactionalId, producer, request.committed(), reply),
+                    reply);
+            return;
+        }
+        coordinator.endTransaction(
+                new EndTransactionRequest(
                         coordinator.nowMs(),
                         transactionalId,
-                        new ProducerIdAndEpoch(request.producerId(), request.producerEpoch()),
+                        producer,
                         request.committed(),
-                        reply),
-                reply);
+                        ProducerIdAndEpoch.NO_PRODUCER_ID),
+                result -> context.respond(new EndTxnResponseData()
+                        .setErrorCode(result.error().code())
+                        .setProducerId(result.producer().producerId())
+                        .setProducerEpoch(result.producer().epoch())));
     }
 
     @Override

@@ -12,7 +12,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ProducerIdAllocator;
 import io.barnabas.feature.transaction.coordinator.TransactionCoordinator;
 import io.barnabas.feature.transaction.rules.InitProducerIdRequest;
-import io.barnabas.feature.transaction.rules.InitProducerIdResult;
+import io.barnabas.feature.transaction.rules.ProducerEpochResult;
 import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
@@ -120,7 +120,7 @@ public final class InitProducerIdHandler implements RequestHandler<InitProducerI
                 result -> context.respond(response(context.apiVersion(), result)));
     }
 
-    private static InitProducerIdResponseData response(short version, InitProducerIdResult result) {
+    private static InitProducerIdResponseData response(short version, ProducerEpochResult result) {
         if (result.error() != Errors.NONE) {
             boolean unknownToClient = result.error() == Errors.PRODUCER_FENCED && version < FIRST_WITH_PRODUCER_FENCED;
             return refusal(unknownToClient ? Errors.INVALID_PRODUCER_EPOCH : result.error());

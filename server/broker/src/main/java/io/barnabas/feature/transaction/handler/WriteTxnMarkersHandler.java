@@ -14,6 +14,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
@@ -26,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Handles WriteTxnMarkers 0 and 1: a transaction coordinator, or an administrator, ends transactions in partitions led here. */
+/** Handles WriteTxnMarkers 0 to 2: a transaction coordinator, or an administrator, ends transactions in partitions led here. */
 public final class WriteTxnMarkersHandler implements RequestHandler<WriteTxnMarkersRequestData> {
     private final ReplicaManager replicaManager;
     private final int requestTimeoutMs;
@@ -48,7 +49,7 @@ public final class WriteTxnMarkersHandler implements RequestHandler<WriteTxnMark
 
     @Override
     public short maxVersion() {
-        return 1;
+        return 2;
     }
 
     @Override
@@ -67,7 +68,8 @@ public final class WriteTxnMarkersHandler implements RequestHandler<WriteTxnMark
                                 marker.producerId(),
                                 marker.producerEpoch(),
                                 marker.transactionResult(),
-                                marker.coordinatorEpoch()),
+                                marker.coordinatorEpoch(),
+                                TransactionVersion.forId(marker.transactionVersion())),
                         hosted,
                         requestTimeoutMs,
                         context.executor(),

@@ -34,7 +34,7 @@ final class InitProducerIds {
         this.log = log;
     }
 
-    CoordinatorResult init(InitProducerIdRequest request, Consumer<InitProducerIdResult> reply) {
+    CoordinatorResult init(InitProducerIdRequest request, Consumer<ProducerEpochResult> reply) {
         if (request.timeoutMs() <= 0 || request.timeoutMs() > config.maxTimeoutMs()) {
             return refuse(Errors.INVALID_TRANSACTION_TIMEOUT, reply);
         }
@@ -42,7 +42,7 @@ final class InitProducerIds {
         if (entry == null) {
             return first(request, reply);
         }
-        if (entry.isUncommitted() || entry.state().isPrepare()) {
+        if (entry.isBusy()) {
             return refuse(Errors.CONCURRENT_TRANSACTIONS, reply);
         }
         if (isFenced(entry, request)) {
@@ -62,23 +62,23 @@ final class InitProducerIds {
             return ends.abort(
                     request.nowMs(),
                     entry,
-                    error -> reply.accept(InitProducerIdResult.failed(
-                            error == Errors.NONE ? Errors.CONCURRENT_TRANSACTIONS : error)));
+                    error -> reply.accept(
+                            ProducerEpochResult.failed(error == Errors.NONE ? Errors.CONCURRENT_TRANSACTIONS : error)));
         }
         throw new IllegalStateException(
                 request.transactionalId() + " is in state " + entry.state() + ", which is never written");
     }
 
-    private static CoordinatorResult refuse(Errors error, Consumer<InitProducerIdResult> reply) {
-        return CoordinatorResult.respond(() -> reply.accept(InitProducerIdResult.failed(error)));
+    private static CoordinatorResult refuse(Errors error, Consumer<ProducerEpochResult> reply) {
+        return CoordinatorResult.respond(() -> reply.accept(ProducerEpochResult.failed(error)));
     }
 
-    private CoordinatorResult first(InitProducerIdRequest request, Consumer<InitProducerIdResult> reply) {
+    private CoordinatorResult first(InitProducerIdRequest request, Consumer<ProducerEpochResult> reply) {
         if (!transactions.mayGrow(request.transactionalId(), request.nowMs())) {
             return refuse(Errors.COORDINATOR_NOT_AVAILABLE, reply);
         }
         if (!request.hasFreshProducerId()) {
-            return CoordinatorResult.respond(() -> reply.accept(InitProducerIdResult.withoutProducerId()));
+            return CoordinatorResult.respond(() -> reply.accept(ProducerEpochResult.withoutProducerId()));
         }
         return give(
                 request, new ProducerIdAndEpoch(request.freshProducerId(), (short) 0), ProducerIdAndEpoch.NONE, reply);
@@ -94,33 +94,37 @@ final class InitProducerIds {
         return !expected.equals(current) && !isRetry(entry, request);
     }
 
-    /** Whether the request repeats the previous one, whose response was lost. */
+    /**
+     * Whether the producer has not seen its newest epoch: the request repeats one whose response was lost, or the end of a transaction of
+     * version 2 has raised the epoch.
+     */
     private static boolean isRetry(TransactionEntry entry, InitProducerIdRequest request) {
-        return request.hasExpected() && request.expected().equals(entry.former());
+        return request.hasExpected()
+                && (request.expected().equals(entry.former())
+                        || entry.metadata().hasCompleted(request.expected()));
     }
 
     private CoordinatorResult renew(
-            TransactionEntry entry, InitProducerIdRequest request, Consumer<InitProducerIdResult> reply) {
+            TransactionEntry entry, InitProducerIdRequest request, Consumer<ProducerEpochResult> reply) {
         ProducerIdAndEpoch current = entry.metadata().producer();
-        if (isRetry(entry, request)) {
-            return give(request, current, entry.former(), reply);
+        if (isRetry(entry, request) && !current.isFence()) {
+            return give(request, current, request.expected(), reply);
         }
-        ProducerIdAndEpoch former = request.hasExpected() ? current : ProducerIdAndEpoch.NONE;
         if (!ProducerIdAndEpoch.isExhausted(current.epoch())) {
             ProducerIdAndEpoch next = new ProducerIdAndEpoch(current.producerId(), (short) (current.epoch() + 1));
-            return give(request, next, former, reply);
+            return give(request, next, request.expected(), reply);
         }
         if (!request.hasFreshProducerId()) {
-            return CoordinatorResult.respond(() -> reply.accept(InitProducerIdResult.withoutProducerId()));
+            return CoordinatorResult.respond(() -> reply.accept(ProducerEpochResult.withoutProducerId()));
         }
-        return give(request, new ProducerIdAndEpoch(request.freshProducerId(), (short) 0), former, reply);
+        return give(request, new ProducerIdAndEpoch(request.freshProducerId(), (short) 0), request.expected(), reply);
     }
 
     private CoordinatorResult give(
             InitProducerIdRequest request,
             ProducerIdAndEpoch producer,
             ProducerIdAndEpoch former,
-            Consumer<InitProducerIdResult> reply) {
+            Consumer<ProducerEpochResult> reply) {
         String transactionalId = request.transactionalId();
         TransactionMetadata next =
                 TransactionMetadata.empty(transactionalId, producer, request.timeoutMs(), request.nowMs());
@@ -131,7 +135,7 @@ final class InitProducerIds {
                                 "Returning {} error code to client for {}'s InitProducerId request",
                                 error,
                                 transactionalId);
-                        reply.accept(InitProducerIdResult.failed(error));
+                        reply.accept(ProducerEpochResult.failed(error));
                         return;
                     }
                     log.info(
@@ -140,7 +144,7 @@ final class InitProducerIds {
                             producer.producerId(),
                             producer.epoch(),
                             partition);
-                    reply.accept(InitProducerIdResult.of(producer));
+                    reply.accept(ProducerEpochResult.of(producer));
                 });
     }
 }

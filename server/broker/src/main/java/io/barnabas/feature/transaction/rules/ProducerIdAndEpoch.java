@@ -18,4 +18,9 @@ public record ProducerIdAndEpoch(long producerId, short epoch) {
     static boolean isExhausted(short epoch) {
         return epoch >= Short.MAX_VALUE - 1;
     }
+
+    /** Whether this is the last epoch, which only markers carry. */
+    boolean isFence() {
+        return epoch == Short.MAX_VALUE;
+    }
 }

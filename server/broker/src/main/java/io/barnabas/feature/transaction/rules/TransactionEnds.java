@@ -1,10 +1,12 @@
 package io.barnabas.feature.transaction.rules;
 
+import static io.barnabas.feature.transaction.rules.ProducerIdAndEpoch.NO_PRODUCER_ID;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.CoordinatorTimer;
 import java.util.ArrayList;
@@ -42,7 +44,7 @@ final class TransactionEnds {
         this.log = log;
     }
 
-    /** Handles EndTxn, with which the producer ends its transaction. */
+    /** Handles EndTxn of transaction version 1. */
     CoordinatorResult end(
             long nowMs, String transactionalId, ProducerIdAndEpoch producer, boolean commit, Consumer<Errors> reply) {
         TransactionEntry entry = transactions.find(transactionalId);
@@ -50,9 +52,12 @@ final class TransactionEnds {
         if (entry == null || known != Errors.NONE) {
             return CoordinatorResult.respond(() -> reply.accept(known));
         }
-        if (entry.state() == TransactionState.ONGOING) {
+        // A producer that has just left version 2 may abort a transaction whose first write has failed.
+        boolean abortsEmpty =
+                !commit && entry.state().isIdle() && entry.metadata().version() == TransactionVersion.V2;
+        if (entry.state() == TransactionState.ONGOING || abortsEmpty) {
             TransactionMetadata next =
-                    entry.metadata().prepared(commit, entry.metadata().producerEpoch(), nowMs);
+                    entry.metadata().prepared(commit, producer.epoch(), TransactionVersion.V1, NO_PRODUCER_ID, nowMs);
             return prepare(next, () -> onPrepared(transactionalId), reply);
         }
         Errors answer = whenEnded(entry.state(), commit);
@@ -78,11 +83,73 @@ final class TransactionEnds {
         };
     }
 
+    /**
+     * Handles EndTxn of transaction version 2, which raises the epoch. The epoch in the request names the transaction:
+     *
+     * <ul>
+     *   <li>The current epoch names the open one. If none is open, the producer may still abort, because it cannot know whether a write
+     *       is on its way. The new epoch fences that write.
+     *   <li>The epoch before it names the one that has just completed: the request is a retry, or the coordinator has aborted.
+     *   <li>Any other is refused. So is a delayed request that arrives when the next transaction has begun.
+     * </ul>
+     */
+    CoordinatorResult end(EndTransactionRequest request, Consumer<ProducerEpochResult> reply) {
+        TransactionEntry entry = transactions.find(request.transactionalId());
+        if (entry == null || entry.isBusy()) {
+            return refuse(entry == null ? Errors.INVALID_PRODUCER_ID_MAPPING : Errors.CONCURRENT_TRANSACTIONS, reply);
+        }
+        TransactionMetadata metadata = entry.metadata();
+        if (metadata.hasCompleted(request.producer())) {
+            Errors answer = whenEnded(metadata.state(), request.commit());
+            if (answer != Errors.NONE) {
+                return refuse(answer, reply);
+            }
+            // The coordinator's own abort may have taken the last epoch. An empty abort then gives the producer another
+            // id.
+            return metadata.producer().isFence()
+                    ? raiseEpoch(entry, request, reply)
+                    : CoordinatorResult.respond(() -> reply.accept(ProducerEpochResult.of(metadata.producer())));
+        }
+        Errors known = TransactionPartitions.check(entry, request.producer());
+        if (known != Errors.NONE || request.producer().isFence()) {
+            return refuse(known == Errors.NONE ? Errors.PRODUCER_FENCED : known, reply);
+        }
+        return request.commit() && metadata.state() != TransactionState.ONGOING
+                ? refuse(Errors.INVALID_TXN_STATE, reply)
+                : raiseEpoch(entry, request, reply);
+    }
+
+    private static CoordinatorResult refuse(Errors error, Consumer<ProducerEpochResult> reply) {
+        return CoordinatorResult.respond(() -> reply.accept(ProducerEpochResult.failed(error)));
+    }
+
+    private CoordinatorResult raiseEpoch(
+            TransactionEntry entry, EndTransactionRequest request, Consumer<ProducerEpochResult> reply) {
+        short epoch = request.producer().epoch();
+        long nextId = ProducerIdAndEpoch.isExhausted(epoch) ? request.freshProducerId() : NO_PRODUCER_ID;
+        if (ProducerIdAndEpoch.isExhausted(epoch) && nextId == NO_PRODUCER_ID) {
+            return CoordinatorResult.respond(() -> reply.accept(ProducerEpochResult.withoutProducerId()));
+        }
+        TransactionMetadata next = entry.metadata()
+                .prepared(request.commit(), (short) (epoch + 1), TransactionVersion.V2, nextId, request.nowMs());
+        return fence(
+                entry,
+                next,
+                error -> reply.accept(
+                        error == Errors.NONE
+                                ? ProducerEpochResult.of(next.nextProducer())
+                                : ProducerEpochResult.failed(error)));
+    }
+
     /** Aborts the open transaction, with an epoch that fences its producer. */
     CoordinatorResult abort(long nowMs, TransactionEntry entry, Consumer<Errors> reply) {
-        short epoch = entry.metadata().producerEpoch();
-        short fence = epoch == Short.MAX_VALUE ? epoch : (short) (epoch + 1);
-        TransactionMetadata next = entry.metadata().prepared(false, fence, nowMs);
+        TransactionMetadata open = entry.metadata();
+        short epoch = open.producer().isFence() ? open.producerEpoch() : (short) (open.producerEpoch() + 1);
+        return fence(entry, open.prepared(false, epoch, open.version(), NO_PRODUCER_ID, nowMs), reply);
+    }
+
+    /** Prepares an end that has a new epoch. An earlier InitProducerId can then no longer be repeated. */
+    private CoordinatorResult fence(TransactionEntry entry, TransactionMetadata next, Consumer<Errors> reply) {
         Runnable onCommitted = () -> {
             entry.setFormer(ProducerIdAndEpoch.NONE);
             onPrepared(next.transactionalId());
@@ -120,7 +187,8 @@ final class TransactionEnds {
                         transactionalId,
                         metadata.producer(),
                         metadata.state() == TransactionState.PREPARE_COMMIT,
-                        coordinatorEpoch),
+                        coordinatorEpoch,
+                        metadata.version()),
                 new ArrayList<>(entry.unmarked()));
     }
 

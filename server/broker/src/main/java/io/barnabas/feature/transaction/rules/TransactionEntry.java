@@ -40,6 +40,11 @@ final class TransactionEntry {
         return uncommitted;
     }
 
+    /** Whether the id accepts no change for the moment. */
+    boolean isBusy() {
+        return uncommitted || state().isPrepare();
+    }
+
     void onCommitted() {
         uncommitted = false;
     }

@@ -1,5 +1,7 @@
 package io.barnabas.feature.transaction.rules;
 
+import io.barnabas.common.record.TransactionVersion;
+
 /**
  * The marker that is written to every partition of a transaction when it ends.
  *
@@ -8,6 +10,11 @@ package io.barnabas.feature.transaction.rules;
  * @param commit whether the transaction was committed
  * @param coordinatorEpoch the leader epoch of the partition of {@code __transaction_state}: partitions refuse markers of
  *     an older coordinator
+ * @param version with version 2, partitions refuse the marker if it comes late and would end the next transaction (KIP-1228)
  */
 public record TransactionMarker(
-        String transactionalId, ProducerIdAndEpoch producer, boolean commit, int coordinatorEpoch) {}
+        String transactionalId,
+        ProducerIdAndEpoch producer,
+        boolean commit,
+        int coordinatorEpoch,
+        TransactionVersion version) {}

@@ -1,6 +1,9 @@
 package io.barnabas.feature.transaction.rules;
 
+import static io.barnabas.feature.transaction.rules.ProducerIdAndEpoch.NO_PRODUCER_ID;
+
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.record.TransactionVersion;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedSet;
@@ -17,6 +20,10 @@ import java.util.TreeSet;
  * @param partitions the partitions of the transaction; empty when it is complete
  * @param startMs when the transaction began, ms since the epoch; {@link #NO_TIME} before the first one
  * @param lastUpdateMs when this was decided, ms since the epoch
+ * @param version the version of the latest transaction. If it is 2 and the transaction has ended, its end has raised the epoch
+ * @param nextProducerId the id that the producer uses next because the epoch has overflowed, while the markers with the old one are
+ *     written; otherwise -1
+ * @param previousProducerId the id before such an overflow, from the completion until the next change; otherwise -1
  */
 public record TransactionMetadata(
         String transactionalId,
@@ -26,7 +33,10 @@ public record TransactionMetadata(
         TransactionState state,
         SortedSet<TopicPartition> partitions,
         long startMs,
-        long lastUpdateMs) {
+        long lastUpdateMs,
+        TransactionVersion version,
+        long nextProducerId,
+        long previousProducerId) {
     /** The start time of an id that has not begun a transaction. */
     public static final long NO_TIME = -1;
 
@@ -46,38 +56,90 @@ public record TransactionMetadata(
                 TransactionState.EMPTY,
                 NO_PARTITIONS,
                 NO_TIME,
-                nowMs);
+                nowMs,
+                TransactionVersion.V1,
+                NO_PRODUCER_ID,
+                NO_PRODUCER_ID);
     }
 
     /** Adds partitions to the transaction, and begins one if none is open. */
-    TransactionMetadata withPartitions(Collection<TopicPartition> added, long nowMs) {
+    TransactionMetadata withPartitions(Collection<TopicPartition> added, TransactionVersion used, long nowMs) {
         TreeSet<TopicPartition> all = new TreeSet<>(partitions);
         all.addAll(added);
-        long start = state.isIdle() ? nowMs : startMs;
-        return next(producerEpoch, TransactionState.ONGOING, all, start, nowMs);
+        return next(producerEpoch, TransactionState.ONGOING, all, used, NO_PRODUCER_ID, nowMs);
     }
 
     /**
-     * Returns the state that prepares the commit or abort.
+     * Returns the state that prepares the commit or abort. If no transaction is open, it ends an empty one.
      *
      * @param epoch of the markers; a newer one than now fences the producer
+     * @param nextId see {@link #nextProducerId}
      */
-    TransactionMetadata prepared(boolean commit, short epoch, long nowMs) {
+    TransactionMetadata prepared(boolean commit, short epoch, TransactionVersion used, long nextId, long nowMs) {
         TransactionState prepare = commit ? TransactionState.PREPARE_COMMIT : TransactionState.PREPARE_ABORT;
-        return next(epoch, prepare, partitions, startMs, nowMs);
+        return next(epoch, prepare, partitions, used, nextId, nowMs);
+    }
+
+    private TransactionMetadata next(
+            short epoch,
+            TransactionState newState,
+            SortedSet<TopicPartition> all,
+            TransactionVersion used,
+            long nextId,
+            long nowMs) {
+        long start = state.isIdle() ? nowMs : startMs;
+        return new TransactionMetadata(
+                transactionalId,
+                producerId,
+                epoch,
+                timeoutMs,
+                newState,
+                all,
+                start,
+                nowMs,
+                used,
+                nextId,
+                NO_PRODUCER_ID);
     }
 
     /** Returns the state after every partition has its marker. */
     TransactionMetadata completed(long nowMs) {
-        TransactionState complete = state == TransactionState.PREPARE_COMMIT
-                ? TransactionState.COMPLETE_COMMIT
-                : TransactionState.COMPLETE_ABORT;
-        return next(producerEpoch, complete, NO_PARTITIONS, startMs, nowMs);
+        ProducerIdAndEpoch next = nextProducer();
+        return new TransactionMetadata(
+                transactionalId,
+                next.producerId(),
+                next.epoch(),
+                timeoutMs,
+                state == TransactionState.PREPARE_COMMIT
+                        ? TransactionState.COMPLETE_COMMIT
+                        : TransactionState.COMPLETE_ABORT,
+                NO_PARTITIONS,
+                startMs,
+                nowMs,
+                version,
+                NO_PRODUCER_ID,
+                isOverflowPending() ? producerId : NO_PRODUCER_ID);
     }
 
-    private TransactionMetadata next(
-            short epoch, TransactionState newState, SortedSet<TopicPartition> all, long start, long nowMs) {
-        return new TransactionMetadata(transactionalId, producerId, epoch, timeoutMs, newState, all, start, nowMs);
+    /** Whether the producer has been given another id, which the transactional id takes when the markers are written. */
+    boolean isOverflowPending() {
+        return nextProducerId != NO_PRODUCER_ID;
+    }
+
+    /** The id and epoch of the producer once the transaction is complete. */
+    ProducerIdAndEpoch nextProducer() {
+        return isOverflowPending() ? new ProducerIdAndEpoch(nextProducerId, (short) 0) : producer();
+    }
+
+    /** Whether the last change has completed a transaction of version 2 with this id and epoch. Its producer may not know that yet. */
+    boolean hasCompleted(ProducerIdAndEpoch producer) {
+        if (version != TransactionVersion.V2
+                || (state != TransactionState.COMPLETE_COMMIT && state != TransactionState.COMPLETE_ABORT)) {
+            return false;
+        }
+        return previousProducerId == NO_PRODUCER_ID
+                ? producer.producerId() == producerId && producer.epoch() + 1 == producerEpoch
+                : producer.producerId() == previousProducerId && producer.epoch() + 1 == Short.MAX_VALUE;
     }
 
     ProducerIdAndEpoch producer() {

@@ -2,6 +2,7 @@ package io.barnabas.feature.transaction.rules;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -21,14 +22,14 @@ final class TransactionPartitions {
 
     /**
      * Whether this producer owns the transactional id now. Uncommitted changes are ignored, also as a reason for a
-     * final error.
+     * final error. So is a producer id that is being replaced.
      */
     static Errors check(@Nullable TransactionEntry entry, ProducerIdAndEpoch producer) {
-        if (entry == null || entry.metadata().producerId() != producer.producerId() && !entry.isUncommitted()) {
-            return Errors.INVALID_PRODUCER_ID_MAPPING;
-        }
-        if (entry.isUncommitted()) {
+        if (entry != null && (entry.isUncommitted() || entry.metadata().isOverflowPending())) {
             return Errors.CONCURRENT_TRANSACTIONS;
+        }
+        if (entry == null || entry.metadata().producerId() != producer.producerId()) {
+            return Errors.INVALID_PRODUCER_ID_MAPPING;
         }
         return entry.metadata().producerEpoch() == producer.epoch() ? Errors.NONE : Errors.PRODUCER_FENCED;
     }
@@ -37,15 +38,13 @@ final class TransactionPartitions {
             long nowMs,
             String transactionalId,
             ProducerIdAndEpoch producer,
+            TransactionVersion version,
             Collection<TopicPartition> partitions,
             Consumer<Errors> reply) {
         TransactionEntry entry = transactions.find(transactionalId);
-        Errors refusal = check(entry, producer);
+        Errors refusal = whyNotAdded(entry, producer, version);
         if (entry == null || refusal != Errors.NONE) {
             return CoordinatorResult.respond(() -> reply.accept(refusal));
-        }
-        if (entry.state().isPrepare()) {
-            return CoordinatorResult.respond(() -> reply.accept(Errors.CONCURRENT_TRANSACTIONS));
         }
         if (entry.state() == TransactionState.ONGOING
                 && entry.metadata().partitions().containsAll(partitions)) {
@@ -54,19 +53,60 @@ final class TransactionPartitions {
         if (!transactions.mayGrow(transactionalId, nowMs)) {
             return CoordinatorResult.respond(() -> reply.accept(Errors.COORDINATOR_NOT_AVAILABLE));
         }
-        return writes.write(entry.metadata().withPartitions(partitions, nowMs), () -> {}, reply);
+        if (version == TransactionVersion.V2) {
+            // The producer uses its epoch. So an InitProducerId with the former one is no retry, but late, and must not
+            // abort.
+            entry.setFormer(ProducerIdAndEpoch.NONE);
+        }
+        return writes.write(entry.metadata().withPartitions(partitions, version, nowMs), () -> {}, reply);
+    }
+
+    private static Errors whyNotAdded(
+            @Nullable TransactionEntry entry, ProducerIdAndEpoch producer, TransactionVersion version) {
+        Errors known = check(entry, producer);
+        if (entry == null) {
+            return known;
+        }
+        TransactionMetadata metadata = entry.metadata();
+        if (metadata.state().isPrepare() && (known == Errors.NONE || metadata.version() == TransactionVersion.V2)) {
+            return Errors.CONCURRENT_TRANSACTIONS;
+        }
+        if (version == TransactionVersion.V1) {
+            return known;
+        }
+        if (known == Errors.PRODUCER_FENCED && producer.epoch() > metadata.producerEpoch()) {
+            // Only a newer coordinator can have given out that epoch. The partition's leader will soon hear of it.
+            return Errors.NOT_COORDINATOR;
+        }
+        // No marker could raise the last epoch.
+        return known == Errors.NONE && producer.isFence() ? Errors.PRODUCER_FENCED : known;
     }
 
     /**
      * Checks whether the partitions belong to the open transaction (KIP-890). The response is based on written records, so it waits until
      * those are committed.
+     *
+     * <p>While the producer's epoch comes from transaction version 2, the partitions are added instead. When that version is switched
+     * off, Apache's Java client sends the rest of its transaction in version 1, without adding them. Such a write cannot be late, because
+     * no transaction has ended with its epoch.
      */
     CoordinatorResult verify(
+            long nowMs,
             String transactionalId,
             ProducerIdAndEpoch producer,
             Collection<TopicPartition> partitions,
             Consumer<Map<TopicPartition, Errors>> reply) {
-        Map<TopicPartition, Errors> answer = verify(transactions.find(transactionalId), producer, partitions);
+        TransactionEntry entry = transactions.find(transactionalId);
+        if (entry != null && entry.metadata().version() == TransactionVersion.V2) {
+            return add(
+                    nowMs,
+                    transactionalId,
+                    producer,
+                    TransactionVersion.V2,
+                    partitions,
+                    error -> reply.accept(all(partitions, error)));
+        }
+        Map<TopicPartition, Errors> answer = verify(entry, producer, partitions);
         return CoordinatorResult.read(
                 () -> reply.accept(answer),
                 error -> reply.accept(all(partitions, TransactionWrites.asClientError(error))));

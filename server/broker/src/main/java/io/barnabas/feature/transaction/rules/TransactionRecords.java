@@ -5,18 +5,23 @@ import io.barnabas.common.message.TransactionLogKey;
 import io.barnabas.common.message.TransactionLogValue;
 import io.barnabas.common.message.TransactionLogValue.PartitionsSchema;
 import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The records of {@code __transaction_state}, in the versions that Kafka 3.9 writes them with ZooKeeper. */
+/**
+ * The records of {@code __transaction_state}, as Kafka 3.9 writes them with ZooKeeper. Only a state of transaction version 2
+ * has the tagged fields of Kafka 4, which 3.9 skips.
+ */
 public final class TransactionRecords {
     /** Key version of a transactional id. */
     public static final short KEY_VERSION = 0;
 
     private static final short VALUE_VERSION = 0;
+    private static final short TAGGED_VALUE_VERSION = 1;
 
     private TransactionRecords() {}
 
@@ -40,8 +45,12 @@ public final class TransactionRecords {
                 .setTransactionPartitions(
                         metadata.state() == TransactionState.EMPTY ? null : byTopic(metadata.partitions()))
                 .setTransactionLastUpdateTimestampMs(metadata.lastUpdateMs())
-                .setTransactionStartTimestampMs(metadata.startMs());
-        return new CoordinatorRecord(key(metadata.transactionalId()), KEY_VERSION, value, VALUE_VERSION);
+                .setTransactionStartTimestampMs(metadata.startMs())
+                .setClientTransactionVersion(metadata.version().id())
+                .setNextProducerId(metadata.nextProducerId())
+                .setPreviousProducerId(metadata.previousProducerId());
+        short version = metadata.version() == TransactionVersion.V2 ? TAGGED_VALUE_VERSION : VALUE_VERSION;
+        return new CoordinatorRecord(key(metadata.transactionalId()), KEY_VERSION, value, version);
     }
 
     /** Returns the tombstone that deletes a transactional id. */
@@ -93,6 +102,9 @@ public final class TransactionRecords {
                 state,
                 partitions,
                 value.transactionStartTimestampMs(),
-                value.transactionLastUpdateTimestampMs());
+                value.transactionLastUpdateTimestampMs(),
+                TransactionVersion.forId(value.clientTransactionVersion()),
+                value.nextProducerId(),
+                value.previousProducerId());
     }
 }

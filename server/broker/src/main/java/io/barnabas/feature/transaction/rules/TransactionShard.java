@@ -4,6 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeTransactionsResponseData;
 import io.barnabas.common.message.ListTransactionsResponseData;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.CoordinatorShard;
@@ -19,8 +20,12 @@ import java.util.function.Consumer;
  * exactly once, after the result is committed or has failed. Transactional ids must not be empty.
  */
 public final class TransactionShard implements CoordinatorShard {
+    /** The longest wait of {@link #waitIfBusy}. Apache Kafka 4 retries for as long by default. */
+    public static final long MAX_WAIT_MS = 100;
+
     private final ShardMemory memory;
     private final Transactions transactions;
+    private final TransactionWaits waits;
     private final TransactionMarkers markers;
     private final TransactionEnds ends;
     private final InitProducerIds initProducerIds;
@@ -43,7 +48,8 @@ public final class TransactionShard implements CoordinatorShard {
         TransactionLogger log = new TransactionLogger(config.brokerId());
         this.memory = new ShardMemory(config.memory(), text -> log.warn("{}", text));
         this.transactions = new Transactions(memory);
-        TransactionWrites writes = new TransactionWrites(transactions, timer);
+        this.waits = new TransactionWaits(timer);
+        TransactionWrites writes = new TransactionWrites(transactions, waits, timer);
         this.markers = markers;
         this.ends = new TransactionEnds(coordinatorEpoch, transactions, writes, markers, timer, log);
         this.initProducerIds = new InitProducerIds(config, partition, transactions, writes, ends, log);
@@ -72,6 +78,7 @@ public final class TransactionShard implements CoordinatorShard {
     public void onUnloaded(Errors error) {
         memory.setActive(false);
         markers.close();
+        waits.wakeAll();
     }
 
     /** How many transactional ids there are. */
@@ -80,7 +87,7 @@ public final class TransactionShard implements CoordinatorShard {
     }
 
     /** Handles InitProducerId with a transactional id. */
-    public CoordinatorResult initProducerId(InitProducerIdRequest request, Consumer<InitProducerIdResult> reply) {
+    public CoordinatorResult initProducerId(InitProducerIdRequest request, Consumer<ProducerEpochResult> reply) {
         return initProducerIds.init(request, reply);
     }
 
@@ -94,22 +101,34 @@ public final class TransactionShard implements CoordinatorShard {
             long nowMs,
             String transactionalId,
             ProducerIdAndEpoch producer,
+            TransactionVersion version,
             Collection<TopicPartition> added,
             Consumer<Errors> reply) {
-        return partitions.add(nowMs, transactionalId, producer, added, reply);
+        return partitions.add(nowMs, transactionalId, producer, version, added, reply);
+    }
+
+    /**
+     * Waits if the id would answer CONCURRENT_TRANSACTIONS because of a change that began less than {@link #MAX_WAIT_MS} ago.
+     *
+     * @param retry called once, in an event of this shard: when the change is complete, the time is up or the shard is unloaded
+     * @return false if there is nothing to wait for. Then {@code retry} is not called
+     */
+    public boolean waitIfBusy(long nowMs, String transactionalId, Runnable retry) {
+        return waits.waitIfBusy(nowMs, transactions.find(transactionalId), retry);
     }
 
     /** Handles AddPartitionsToTxn that only verifies. Partitions outside the transaction get TRANSACTION_ABORTABLE. */
     public CoordinatorResult verifyPartitions(
+            long nowMs,
             String transactionalId,
             ProducerIdAndEpoch producer,
             Collection<TopicPartition> asked,
             Consumer<Map<TopicPartition, Errors>> reply) {
-        return partitions.verify(transactionalId, producer, asked, reply);
+        return partitions.verify(nowMs, transactionalId, producer, asked, reply);
     }
 
     /**
-     * Handles EndTxn. The response does not wait for the markers.
+     * Handles EndTxn of transaction version 1. The response does not wait for the markers.
      *
      * @param nowMs ms since the epoch
      * @param reply receives NONE (also when that was the end already), INVALID_PRODUCER_ID_MAPPING, PRODUCER_FENCED,
@@ -118,6 +137,11 @@ public final class TransactionShard implements CoordinatorShard {
     public CoordinatorResult endTransaction(
             long nowMs, String transactionalId, ProducerIdAndEpoch producer, boolean commit, Consumer<Errors> reply) {
         return ends.end(nowMs, transactionalId, producer, commit, reply);
+    }
+
+    /** Handles EndTxn of transaction version 2, with the same errors. The response has the producer's next epoch. */
+    public CoordinatorResult endTransaction(EndTransactionRequest request, Consumer<ProducerEpochResult> reply) {
+        return ends.end(request, reply);
     }
 
     /** Notes the partitions that have their marker or no longer need one, and completes the transaction after the last. */

@@ -15,9 +15,11 @@ final class TransactionWrites {
     private static final long LOOK_AGAIN_MS = 100;
 
     private final Transactions transactions;
+    private final TransactionWaits waits;
     private final CoordinatorTimer timer;
 
-    TransactionWrites(Transactions transactions, CoordinatorTimer timer) {
+    TransactionWrites(Transactions transactions, TransactionWaits waits, CoordinatorTimer timer) {
+        this.waits = waits;
         this.transactions = transactions;
         this.timer = timer;
     }
@@ -48,6 +50,9 @@ final class TransactionWrites {
         TransactionEntry entry = transactions.find(transactionalId);
         if (entry != null) {
             entry.onCommitted();
+            if (!entry.isBusy()) {
+                waits.wake(transactionalId);
+            }
         }
     }
 

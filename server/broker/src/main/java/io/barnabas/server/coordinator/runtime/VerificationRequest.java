@@ -3,6 +3,7 @@ package io.barnabas.server.coordinator.runtime;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.coordinator.common.TransactionalProducer;
 import io.barnabas.server.replica.TransactionVerifier;
 import io.barnabas.storage.log.PartitionLog;
@@ -16,19 +17,28 @@ import java.util.function.Consumer;
  * @param transactionalId the producer's
  * @param producerId what the records will carry
  * @param producerEpoch what the records will carry
+ * @param version the transaction version that the request implies
  * @param verifier asks the transaction's coordinator; null to trust the producer
  *     (transaction.partition.verification.enable)
  */
 public record VerificationRequest(
-        String transactionalId, long producerId, short producerEpoch, TransactionVerifier verifier) {
+        String transactionalId,
+        long producerId,
+        short producerEpoch,
+        TransactionVersion version,
+        TransactionVerifier verifier) {
     /** Starts the verification. Returns the guard that the append must pass, or null if no verification is needed. */
     VerificationGuard begin(PartitionLog log) {
         return verifier == null ? null : log.startVerification(producerId, producerEpoch, RecordBatch.NO_SEQUENCE);
     }
 
+    /** The producer of the records, once the verification with this guard, if any, has succeeded. */
     TransactionalProducer producer(VerificationGuard guard) {
-        boolean isOpen = guard == null && verifier != null;
-        return new TransactionalProducer(producerId, producerEpoch, isOpen ? VerificationGuard.ALREADY_OPEN : guard);
+        if (guard != null) {
+            return new TransactionalProducer(producerId, producerEpoch, guard.afterSuccessIn(version));
+        }
+        return new TransactionalProducer(
+                producerId, producerEpoch, verifier == null ? null : VerificationGuard.ALREADY_OPEN);
     }
 
     void send(TopicPartition partition, Consumer<Errors> done) {
@@ -36,6 +46,7 @@ public record VerificationRequest(
                 transactionalId,
                 producerId,
                 producerEpoch,
+                version,
                 List.of(partition),
                 outcomes -> done.accept(outcomes.getOrDefault(partition, Errors.UNKNOWN_SERVER_ERROR)));
     }

@@ -18,6 +18,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
@@ -37,7 +38,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** Handles Produce 0 to 11. The records of versions 0 to 2 are rewritten, since logs hold no other format than magic 2. */
+/** Handles Produce 0 to 12. The records of versions 0 to 2 are rewritten, since logs hold no other format than magic 2. */
 public final class ProduceHandler implements RequestHandler<ProduceRequestData> {
     private static final long INVALID_OFFSET = -1;
     private static final long NO_TIMESTAMP = -1;
@@ -47,6 +48,9 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
 
     /** The first version whose clients understand TRANSACTION_ABORTABLE. */
     private static final short FIRST_VERSION_WITH_ABORTABLE_ERRORS = 11;
+
+    /** The first version that adds its partitions to the transaction, which is transaction version 2. */
+    private static final short FIRST_VERSION_THAT_ADDS_PARTITIONS = 12;
 
     private final ReplicaManager replicaManager;
     private final TransactionVerifier verifier;
@@ -84,7 +88,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
 
     @Override
     public short maxVersion() {
-        return 11;
+        return 12;
     }
 
     /**
@@ -130,9 +134,14 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         if (Permissions.areChecked(context) && !hasRecordsOfBroker(context, request)) {
             operation.refuseUnauthorized(request);
         }
-        if (request.transactionalId() != null && verifies.getAsBoolean()) {
+        boolean adds = context.apiVersion() >= FIRST_VERSION_THAT_ADDS_PARTITIONS;
+        if (request.transactionalId() != null && (adds || verifies.getAsBoolean())) {
             boolean abortable = context.apiVersion() >= FIRST_VERSION_WITH_ABORTABLE_ERRORS;
-            operation.verifyTransactions(new TransactionCheck(request.transactionalId(), verifier, abortable));
+            operation.verifyTransactions(new TransactionCheck(
+                    request.transactionalId(),
+                    verifier,
+                    abortable,
+                    adds ? TransactionVersion.V2 : TransactionVersion.V1));
         }
         operation.validateSchemas(schemaIds);
         replicaManager.appendRecords(operation);

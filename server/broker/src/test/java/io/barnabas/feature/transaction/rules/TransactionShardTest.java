@@ -239,7 +239,7 @@ class TransactionShardTest {
         // Given
         InitProducerIdRequest without =
                 new InitProducerIdRequest(world.nowMs, "a", 60_000, NOBODY, ProducerIdAndEpoch.NO_PRODUCER_ID);
-        AtomicReference<InitProducerIdResult> result = new AtomicReference<>();
+        AtomicReference<ProducerEpochResult> result = new AtomicReference<>();
         // When / Then
         world.shard().initProducerId(without, result::set).onCommitted().run();
         assertTrue(result.get().needsProducerId());
@@ -256,7 +256,7 @@ class TransactionShardTest {
         world.failOver(true);
         InitProducerIdRequest without =
                 new InitProducerIdRequest(world.nowMs, "a", 60_000, NOBODY, ProducerIdAndEpoch.NO_PRODUCER_ID);
-        AtomicReference<InitProducerIdResult> result = new AtomicReference<>();
+        AtomicReference<ProducerEpochResult> result = new AtomicReference<>();
         // When
         world.shard().initProducerId(without, result::set).onCommitted().run();
         // Then
