@@ -63,7 +63,11 @@ class ErrorResponsesTest {
                     request, version, Errors.KAFKA_STORAGE_ERROR, Errors.KAFKA_STORAGE_ERROR.message());
             // Then
             assertNotNull(response, api + " " + version);
-            if (PermissionMatrixTest.KAFKA_4.contains(api) || api.isPrivate()) {
+            if (PermissionMatrixTest.KAFKA_4.contains(api)
+                    || api.isPrivate()
+                    || version
+                            > org.apache.kafka.common.protocol.ApiKeys.forId(api.id)
+                                    .latestVersion()) {
                 // The classes of 3.9 cannot read it. The contract tests compare its format with that of 4.4.
                 Set<Errors> errors = new HashSet<>();
                 response.errorCodes(version, code -> errors.add(Errors.forCode((short) code)));

@@ -79,7 +79,7 @@ class PermissionMatrixTest {
                         "offsets.topic.num.partitions", "1",
                         "transaction.state.log.num.partitions", "1"));
         broker.controller = new RecordedController();
-        broker.verifierInUse = (transactionalId, producerId, epoch, partitions, done) -> {
+        broker.verifierInUse = (transactionalId, producerId, epoch, version, partitions, done) -> {
             Map<TopicPartition, Errors> outcomes = new HashMap<>();
             partitions.forEach(tp -> outcomes.put(tp, Errors.INVALID_PRODUCER_ID_MAPPING));
             done.accept(outcomes);

@@ -99,11 +99,12 @@ public final class TestBroker implements AutoCloseable {
     final InMemoryMetadataServer erasureServer = new InMemoryMetadataServer(Runnable::run, () -> 0);
     public final RequestHandlers handlers;
     /** Says yes to every question at once. */
-    public volatile TransactionVerifier verifierInUse = (transactionalId, producerId, epoch, partitions, done) -> {
-        Map<TopicPartition, Errors> outcomes = new HashMap<>();
-        partitions.forEach(tp -> outcomes.put(tp, Errors.NONE));
-        done.accept(outcomes);
-    };
+    public volatile TransactionVerifier verifierInUse =
+            (transactionalId, producerId, epoch, version, partitions, done) -> {
+                Map<TopicPartition, Errors> outcomes = new HashMap<>();
+                partitions.forEach(tp -> outcomes.put(tp, Errors.NONE));
+                done.accept(outcomes);
+            };
 
     /** If set, transaction markers reach this broker through these links. */
     volatile BrokerLinks linksInUse;
@@ -129,8 +130,8 @@ public final class TestBroker implements AutoCloseable {
             return schemaIdsInUse.query(id);
         }
     };
-    private final TransactionVerifier verifier = (transactionalId, producerId, epoch, partitions, done) ->
-            verifierInUse.verify(transactionalId, producerId, epoch, partitions, done);
+    private final TransactionVerifier verifier = (transactionalId, producerId, epoch, version, partitions, done) ->
+            verifierInUse.verify(transactionalId, producerId, epoch, version, partitions, done);
     private final ScheduledExecutorService scheduler = Executors.newScheduledThreadPool(1);
     private final BrokerFeatures features;
     final ClusterFeatures levels;

@@ -9,6 +9,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.server.replica.TransactionMarkerOperation.Marker;
 import io.barnabas.storage.log.AppendContext;
 import java.util.List;
@@ -91,16 +92,16 @@ class LateBatchTest {
         ReplicaFixture.Produce produce = broker.new Produce(1);
         produce.add("orders", 0, batch(sequence));
         if (verifies) {
-            TransactionVerifier verifier =
-                    (id, producer, epoch, partitions, done) -> done.accept(Map.of(ORDERS, coordinatorResponse));
-            produce.verifyTransactions(new TransactionCheck("payments", verifier, false));
+            TransactionVerifier verifier = (id, producer, epoch, version, partitions, done) ->
+                    done.accept(Map.of(ORDERS, coordinatorResponse));
+            produce.verifyTransactions(new TransactionCheck("payments", verifier, false, TransactionVersion.V1));
         }
         broker.manager.appendRecords(produce);
         return produce;
     }
 
     private void abort(int epoch) {
-        Marker marker = new Marker(PRODUCER, (short) epoch, false, 0);
+        Marker marker = new Marker(PRODUCER, (short) epoch, false, 0, TransactionVersion.V1);
         var operation = new TransactionMarkerOperation(marker, List.of(ORDERS), 1_000, broker.loop, done -> {});
         operation.stamp(0);
         broker.manager.appendRecords(operation);

@@ -6,6 +6,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.server.replica.TransactionMarkerOperation.Marker;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import org.apache.kafka.common.record.EndTransactionMarker;
 import org.junit.jupiter.api.Test;
 
 class TransactionMarkersTest {
-    private static final Marker COMMIT = new Marker(7, (short) 3, true, 12);
+    private static final Marker COMMIT = new Marker(7, (short) 3, true, 12, TransactionVersion.V1);
 
     private final ReplicaFixture fixture = new ReplicaFixture();
     private final List<String> heard = new ArrayList<>();
@@ -44,7 +45,8 @@ class TransactionMarkersTest {
     void shouldWriteApachesBytes() {
         for (boolean committed : new boolean[] {true, false}) {
             // When
-            MemoryRecords ours = new Marker(1234567890123L, (short) 513, committed, 987654).records(1_700_000_000_123L);
+            MemoryRecords ours = new Marker(1234567890123L, (short) 513, committed, 987654, TransactionVersion.V1)
+                    .records(1_700_000_000_123L);
 
             // Then
             ByteBuffer theirs = org.apache.kafka.common.record.MemoryRecords.withEndTransactionMarker(

@@ -82,7 +82,7 @@ final class ApacheTools {
 
     /**
      * Reduces Apache's list of API versions to the APIs that we serve. Our Fetch begins at version 4, because older versions need
-     * the record formats from before 0.11.
+     * the record formats from before 0.11. Four APIs have one version more, for transaction version 2.
      */
     private static List<String> served(List<String> versions, List<String> ours) {
         return versions.stream()
@@ -91,6 +91,10 @@ final class ApacheTools {
                         .filter(our -> !our.contains("UNSUPPORTED"))
                         .anyMatch(our -> api(our).equals(api(line))))
                 .map(line -> line.replace("Fetch(1): 0 to", "Fetch(1): 4 to"))
+                .map(line -> line.replace("Produce(0): 0 to 11", "Produce(0): 0 to 12")
+                        .replace("EndTxn(26): 0 to 4", "EndTxn(26): 0 to 5")
+                        .replace("WriteTxnMarkers(27): 0 to 1", "WriteTxnMarkers(27): 0 to 2")
+                        .replace("TxnOffsetCommit(28): 0 to 4", "TxnOffsetCommit(28): 0 to 5"))
                 .map(line -> line.replaceAll(",$", ""))
                 .toList();
     }

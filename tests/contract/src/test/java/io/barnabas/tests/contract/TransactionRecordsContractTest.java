@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorClock;
 import io.barnabas.coordinator.common.CoordinatorLog;
 import io.barnabas.coordinator.common.CoordinatorMemory;
@@ -150,7 +151,8 @@ class TransactionRecordsContractTest {
     }
 
     private void transaction(boolean commit, TopicPartition... partitions) {
-        run(shard -> shard.addPartitions(written.nowMs(), "payments", PRODUCER, List.of(partitions), this::assertNone));
+        run(shard -> shard.addPartitions(
+                written.nowMs(), "payments", PRODUCER, TransactionVersion.V1, List.of(partitions), this::assertNone));
         run(shard -> shard.endTransaction(written.nowMs(), "payments", PRODUCER, commit, this::assertNone));
         run(shard -> shard.onMarkersWritten(written.nowMs(), markers.get(markers.size() - 1), List.of(partitions)));
     }

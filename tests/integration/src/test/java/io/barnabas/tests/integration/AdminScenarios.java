@@ -257,7 +257,7 @@ abstract class AdminScenarios extends ClientLibraryFixture {
                 .filter(version -> version.apiKey() == ApiKeys.PRODUCE.id)
                 .findFirst()
                 .orElseThrow();
-        assertEquals(11, produce.maxVersion());
+        assertEquals(product == Product.APACHE ? 11 : 12, produce.maxVersion());
         assertEquals(
                 served.features().finalizedFeatures(),
                 get(admin().describeFeatures(CallOptions.DEFAULT)).finalizedFeatures());

@@ -211,7 +211,7 @@ class AdminToolsIT {
         RunningProcess versions = cluster.tool("kafka-broker-api-versions.sh");
         assertEquals(
                 cluster.bootstrap() + " (id: 0 rack: null) -> (", versions.out().get(0), versions.transcript());
-        assertEquals("\tProduce(0): 0 to 11 [usable: 11],", versions.out().get(1));
+        assertEquals("\tProduce(0): 0 to 12 [usable: 11],", versions.out().get(1));
 
         RunningProcess id = Installation.run(work, "kafka-cluster.sh", "cluster-id", "-b", cluster.bootstrap());
         assertEquals(0, id.awaitExit(LIMIT), id.transcript());

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class ClientLibraryFixture {
     static final Duration LIMIT = Duration.ofSeconds(60);
 
-    private final Product product;
+    final Product product;
     private final AtomicInteger topics = new AtomicInteger();
     private BrokerOfProduct broker;
     private Admin admin;

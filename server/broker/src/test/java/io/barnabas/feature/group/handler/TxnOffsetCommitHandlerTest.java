@@ -59,7 +59,7 @@ class TxnOffsetCommitHandlerTest {
     void start() throws IOException {
         broker = new TestBroker(logDir, Map.of("offset.metadata.max.bytes", "10"));
         broker.cluster.create("orders", 1);
-        TransactionVerifier verifier = (transactionalId, producerId, producerEpoch, partitions, done) -> {
+        TransactionVerifier verifier = (transactionalId, producerId, producerEpoch, version, partitions, done) -> {
             verified.add(transactionalId + " " + producerId + " " + producerEpoch + " " + partitions);
             later.execute(() -> {
                 onVerify.run();
@@ -200,6 +200,19 @@ class TxnOffsetCommitHandlerTest {
         // When / Then
         assertEquals(Errors.NONE, commit(4, request("orders", 5, "")).get(0));
         assertEquals(List.of(), verified);
+    }
+
+    @Test
+    void shouldAddThePartitionInVersion5EvenWithoutVerificationAndAfterThePreviousMarker() {
+        // Given
+        leadOffsets();
+        verifies = false;
+        onVerify = () -> end(true);
+
+        // When / Then
+        assertEquals(Errors.NONE, commit(5, request("orders", 5, "")).get(0));
+        assertEquals(1, verified.size());
+        assertEquals("UNSTABLE_OFFSET_COMMIT -1", fetched(true));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.barnabas.feature.transaction.coordinator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.ManualLoop;
@@ -24,6 +25,7 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.metadata.EndPoint;
@@ -53,6 +55,7 @@ class CoordinatorVerifierTest {
     private final List<Link> links = new ArrayList<>();
     private final List<String> outcomes = new ArrayList<>();
     private CoordinatorVerifier verifier = verifier("3.9");
+    private TransactionVersion transactionVersion = TransactionVersion.V1;
 
     private record Sent(ApiMessage message, short version, ResponseHandler handler) {
         AddPartitionsToTxnRequestData request() {
@@ -120,6 +123,7 @@ class CoordinatorVerifierTest {
                 transactionalId,
                 producerId,
                 (short) epoch,
+                transactionVersion,
                 List.of(partitions),
                 found -> found.forEach(
                         (tp, error) -> outcomes.add(transactionalId + " " + epoch + " " + tp + " " + error)));
@@ -173,6 +177,39 @@ class CoordinatorVerifierTest {
         assertEquals(List.of(0, 1), asked.get(0).topics().get(0).partitions());
         yes(link.sent.get(0));
         assertEquals(List.of("a 0 orders-0 NONE", "a 0 orders-1 NONE", "b 0 bills-0 NONE"), outcomes);
+    }
+
+    @Test
+    void shouldAddThePartitionsOfVersion2AndRetryThoseThatWereNotAttempted() {
+        // Given
+        coordinator(7);
+        transactionVersion = TransactionVersion.V2;
+
+        // When
+        sendRequest("a", 1, 0, ORDERS_0);
+        loop.run();
+        Sent sent = links.get(0).sent.get(0);
+        sent.handler().onResponse(responseTo(sent.request(), (id, tp) -> Errors.OPERATION_NOT_ATTEMPTED), () -> {});
+
+        // Then
+        assertFalse(sent.request().transactions().get(0).verifyOnly());
+        assertEquals(List.of("a 0 orders-0 COORDINATOR_NOT_AVAILABLE"), outcomes);
+    }
+
+    @Test
+    void shouldNotTrustAProducerOfVersion2IfTheCoordinatorIsTooOld() {
+        // Given
+        verifier = verifier("3.4");
+        coordinator(7);
+        transactionVersion = TransactionVersion.V2;
+
+        // When
+        sendRequest("a", 1, 0, ORDERS_0);
+        loop.run();
+        links.get(0).sent.get(0).handler().onResponse(new ApiVersionsResponseData(), () -> {});
+
+        // Then
+        assertEquals(List.of("a 0 orders-0 UNSUPPORTED_VERSION"), outcomes);
     }
 
     @Test

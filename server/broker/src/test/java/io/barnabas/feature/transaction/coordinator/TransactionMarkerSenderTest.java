@@ -7,6 +7,7 @@ import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.message.ApiVersionsResponseData;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataEndpoint;
@@ -21,7 +22,9 @@ import io.barnabas.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerT
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
+import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
 import io.barnabas.feature.transaction.rules.TransactionMarker;
@@ -88,7 +91,8 @@ class TransactionMarkerSenderTest {
     }
 
     private static TransactionMarker marker(long producerId) {
-        return new TransactionMarker("id" + producerId, new ProducerIdAndEpoch(producerId, (short) 3), true, 7);
+        return new TransactionMarker(
+                "id" + producerId, new ProducerIdAndEpoch(producerId, (short) 3), true, 7, TransactionVersion.V1);
     }
 
     private void send(long producerId, int... partitions) {
@@ -138,6 +142,39 @@ class TransactionMarkerSenderTest {
         }
         sent.respond(new WriteTxnMarkersResponseData().setMarkers(results));
         executor.run();
+    }
+
+    @Test
+    void shouldSendTheTransactionVersionOnceTheLeaderKnowsIt() {
+        // Given
+        cluster(List.of(1, 2), 2);
+        List<Short> versions = new ArrayList<>();
+
+        // When: one of Apache's brokers is replaced by ours, which is asked only once
+        for (int newest : new int[] {1, 2, -1}) {
+            markers.send(
+                    new TransactionMarker("a", new ProducerIdAndEpoch(1, (short) 3), true, 7, TransactionVersion.V2),
+                    List.of(new TopicPartition("t", 0)));
+            executor.run();
+            if (newest > 0) {
+                var api = new ApiVersionsResponseData.ApiVersion()
+                        .setApiKey(ApiKeys.WRITE_TXN_MARKERS.id)
+                        .setMaxVersion((short) newest);
+                link(2).sent.remove().respond(new ApiVersionsResponseData().setApiKeys(List.of(api)));
+            }
+            FakeLinks.Sent sent = link(2).sent.element();
+            assertEquals(
+                    2,
+                    ((WriteTxnMarkersRequestData) sent.request())
+                            .markers()
+                            .get(0)
+                            .transactionVersion());
+            versions.add(sent.version());
+            respond(2, partition -> Errors.NONE);
+        }
+
+        // Then
+        assertEquals("[1, 2, 2]", versions.toString());
     }
 
     @Test

@@ -52,15 +52,16 @@ class TransactionHandlersTest {
     }
 
     @Test
-    void shouldServeTheSameVersionsAsApacheKafka() {
+    void shouldServeTheVersionsOfApacheKafkaAndThoseOfTransactionVersion2() {
         for (ApiKeys api : List.of(
                 ApiKeys.INIT_PRODUCER_ID,
                 ApiKeys.ADD_PARTITIONS_TO_TXN,
                 ApiKeys.ADD_OFFSETS_TO_TXN,
                 ApiKeys.END_TXN,
                 ApiKeys.WRITE_TXN_MARKERS)) {
+            int added = api == ApiKeys.END_TXN || api == ApiKeys.WRITE_TXN_MARKERS ? 1 : 0;
             assertEquals(
-                    org.apache.kafka.common.protocol.ApiKeys.forId(api.id).latestVersion(false),
+                    org.apache.kafka.common.protocol.ApiKeys.forId(api.id).latestVersion(false) + added,
                     broker.handlers.forId(api.id).maxVersion(),
                     api.name());
         }

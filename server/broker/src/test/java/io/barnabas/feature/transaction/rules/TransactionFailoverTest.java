@@ -5,6 +5,7 @@ import static io.barnabas.feature.transaction.rules.TransactionWorld.partitions;
 import static io.barnabas.feature.transaction.rules.TransactionWorld.producer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.barnabas.common.record.TransactionVersion;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -83,7 +84,8 @@ class TransactionFailoverTest {
             // Then: all markers are sent again, because a duplicate is harmless and a missing one is not
             assertEquals(
                     List.of(new TransactionWorld.Sent(
-                            new TransactionMarker("a", FIRST, commit, 1), partitions("t-0", "t-1"))),
+                            new TransactionMarker("a", FIRST, commit, 1, TransactionVersion.V1),
+                            partitions("t-0", "t-1"))),
                     each.sent);
             assertEquals("CONCURRENT_TRANSACTIONS", each.end("a", FIRST, commit));
             each.writeAll();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,8 @@ class TransactionShardTest {
         assertEquals("PrepareCommit 100/0 t[0, 1] u[3]", world.describe("a"));
         assertEquals(
                 List.of(new TransactionWorld.Sent(
-                        new TransactionMarker("a", FIRST, true, 0), partitions("t-0", "t-1", "u-3"))),
+                        new TransactionMarker("a", FIRST, true, 0, TransactionVersion.V1),
+                        partitions("t-0", "t-1", "u-3"))),
                 world.sent);
         world.written(world.sent.get(0).marker(), partitions("t-1"));
         assertEquals("PrepareCommit 100/0 t[0] u[3]", world.describe("a"));
@@ -127,7 +129,8 @@ class TransactionShardTest {
         assertEquals("CONCURRENT_TRANSACTIONS", world.init("a"));
         assertEquals("PrepareAbort 100/1 t[0]", world.describe("a"));
         assertEquals(
-                new TransactionMarker("a", SECOND, false, 0), world.sent.get(0).marker());
+                new TransactionMarker("a", SECOND, false, 0, TransactionVersion.V1),
+                world.sent.get(0).marker());
         assertEquals("PRODUCER_FENCED", world.end("a", FIRST, true));
         assertEquals("CONCURRENT_TRANSACTIONS", world.init("a"));
         world.writeAll();
@@ -532,9 +535,9 @@ class TransactionShardTest {
         world.end("a", FIRST, true);
         TransactionMarker marker = world.sent.get(0).marker();
         // When
-        world.written(new TransactionMarker("a", FIRST, false, 0), partitions("t-0"));
-        world.written(new TransactionMarker("a", SECOND, true, 0), partitions("t-0"));
-        world.written(new TransactionMarker("b", FIRST, true, 0), partitions("t-0"));
+        world.written(new TransactionMarker("a", FIRST, false, 0, TransactionVersion.V1), partitions("t-0"));
+        world.written(new TransactionMarker("a", SECOND, true, 0, TransactionVersion.V1), partitions("t-0"));
+        world.written(new TransactionMarker("b", FIRST, true, 0, TransactionVersion.V1), partitions("t-0"));
         world.written(marker, partitions("t-1"));
         assertEquals("PrepareCommit 100/0 t[0]", world.describe("a"));
         world.written(marker, partitions("t-0"));

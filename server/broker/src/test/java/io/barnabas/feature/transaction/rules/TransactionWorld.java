@@ -3,6 +3,7 @@ package io.barnabas.feature.transaction.rules;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorClock;
 import io.barnabas.coordinator.common.CoordinatorLog;
 import io.barnabas.coordinator.common.CoordinatorMemory;
@@ -180,16 +181,17 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
 
     AtomicReference<String> init(String id, ProducerIdAndEpoch expected, int timeoutMs) {
         return sendRequest((each, reply) -> each.initProducerId(
-                new InitProducerIdRequest(nowMs, id, timeoutMs, expected, nextProducerId++), result -> {
-                    if (result.needsProducerId()) {
-                        throw new IllegalStateException("it has one");
-                    }
-                    reply.accept(
-                            result.error() == Errors.NONE
-                                    ? result.producer().producerId() + "/"
-                                            + result.producer().epoch()
-                                    : result.error().name());
-                }));
+                new InitProducerIdRequest(nowMs, id, timeoutMs, expected, nextProducerId++),
+                result -> reply.accept(text(result))));
+    }
+
+    private static String text(ProducerEpochResult result) {
+        if (result.needsProducerId()) {
+            throw new IllegalStateException("it has one");
+        }
+        return result.error() == Errors.NONE
+                ? result.producer().producerId() + "/" + result.producer().epoch()
+                : result.error().name();
     }
 
     String init(String id) {
@@ -213,8 +215,8 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
     }
 
     AtomicReference<String> addLater(String id, ProducerIdAndEpoch producer, String... names) {
-        return sendRequest((each, reply) ->
-                each.addPartitions(nowMs, id, producer, partitions(names), error -> reply.accept(error.name())));
+        return sendRequest((each, reply) -> each.addPartitions(
+                nowMs, id, producer, TransactionVersion.V1, partitions(names), error -> reply.accept(error.name())));
     }
 
     String add(String id, ProducerIdAndEpoch producer, String... names) {
@@ -230,8 +232,28 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
         return endLater(id, producer, commit).get();
     }
 
+    /** Adds partitions in transaction version 2. */
+    String join(String id, ProducerIdAndEpoch producer, String... names) {
+        return sendRequest((each, reply) -> each.addPartitions(
+                        nowMs,
+                        id,
+                        producer,
+                        TransactionVersion.V2,
+                        partitions(names),
+                        error -> reply.accept(error.name())))
+                .get();
+    }
+
+    /** Ends a transaction of version 2, and returns the next id and epoch or the error. */
+    String endAndRaise(String id, ProducerIdAndEpoch producer, boolean commit) {
+        var request = new EndTransactionRequest(nowMs, id, producer, commit, nextProducerId);
+        return sendRequest((each, reply) -> each.endTransaction(request, result -> reply.accept(text(result))))
+                .get();
+    }
+
     AtomicReference<String> verifyLater(String id, ProducerIdAndEpoch producer, String... names) {
         return sendRequest((each, reply) -> each.verifyPartitions(
+                nowMs,
                 id,
                 producer,
                 partitions(names),

@@ -9,12 +9,14 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.ProduceRequestData;
 import io.barnabas.common.message.ProduceResponseData;
 import io.barnabas.common.message.WriteTxnMarkersRequestData;
+import io.barnabas.common.message.WriteTxnMarkersResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.CompressionType;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.handler.TestBroker;
@@ -43,11 +45,12 @@ class ProduceVerificationTest {
     void start(@TempDir Path logDir) throws Exception {
         broker = new TestBroker(logDir, Map.of("auto.create.topics.enable", "false"));
         broker.cluster.create("orders", 1);
-        broker.verifierInUse = (transactionalId, producerId, epoch, partitions, done) -> requests.add(error -> {
-            Map<TopicPartition, Errors> outcomes = new HashMap<>();
-            partitions.forEach(tp -> outcomes.put(tp, error));
-            done.accept(outcomes);
-        });
+        broker.verifierInUse =
+                (transactionalId, producerId, epoch, version, partitions, done) -> requests.add(error -> {
+                    Map<TopicPartition, Errors> outcomes = new HashMap<>();
+                    partitions.forEach(tp -> outcomes.put(tp, error));
+                    done.accept(outcomes);
+                });
     }
 
     @AfterEach
@@ -94,17 +97,26 @@ class ProduceVerificationTest {
     }
 
     private void marker(int epoch) {
+        marker(epoch, TransactionVersion.V1);
+    }
+
+    private Errors marker(int epoch, TransactionVersion version) {
         WriteTxnMarkersRequestData request = new WriteTxnMarkersRequestData();
         request.markers()
                 .add(new WriteTxnMarkersRequestData.WritableTxnMarker()
                         .setProducerId(PRODUCER)
                         .setProducerEpoch((short) epoch)
+                        .setTransactionVersion(version.id())
                         .setTopics(List.of(new WriteTxnMarkersRequestData.WritableTxnMarkerTopic()
                                 .setName("orders")
                                 .setPartitionIndexes(List.of(0)))));
-        new FakeContext(ApiKeys.WRITE_TXN_MARKERS, 1)
+        WriteTxnMarkersResponseData response = new FakeContext(
+                        ApiKeys.WRITE_TXN_MARKERS, version == TransactionVersion.V2 ? 2 : 1)
                 .handledBy(broker.handlers.forId(ApiKeys.WRITE_TXN_MARKERS.id), request)
-                .awaited();
+                .awaited()
+                .response();
+        return Errors.forCode(
+                response.markers().get(0).topics().get(0).partitions().get(0).errorCode());
     }
 
     private long logEndOffset() {
@@ -126,6 +138,59 @@ class ProduceVerificationTest {
         marker(0);
         assertNull(produce(4).response);
         assertEquals(1, requests.size());
+    }
+
+    private FakeContext produceInVersion2(int epoch, int sequence) {
+        return produce(12, "t", batch(PRODUCER, epoch, sequence, true));
+    }
+
+    private Errors afterOutcome(FakeContext produce, Errors outcome) {
+        requests.remove().accept(outcome);
+        return error(produce);
+    }
+
+    @Test
+    void shouldAddThePartitionForANewEpochThoughThePreviousTransactionAwaitsItsMarker() {
+        // Given
+        assertEquals(Errors.NONE, afterOutcome(produceInVersion2(0, 0), Errors.NONE));
+        assertEquals(
+                Errors.CONCURRENT_TRANSACTIONS, afterOutcome(produceInVersion2(1, 0), Errors.CONCURRENT_TRANSACTIONS));
+
+        // When
+        FakeContext next = produceInVersion2(1, 0);
+        assertEquals(Errors.NONE, marker(1, TransactionVersion.V2));
+
+        // Then
+        assertEquals(Errors.NONE, afterOutcome(next, Errors.NONE));
+        assertEquals(3, responseTo(next).baseOffset());
+    }
+
+    @Test
+    void shouldFenceABatchOfVersion2WhoseTransactionEndsWhileItWaits() {
+        // When
+        FakeContext late = produceInVersion2(0, 0);
+        marker(1, TransactionVersion.V2);
+
+        // Then
+        assertEquals(Errors.INVALID_PRODUCER_EPOCH, afterOutcome(late, Errors.NONE));
+    }
+
+    @Test
+    void shouldRefuseADelayedMarkerOfVersion2ButNotARetry() {
+        // Given
+        marker(1, TransactionVersion.V2);
+        assertEquals(Errors.NONE, marker(1, TransactionVersion.V2));
+        assertEquals(Errors.NONE, afterOutcome(produceInVersion2(1, 0), Errors.NONE));
+
+        // When / Then
+        assertEquals(Errors.INVALID_PRODUCER_EPOCH, marker(1, TransactionVersion.V2));
+        assertEquals(Errors.NONE, marker(2, TransactionVersion.V2));
+    }
+
+    @Test
+    void shouldBeginATransactionOfVersion2WithItsFirstBatch() {
+        assertEquals(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, afterOutcome(produceInVersion2(0, 2), Errors.NONE));
+        assertEquals(Errors.NONE, afterOutcome(produceInVersion2(0, 0), Errors.NONE));
     }
 
     @Test

@@ -1,0 +1,260 @@
+package io.barnabas.feature.transaction.rules;
+
+import static io.barnabas.feature.transaction.rules.TransactionWorld.producer;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.record.TransactionVersion;
+import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the coordinator's rules of transaction version 2, and the changes from one version to the other. */
+class TransactionVersion2Test {
+    private static final ProducerIdAndEpoch FIRST = producer(100, 0);
+    private static final ProducerIdAndEpoch SECOND = producer(100, 1);
+    private static final ProducerIdAndEpoch LAST = producer(100, Short.MAX_VALUE - 1);
+    private static final ProducerIdAndEpoch AFTER_OVERFLOW = producer(101, 0);
+
+    private final TransactionWorld world = new TransactionWorld();
+    private final AtomicInteger retries = new AtomicInteger();
+
+    @BeforeEach
+    void beginTransaction() {
+        assertEquals("100/0", world.init("a"));
+        assertEquals("NONE", world.join("a", FIRST, "t-0"));
+    }
+
+    private void commitFirst() {
+        assertEquals("100/1", world.endAndRaise("a", FIRST, true));
+        world.writeAll();
+    }
+
+    private void beginLastTransaction() {
+        commitFirst();
+        for (int epoch = 1; epoch < LAST.epoch(); epoch++) {
+            world.endAndRaise("a", producer(100, epoch), false);
+            world.waitMs(1);
+        }
+        assertEquals("NONE", world.join("a", LAST, "t-0"));
+    }
+
+    private void timeOut() {
+        world.waitMs(60_001);
+        world.abortTimedOut();
+        world.writeAll();
+    }
+
+    private boolean waitIfBusy() {
+        return world.shard().waitIfBusy(world.nowMs, "a", retries::incrementAndGet);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldRaiseTheEpochOnceHoweverOftenTheEndIsRepeated(boolean commit) {
+        // When
+        assertEquals("100/1", world.endAndRaise("a", FIRST, commit));
+        world.failOver(true);
+
+        // Then
+        assertEquals(
+                new TransactionMarker("a", SECOND, commit, 1, TransactionVersion.V2),
+                world.sent.get(0).marker());
+        assertEquals("CONCURRENT_TRANSACTIONS", world.endAndRaise("a", FIRST, commit));
+        assertEquals("CONCURRENT_TRANSACTIONS", world.join("a", SECOND, "t-0"));
+        world.writeAll();
+        world.failOver(true);
+        assertEquals("100/1", world.endAndRaise("a", FIRST, commit));
+        assertEquals("INVALID_TXN_STATE", world.endAndRaise("a", FIRST, !commit));
+    }
+
+    @Test
+    void shouldKeepDelayedRequestsAwayFromTheNextTransaction() {
+        // Given
+        commitFirst();
+        assertEquals("PRODUCER_FENCED", world.join("a", FIRST, "t-0"));
+        assertEquals("NONE", world.join("a", SECOND, "t-1"));
+
+        // When / Then
+        assertEquals("PRODUCER_FENCED", world.endAndRaise("a", FIRST, true));
+        assertEquals("PRODUCER_FENCED", world.init("a", 100, 0));
+        assertEquals("Ongoing 100/1 t[1]", world.describe("a"));
+    }
+
+    @Test
+    void shouldNotTakeADelayedInitProducerIdForARetryOnceItsEpochIsInUse() {
+        // Given
+        commitFirst();
+        assertEquals("100/2", world.init("a", 100, 1));
+        world.join("a", producer(100, 2), "t-0");
+
+        // When / Then
+        assertEquals("PRODUCER_FENCED", world.init("a", 100, 1));
+        assertEquals("Ongoing 100/2 t[0]", world.describe("a"));
+    }
+
+    @Test
+    void shouldAbortButNotCommitAnEmptyTransaction() {
+        // Given
+        commitFirst();
+        world.waitMs(5);
+
+        // When / Then
+        assertEquals("INVALID_TXN_STATE", world.endAndRaise("a", SECOND, true));
+        assertEquals("100/2", world.endAndRaise("a", SECOND, false));
+        // Apache 3.9 cannot complete a transaction without a start time.
+        assertEquals(world.nowMs, world.lastRecord().startMs());
+        world.waitMs(1);
+        assertEquals("CompleteAbort 100/2", world.describe("a"));
+    }
+
+    @Test
+    void shouldLetAProducerContinueAfterATimeOut() {
+        // When
+        timeOut();
+
+        // Then
+        assertEquals("PRODUCER_FENCED", world.join("a", FIRST, "t-1"));
+        assertEquals("INVALID_TXN_STATE", world.endAndRaise("a", FIRST, true));
+        assertEquals("100/1", world.endAndRaise("a", FIRST, false));
+        assertEquals("NONE", world.join("a", SECOND, "t-1"));
+    }
+
+    @Test
+    void shouldNotGiveAZombieTheEpochOfAProducerOfVersion1() {
+        // Given
+        commitFirst();
+        assertEquals("100/2", world.init("a"));
+        world.add("a", producer(100, 2), "t-0");
+        world.end("a", producer(100, 2), false);
+        world.writeAll();
+
+        // When / Then
+        assertEquals("PRODUCER_FENCED", world.endAndRaise("a", SECOND, false));
+        assertEquals("PRODUCER_FENCED", world.init("a", 100, 1));
+    }
+
+    @Test
+    void shouldNotFenceAProducerWhoseEpochComesFromANewerCoordinator() {
+        assertEquals("NOT_COORDINATOR", world.join("a", SECOND, "t-0"));
+    }
+
+    @Test
+    void shouldGiveAnotherIdWhenTheEpochOverflows() {
+        // Given
+        beginLastTransaction();
+
+        // When
+        assertEquals("101/0", world.endAndRaise("a", LAST, true));
+        world.failOver(true);
+
+        // Then
+        assertEquals(producer(100, Short.MAX_VALUE), world.sent.get(0).marker().producer());
+        assertEquals("CONCURRENT_TRANSACTIONS", world.join("a", AFTER_OVERFLOW, "t-0"));
+        assertEquals("CONCURRENT_TRANSACTIONS", world.end("a", AFTER_OVERFLOW, false));
+        world.writeAll();
+        world.failOver(true);
+        assertEquals("101/0", world.endAndRaise("a", LAST, true));
+        assertEquals("101/0", world.init("a", LAST.producerId(), LAST.epoch()));
+        assertEquals("NONE", world.join("a", AFTER_OVERFLOW, "t-0"));
+        assertEquals("INVALID_PRODUCER_ID_MAPPING", world.endAndRaise("a", LAST, true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldGiveNoProducerTheEpochOfATimeOutThatHasTakenTheLastOne(boolean aborts) {
+        // Given
+        beginLastTransaction();
+        timeOut();
+        assertEquals("PRODUCER_FENCED", world.join("a", producer(100, Short.MAX_VALUE), "t-0"));
+        assertEquals("PRODUCER_FENCED", world.endAndRaise("a", producer(100, Short.MAX_VALUE), false));
+
+        // When
+        String next = aborts ? world.endAndRaise("a", LAST, false) : world.init("a", LAST.producerId(), LAST.epoch());
+        world.waitMs(1);
+
+        // Then
+        assertEquals("101/0", next);
+        assertEquals("NONE", world.join("a", AFTER_OVERFLOW, "t-0"));
+    }
+
+    @Test
+    void shouldAddWhatAProducerWritesWhileItLeavesVersion2() {
+        // Given
+        commitFirst();
+
+        // When / Then
+        assertEquals("[PRODUCER_FENCED]", world.verify("a", FIRST, "t-1"));
+        assertEquals("[NONE]", world.verify("a", SECOND, "t-1"));
+        assertEquals("Ongoing 100/1 t[1]", world.describe("a"));
+        assertEquals("NONE", world.end("a", SECOND, true));
+        world.writeAll();
+        assertEquals("[TRANSACTION_ABORTABLE]", world.verify("a", SECOND, "t-1"));
+    }
+
+    @Test
+    void shouldWriteTheRecordsOfKafka3AgainOnceAProducerHasLeftVersion2() {
+        // Given
+        commitFirst();
+        assertEquals(1, ByteBuffer.wrap(world.lastValue()).getShort());
+
+        // When
+        assertEquals("NONE", world.end("a", SECOND, false));
+        world.waitMs(1);
+
+        // Then
+        assertEquals("CompleteAbort 100/1", world.describe("a"));
+        assertEquals(0, ByteBuffer.wrap(world.lastValue()).getShort());
+    }
+
+    @Test
+    void shouldWaitUntilThePreviousTransactionIsComplete() {
+        // Given
+        assertFalse(waitIfBusy());
+        world.alone = false;
+        world.endAndRaise("a", FIRST, true);
+
+        // When
+        assertTrue(waitIfBusy());
+        world.commit();
+        world.writeAll();
+        assertEquals(0, retries.get());
+        world.commit();
+
+        // Then
+        assertEquals(1, retries.get());
+        world.waitMs(1_000);
+        assertEquals(1, retries.get());
+    }
+
+    @Test
+    void shouldWaitOnlyOnceForMarkersThatAreStuck() {
+        // Given
+        world.endAndRaise("a", FIRST, true);
+        assertTrue(waitIfBusy());
+
+        // When
+        world.waitMs(TransactionShard.MAX_WAIT_MS);
+
+        // Then
+        assertEquals(1, retries.get());
+        assertFalse(waitIfBusy());
+    }
+
+    @Test
+    void shouldEndTheWaitWhenTheCoordinatorResigns() {
+        // Given
+        world.endAndRaise("a", FIRST, true);
+        assertTrue(waitIfBusy());
+
+        // When
+        world.resign();
+
+        // Then
+        assertEquals(1, retries.get());
+    }
+}
