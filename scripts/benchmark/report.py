@@ -50,18 +50,22 @@ def spread(values):
     return f"{number(statistics.median(values))} ({number(min(values))}–{number(max(values))})"
 
 
+def is_rate(name):
+    """Higher is better only for figures per second."""
+    return name.endswith("per second")
+
+
 def ahead(name, ours, theirs, other):
-    """The product with the better median, and its lead. Higher is better only for figures per second."""
+    """The product with the better median, and its lead."""
     if name.endswith(NO_WINNER) or not ours:
         return ""
     mine, its = statistics.median(ours), statistics.median(theirs)
     if number(mine) == number(its):
         return "neither"
-    is_rate = name.endswith("per second")
-    winner = "Barnabas" if (mine > its) == is_rate else f"**{other}**"
+    winner = "Barnabas" if (mine > its) == is_rate(name) else f"**{other}**"
     factor = f"{number(max(mine, its) / min(mine, its))}× " if min(mine, its) > 0 else ""
     overlap = ", ranges overlap" if max(min(ours), min(theirs)) <= min(max(ours), max(theirs)) else ""
-    return f"{winner}: {factor}{'higher' if is_rate else 'lower'}{overlap}"
+    return f"{winner}: {factor}{'higher' if is_rate(name) else 'lower'}{overlap}"
 
 
 def table(header, rows):
@@ -78,8 +82,10 @@ def tables(results, parts):
             ours = values.get("barnabas", [])
             header, row = ("figure", "Barnabas"), [label + mark(result, name), spread(ours)]
             if theirs := values.get("apache") or values.get("other"):
-                header += (result["other"], "ahead")
-                row += [spread(theirs), ahead(name, ours, theirs, "Apache" if "apache" in values else "other")]
+                others = {result["other"]: theirs} | further_releases(values)
+                best = (max if is_rate(name) else min)(others.values(), key=statistics.median)
+                header += (*others, "ahead")
+                row += [*map(spread, others.values()), ahead(name, ours, best, "Apache" if "apache" in values else "other")]
             by_header.setdefault(header, {"": []}).setdefault(heading, []).append(row)
     blocks = problems(results, parts)
     for header, by_heading in by_header.items():
@@ -88,6 +94,11 @@ def tables(results, parts):
             rows += [[f"**{heading}**"], *group] if heading else group
         blocks.append(table(header, rows))
     return "\n\n".join(blocks)
+
+
+def further_releases(values):
+    """The rounds of each product that is named apache-RELEASE, by the title of its column."""
+    return {name.replace("apache-", "Apache Kafka "): rounds for name, rounds in values.items() if name.startswith("apache-")}
 
 
 def mark(result, name):

@@ -45,6 +45,13 @@ class ReportTest(unittest.TestCase):
 | alone, s (*) | 5 |
 | heap, MiB | 7 |""", report.tables({"a": result(figures, "failed: `why`", ["alone, s", "heap, MiB"])}, ["a", "b"]))
 
+    def test_the_better_of_two_releases_is_compared(self):
+        values = {"barnabas": [4], "apache": [1], "apache-4.4.0": [2]}
+        self.assertEqual("""| figure | Barnabas | Apache Kafka 3.9.2 | Apache Kafka 4.4.0 | ahead |
+|---|---|---|---|---|
+| per second | 4 | 1 | 2 | Barnabas: 2× higher |
+| ms | 4 | 1 | 2 | **Apache**: 4× lower |""", report.tables({"a": result({"per second": values, "ms": values})}, ["a"]))
+
     def test_only_regions_are_replaced(self):
         text = "1\n<!-- bench:a -->\n{}<!-- /bench:a -->\n2\n<!-- bench:b,c -->\n{}<!-- /bench:b,c -->\n3\n"
         self.assertEqual(text.format("\n\\1 a\n\n", "\n\\1 b,c\n\n"),
