@@ -1,11 +1,9 @@
 """Kafka 4's groups beside Apache Kafka 4.4: a member joins a consumer group of 1,000, and 20 share consumers read one partition.
 The loads are ConsumerGroupLoad.java and ShareGroupLoad.java, each in one JVM for all rounds and both products."""
 
-import contextlib
 import time
 
 import loads
-from servers import Process
 
 MEMBERS = 1000
 # With two for each member, every new member takes a partition from another.
@@ -16,15 +14,6 @@ PAUSE_SECONDS = 1.1
 SHARE_CONSUMERS = 20
 RECORD_BYTES = 1024
 WARM_UP_ROUNDS = 2
-
-
-@contextlib.contextmanager
-def started(loader, name):
-    load = Process(loads.source_command(loader, f"{name}.java"), loader.work / f"{name}.log", dialog=True)
-    try:
-        yield load
-    finally:
-        load.stop()
 
 
 def measure(product, load, command):
@@ -58,7 +47,7 @@ def share(product, load, number, records):
 
 def run(bench):
     # The share consumers come first. They create the offsets topic, and the work for many partitions does not count for them.
-    with started(bench.loader, "ShareGroupLoad") as load:
+    with loads.dialog(bench.loader, "ShareGroupLoad") as load:
         records = bench.options.megabytes * 1_000_000 // RECORD_BYTES
         bench.note(f"{SHARE_CONSUMERS} share consumers, {records} records a round")
         for product in bench.products:
@@ -66,7 +55,7 @@ def run(bench):
             loads.produce(product, bench.loader, "queue", "1", RECORD_BYTES, records)
         loads.settle(records * RECORD_BYTES)
         bench.rounds(lambda product, number: share(product, load, number, records), WARM_UP_ROUNDS)
-    with started(bench.loader, "ConsumerGroupLoad") as load:
+    with loads.dialog(bench.loader, "ConsumerGroupLoad") as load:
         bench.note(f"{JOINS} members a round join a consumer group of {MEMBERS}")
         for product in bench.products:
             loads.create_topic(product, "wide", PARTITIONS)

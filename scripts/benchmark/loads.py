@@ -1,6 +1,7 @@
 """What is done to both products, one round at a time. Each function returns {figure name: value}; lower is better
 except where the name ends in 'per second'."""
 
+import contextlib
 import mmap
 import os
 import re
@@ -131,6 +132,16 @@ class WarmProducer:
 def source_command(loader, name):
     return ["java", "-Xmx512M", f"-Dlog4j.configuration=file:{loader.work}/tools-log4j.properties", "-cp",
             loader.class_path, str(HERE / name)]
+
+
+@contextlib.contextmanager
+def dialog(loader, name):
+    """A load of ours that answers ask()."""
+    load = Process(source_command(loader, f"{name}.java"), loader.work / f"{name}.log", dialog=True)
+    try:
+        yield load
+    finally:
+        load.stop()
 
 
 def source(product, loader, name, *arguments):
