@@ -304,7 +304,7 @@ final class ChunkCache {
             entry.waiter = null;
         }
         if (log != null) {
-            log.tier().notifyReaders();
+            log.notifyReaders();
         }
     }
 

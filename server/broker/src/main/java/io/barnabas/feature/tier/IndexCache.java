@@ -136,7 +136,7 @@ final class IndexCache {
             add(key, entry);
         }
         if (log != null) {
-            log.tier().notifyReaders();
+            log.notifyReaders();
         }
     }
 

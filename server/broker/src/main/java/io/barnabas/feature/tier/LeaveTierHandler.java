@@ -65,7 +65,7 @@ record LeaveTierHandler(TierContext context) {
             if (wanted.logStartOffset() >= 0) {
                 log.maybeIncrementLogStartOffset(wanted.logStartOffset());
                 log.tier().forgetRemotePast();
-                log.tier().notifyReaders();
+                log.notifyReaders();
             }
         };
         return CompletableFuture.runAsync(task, replica.diskThreads());

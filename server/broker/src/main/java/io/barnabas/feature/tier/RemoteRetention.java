@@ -195,7 +195,7 @@ final class RemoteRetention {
         Runnable task = () -> {
             if (log.truncations() == view.truncations() && !log.isClosed()) {
                 change.run();
-                log.tier().notifyReaders();
+                log.notifyReaders();
             }
         };
         return context.onLoop(CompletableFuture.runAsync(task, replica.diskThreads()));

@@ -143,6 +143,7 @@ final class UnifiedLogMove implements LogMove {
         future.tier().copyCheck().setLimits(present.tier().copyCheck().limits());
         future.tier().copyCheck().setSeenEnd(present.tier().copyCheck().seenEnd());
         future.tier().setCopiedEnd(present.tier().copiedEnd(), future.truncations());
+        present.truncation().passDoubtTo(future.truncation());
         present.repair().passMarkTo(future.repair());
         // The original may have been on the device for months. A power failure must not take that back.
         flush();

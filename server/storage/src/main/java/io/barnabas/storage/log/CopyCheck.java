@@ -18,13 +18,15 @@ import org.slf4j.LoggerFactory;
 public final class CopyCheck {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
 
-    private final LogState log;
+    private final LocalLog local;
+    private final LogOffsets offsets;
     private volatile LongUnaryOperator limits = offset -> Long.MAX_VALUE;
     private volatile LongSupplier seenEnd = () -> Long.MAX_VALUE;
     private volatile long conflictOffset = -1;
 
-    CopyCheck(LogState log) {
-        this.log = log;
+    CopyCheck(LocalLog local, LogOffsets offsets) {
+        this.local = local;
+        this.offsets = offsets;
     }
 
     /** For each offset, the latest timestamp that its remote segments allow. */
@@ -49,15 +51,15 @@ public final class CopyCheck {
 
     /** Whether the tier may decide about the local records below an offset. It waits for the disk. */
     public boolean passesBelow(long offset) {
-        return log.local.segments().all().stream()
+        return local.segments().all().stream()
                 .takeWhile(segment -> segment.baseOffset() < offset)
                 .allMatch(this::passes);
     }
 
     /** Reads the headers of the segment's first and last batch. */
     boolean passes(LogSegment segment) {
-        long first = Math.max(segment.baseOffset(), log.logStartOffset());
-        long last = log.local.endOf(segment) - 1;
+        long first = Math.max(segment.baseOffset(), offsets.logStartOffset());
+        long last = local.endOf(segment) - 1;
         return first > last || (passes(segment, first) && passes(segment, last));
     }
 
@@ -70,12 +72,12 @@ public final class CopyCheck {
             }
             if (conflictOffset != batch.lastOffset()) {
                 conflictOffset = batch.lastOffset();
-                LOG.error("{} {}", log.local.logIdent(), problem());
+                LOG.error("{} {}", local.logIdent(), problem());
             }
             return false;
         } catch (IOException | CorruptRecordException e) {
             // Retention has to pass damage, and to free space and file descriptors.
-            LOG.debug("{} Could not read offset {}", log.local.logIdent(), offset, e);
+            LOG.debug("{} Could not read offset {}", local.logIdent(), offset, e);
             return true;
         }
     }
@@ -83,7 +85,7 @@ public final class CopyCheck {
     /** Returns the last finding with its cure, as long as the log has that record. */
     public @Nullable String problem() {
         long offset = conflictOffset;
-        return offset < Math.max(log.logStartOffset(), log.localStartOffset())
+        return offset < Math.max(offsets.logStartOffset(), offsets.localStartOffset())
                 ? null
                 : "The record at offset " + offset
                         + " is newer than its remote segment, which must be from a former log"

@@ -1,5 +1,8 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.file.PlatformFiles;
@@ -7,6 +10,7 @@ import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.log.segment.LogSegments;
 import io.barnabas.storage.log.segment.RollParams;
 import io.barnabas.storage.log.segment.SegmentConfig;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,13 +21,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The segments of a log and its end. {@link UnifiedLog} decides what to append, delete or flush, and makes one change
- * at a time. Reading is thread-safe.
+ * The directory of a log: its segments, their end, and whether they may still be used. {@link UnifiedLog} decides what to append, delete
+ * or flush, and makes one change at a time. Reading is thread-safe.
  */
 final class LocalLog {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LocalLog");
 
     private final LogContext context;
+    private final LogTopicId topicId;
     private final LogSegments segments;
     private final RollMarks marks;
     private final LogGaps gaps;
@@ -44,10 +49,14 @@ final class LocalLog {
 
     private volatile long flushedBytes;
 
+    private volatile boolean closed;
+    private volatile Runnable missingFileListener = () -> {};
+
     LocalLog(
             LogContext context,
             Path directory,
             LogConfig config,
+            LogTopicId topicId,
             LogSegments segments,
             RollMarks marks,
             TxnIndexChecksums checksums) {
@@ -56,6 +65,7 @@ final class LocalLog {
         this.context = context;
         this.directory = directory;
         this.config = config;
+        this.topicId = topicId;
         this.segments = segments;
         this.gaps = new LogGaps(segments);
         this.emptyBatches = new EmptyBatches(segments);
@@ -64,6 +74,18 @@ final class LocalLog {
 
     LogContext context() {
         return context;
+    }
+
+    TopicPartition topicPartition() {
+        return context.topicPartition();
+    }
+
+    LogDir logDir() {
+        return context.logDir();
+    }
+
+    LogTopicId topicId() {
+        return topicId;
     }
 
     LogSegments segments() {
@@ -88,6 +110,11 @@ final class LocalLog {
 
     void updateConfig(LogConfig newConfig) {
         config = newConfig;
+    }
+
+    /** Whether the log's segments should be copied to tiered storage. */
+    boolean isTierEnabled() {
+        return context.isTierEnabled(config);
     }
 
     /** The monitor that prevents a rename of the directory. It is taken after the log's lock. */
@@ -116,8 +143,12 @@ final class LocalLog {
         }
     }
 
-    LogOffsetMetadata logEndOffset() {
+    LogOffsetMetadata logEndOffsetMetadata() {
         return logEndOffset;
+    }
+
+    long logEndOffset() {
+        return logEndOffset.messageOffset();
     }
 
     /** The offset below which everything is on the device. */
@@ -329,6 +360,48 @@ final class LocalLog {
         for (LogSegment segment : segments.all()) {
             segment.closeUntilUse();
         }
+    }
+
+    /** Marks the log as closed. Nothing is appended any more, and failures of the disk no longer count. */
+    void markClosed() {
+        closed = true;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    void throwIfClosed() {
+        if (closed || logDir().isOffline()) {
+            throw new ApiException(
+                    Errors.KAFKA_STORAGE_ERROR,
+                    "The log for partition " + topicPartition() + " is " + (closed ? "closed" : "offline"));
+        }
+    }
+
+    void setMissingFileListener(Runnable listener) {
+        missingFileListener = listener;
+    }
+
+    void onFileMissing() {
+        missingFileListener.run();
+    }
+
+    /** The exception for a failure of the disk. It takes the log directory offline, unless the log is closed or only lacks a file. */
+    ApiException failed(String what, IOException cause) {
+        if (closed) {
+            return new ApiException(
+                    Errors.KAFKA_STORAGE_ERROR, "The log for partition " + topicPartition() + " is closed", cause);
+        }
+        boolean isEmptied =
+                cause instanceof EOFException && segments.all().stream().anyMatch(gaps::isEmptied);
+        if (isEmptied || logDir().isOnlyFileMissing(directory, cause)) {
+            onFileMissing();
+            // Like a lack of file descriptors, it has left the log consistent, and the caller can try again.
+            String missing = isEmptied ? "the content of a segment" : cause.getMessage();
+            return new DiskFullException(what + ": " + missing + " is missing", cause);
+        }
+        return logDir().failed(what, cause);
     }
 
     void close() throws IOException {

@@ -12,6 +12,7 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.UnpackBudget;
 import io.barnabas.storage.log.epoch.EpochEntry;
+import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.producer.BatchMetadata;
 import io.barnabas.storage.validation.AppendOrigin;
@@ -30,8 +31,11 @@ import java.util.Optional;
  * state changes only after the write, so a refused batch has no effect.
  */
 final class LogAppender {
-    private final LogState log;
+    private final LogLock lock;
     private final LocalLog local;
+    private final LogOffsets offsets;
+    private final LeaderEpochFileCache epochs;
+    private final ProducerState producers;
     private final LogFlush flush;
     private final LogValidator validator;
     private volatile CachedValidation cached;
@@ -39,12 +43,20 @@ final class LogAppender {
     /** The validation settings with the configuration that they come from, so that they are not derived for every append. */
     private record CachedValidation(LogConfig config, ValidationConfig validation) {}
 
-    LogAppender(LogState log, LogFlush flush) {
-        this.log = log;
+    LogAppender(
+            LogLock lock,
+            LocalLog local,
+            LogOffsets offsets,
+            LeaderEpochFileCache epochs,
+            ProducerState producers,
+            LogFlush flush) {
+        this.lock = lock;
+        this.local = local;
+        this.offsets = offsets;
+        this.epochs = epochs;
+        this.producers = producers;
         this.flush = flush;
-        this.local = log.local;
-        this.validator =
-                new LogValidator(log.topicPartition(), local.context().logDir().decompressionBuffers());
+        this.validator = new LogValidator(local.topicPartition(), local.logDir().decompressionBuffers());
     }
 
     /** Appends the batches in their order, as many as possible with one write. Each gets an outcome of its own. */
@@ -54,10 +66,10 @@ final class LogAppender {
                 validate(appends.get(i));
             }
         }
-        log.lock.lock();
+        lock.lock();
         try {
-            log.throwIfClosed();
-            AppendGroup group = new AppendGroup(log.logEndOffset(), appends.size());
+            local.throwIfClosed();
+            AppendGroup group = new AppendGroup(local.logEndOffset(), appends.size());
             for (int i = 0; i < appends.size(); i++) {
                 LeaderAppend append = appends.get(i);
                 if (append.isSettled()) {
@@ -65,20 +77,20 @@ final class LogAppender {
                 }
                 if (!group.admits(append.valid()) || isEndOfSegment(group, append.valid())) {
                     write(group);
-                    group = new AppendGroup(log.logEndOffset(), appends.size() - i);
+                    group = new AppendGroup(local.logEndOffset(), appends.size() - i);
                 }
                 prepare(append, group, leaderEpoch);
             }
             write(group);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
     ValidatedRecords validate(MemoryRecords records, UnpackBudget budget) {
         return new LogValidator(
-                        log.topicPartition(),
-                        local.context().logDir().decompressionBuffers().limitedBy(budget))
+                        local.topicPartition(),
+                        local.logDir().decompressionBuffers().limitedBy(budget))
                 .validate(
                         records,
                         validation(),
@@ -111,7 +123,7 @@ final class LogAppender {
             int size = group.sizeInBytes() + next.records().sizeInBytes();
             return local.shouldRoll(size, next.maxTimestamp(), group.nextOffset() + next.count() - 1);
         } catch (IOException e) {
-            throw log.failed("Error while appending records to " + log.topicPartition(), e);
+            throw local.failed("Error while appending records to " + local.topicPartition(), e);
         }
     }
 
@@ -123,17 +135,19 @@ final class LogAppender {
             throwIfLargerThanSegment(valid.records().sizeInBytes());
             if (!group.isContinuedBy(valid.batch())) {
                 Optional<BatchMetadata> duplicate =
-                        fromClient ? log.producers.manager().findDuplicate(valid.batch()) : Optional.empty();
+                        fromClient ? producers.manager().findDuplicate(valid.batch()) : Optional.empty();
                 if (duplicate.isPresent()) {
                     append.complete(duplicateOf(duplicate.get()));
                     return;
                 }
                 throwIfNotAppendable(valid.batch(), group.nextOffset(), append.context());
                 if (append.context().afterTakeover()) {
-                    log.producers.manager().throwIfBeginningIsMissing(valid.batch());
+                    producers.manager().throwIfBeginningIsMissing(valid.batch());
                 }
             }
-            throwIfFull(group.sizeInBytes() + valid.records().sizeInBytes(), !fromClient || log.isTierMetadata());
+            throwIfFull(
+                    group.sizeInBytes() + valid.records().sizeInBytes(),
+                    !fromClient || local.context().isTierMetadata());
         } catch (RuntimeException | Error e) {
             append.refuse(Failures.triage(e));
             return;
@@ -151,7 +165,7 @@ final class LogAppender {
         try {
             append(group.records(), group.firstOffset(), group.nextOffset() - 1, group.maxTimestamp());
         } catch (IOException e) {
-            failure = log.failed("Error while appending records to " + log.topicPartition(), e);
+            failure = local.failed("Error while appending records to " + local.topicPartition(), e);
         } catch (RuntimeException | Error e) {
             failure = Failures.triage(e);
         }
@@ -171,15 +185,15 @@ final class LogAppender {
                 valid.lastOffset(),
                 valid.maxTimestamp(),
                 valid.logAppendTime(),
-                log.logStartOffset(),
+                offsets.logStartOffset(),
                 false);
     }
 
     LogAppendInfo appendAsFollower(MemoryRecords records) {
-        log.lock.lock();
+        lock.lock();
         try {
-            log.throwIfClosed();
-            long nextOffset = log.logEndOffset();
+            local.throwIfClosed();
+            long nextOffset = local.logEndOffset();
             long firstOffset = -1L;
             long maxTimestamp = RecordBatch.NO_TIMESTAMP;
             int validBytes = 0;
@@ -197,24 +211,29 @@ final class LogAppender {
                 validBytes += batch.sizeInBytes();
             }
             if (validBytes > local.config().segmentBytes()) {
-                throwIfFull(validBytes, log.mayUseReserve());
+                throwIfFull(validBytes, local.context().mayUseReserve());
                 appendOneByOne(records);
             } else if (validBytes > 0) {
-                throwIfFull(validBytes, log.mayUseReserve());
+                throwIfFull(validBytes, local.context().mayUseReserve());
                 MemoryRecords whole = validBytes == records.sizeInBytes()
                         ? records
                         : new MemoryRecords(records.buffer().slice(0, validBytes));
                 append(List.of(whole), firstOffset, nextOffset - 1, maxTimestamp);
             }
             return new LogAppendInfo(
-                    firstOffset, nextOffset - 1, maxTimestamp, RecordBatch.NO_TIMESTAMP, log.logStartOffset(), false);
+                    firstOffset,
+                    nextOffset - 1,
+                    maxTimestamp,
+                    RecordBatch.NO_TIMESTAMP,
+                    offsets.logStartOffset(),
+                    false);
         } catch (CorruptRecordException | InvalidRecordException e) {
             throw new ApiException(
-                    Errors.CORRUPT_MESSAGE, e.getMessage() + " in topic partition " + log.topicPartition(), e);
+                    Errors.CORRUPT_MESSAGE, e.getMessage() + " in topic partition " + local.topicPartition(), e);
         } catch (IOException e) {
-            throw log.failed("Error while appending records to " + log.topicPartition(), e);
+            throw local.failed("Error while appending records to " + local.topicPartition(), e);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -235,10 +254,10 @@ final class LogAppender {
     void roll(long expectedNextOffset) throws IOException {
         LogSegment rolled = local.roll(expectedNextOffset);
         // With a snapshot at each segment's start, recovery of a segment need not read the ones before it.
-        log.producers.manager().updateMapEndOffset(rolled.baseOffset());
-        log.producers.snapshots().take(log.producers.manager(), false);
-        if (log.highWatermark() == rolled.baseOffset()) {
-            log.offsets.updateHighWatermark(local.logEndOffset());
+        producers.manager().updateMapEndOffset(rolled.baseOffset());
+        producers.snapshots().take(producers.manager(), false);
+        if (offsets.highWatermark() == rolled.baseOffset()) {
+            offsets.updateHighWatermark(local.logEndOffsetMetadata());
         }
         long flushTo = rolled.baseOffset();
         local.context().scheduler().execute(() -> flush.flush(flushTo));
@@ -255,40 +274,40 @@ final class LogAppender {
         if (local.shouldRoll(size, maxTimestamp, lastOffset)) {
             // A follower skips what compaction has removed. If a segment began above that gap and a crash left it
             // empty, the log would end at an offset that no follower can reach.
-            long end = log.logEndOffset();
+            long end = local.logEndOffset();
             roll(lastOffset - end > Integer.MAX_VALUE ? firstOffset : end);
         }
         LogSegment active = local.segments().last();
-        active.beforeAppend(log.logEndOffset(), beginNs);
+        active.beforeAppend(local.logEndOffset(), beginNs);
         writeWithEpochs(records, lastOffset);
         for (MemoryRecords each : records) {
             for (RecordBatch batch : each.batches()) {
-                log.producers.replay(batch, active);
+                producers.replay(batch, active);
             }
         }
-        log.offsets.updateFirstUnstableOffset();
-        log.logDir().watch().onProgress();
-        log.logDir().threads().onWrite(size, beginNs, local.context().time().nanoseconds());
+        offsets.updateFirstUnstableOffset();
+        local.logDir().watch().onProgress();
+        local.logDir().threads().onWrite(size, beginNs, local.context().time().nanoseconds());
         if (lastOffset + 1 - local.recoveryPoint() >= local.config().flushMessages()) {
-            flush.flush(log.logEndOffset());
+            flush.flush(local.logEndOffset());
         }
     }
 
     private void writeWithEpochs(List<MemoryRecords> records, long lastOffset) throws IOException {
-        List<EpochEntry> before = log.epochs.epochEntries();
+        List<EpochEntry> before = epochs.epochEntries();
         try {
             for (MemoryRecords each : records) {
                 for (RecordBatch batch : each.batches()) {
                     if (batch.partitionLeaderEpoch() >= 0) {
-                        log.epochs.assign(batch.partitionLeaderEpoch(), batch.baseOffset());
+                        epochs.assign(batch.partitionLeaderEpoch(), batch.baseOffset());
                     }
                 }
             }
             local.append(records, lastOffset);
         } catch (IOException e) {
             // The log stays in use if its disk is only full. An epoch without batches would hide that the log diverges.
-            if (!log.epochs.epochEntries().equals(before)) {
-                log.epochs.restore(before);
+            if (!epochs.epochEntries().equals(before)) {
+                epochs.restore(before);
             }
             throw e;
         }
@@ -300,13 +319,13 @@ final class LogAppender {
                 batch.lastOffset(),
                 batch.timestamp(),
                 batch.timestamp(),
-                log.logStartOffset(),
+                offsets.logStartOffset(),
                 true);
     }
 
     private void throwIfNotAppendable(RecordBatch batch, long firstOffset, AppendContext context) {
         try {
-            log.producers.manager().throwIfNotAppendable(batch, firstOffset, context.origin(), context.guard());
+            producers.manager().throwIfNotAppendable(batch, firstOffset, context.origin(), context.guard());
         } catch (InvalidRecordException e) {
             throw new ApiException(Errors.INVALID_RECORD, e.getMessage(), e);
         }
@@ -316,14 +335,14 @@ final class LogAppender {
         if (batch.baseOffset() < nextOffset || batch.lastOffset() < batch.baseOffset()) {
             throw new ApiException(
                     Errors.CORRUPT_MESSAGE,
-                    "Out of order offsets found in append to " + log.topicPartition() + ": batch with offsets ["
+                    "Out of order offsets found in append to " + local.topicPartition() + ": batch with offsets ["
                             + batch.baseOffset() + ", " + batch.lastOffset() + "] where " + nextOffset + " was next");
         }
     }
 
     private void throwIfFull(int size, boolean fromReserve) {
-        if (!log.logDir().space().admits(size, fromReserve)) {
-            throw log.logDir().full("Nothing is appended to " + log.topicPartition(), null);
+        if (!local.logDir().space().admits(size, fromReserve)) {
+            throw local.logDir().full("Nothing is appended to " + local.topicPartition(), null);
         }
     }
 
@@ -331,7 +350,7 @@ final class LogAppender {
         if (size > local.config().segmentBytes()) {
             throw new ApiException(
                     Errors.RECORD_LIST_TOO_LARGE,
-                    "Message batch size is " + size + " bytes in append to partition " + log.topicPartition()
+                    "Message batch size is " + size + " bytes in append to partition " + local.topicPartition()
                             + ", which exceeds the maximum configured segment size of "
                             + local.config().segmentBytes() + ".");
         }

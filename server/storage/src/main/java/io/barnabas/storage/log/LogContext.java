@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.InternalTopics;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.metrics.Timer;
@@ -22,4 +23,28 @@ public record LogContext(
         ScheduledExecutorService scheduler,
         Time time,
         IntSupplier producerIdExpirationMs,
-        Timer flushes) {}
+        Timer flushes) {
+    private static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
+
+    /** Whether coordinators keep their state here. */
+    boolean isInternal() {
+        return InternalTopics.contains(topicPartition().topic());
+    }
+
+    /** Whether its records may use the reserve of a full volume. Without the tier's metadata, no segment could leave that volume. */
+    boolean mayUseReserve() {
+        return isInternal() || isTierMetadata();
+    }
+
+    boolean isTierMetadata() {
+        return topicPartition().topic().equals(REMOTE_LOG_METADATA);
+    }
+
+    boolean isTierEnabled(LogConfig config) {
+        return config.tiered() && mayBeTiered();
+    }
+
+    boolean mayBeTiered() {
+        return !isInternal() && !isTierMetadata();
+    }
+}

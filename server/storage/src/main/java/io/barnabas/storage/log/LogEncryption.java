@@ -22,15 +22,15 @@ import org.slf4j.LoggerFactory;
 public final class LogEncryption {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
-    private final LogState log;
+    private final LogLock lock;
     private final LocalLog local;
     private final KeyFiles keys;
     private boolean hasUnusedKeyFile;
 
-    LogEncryption(LogState log) {
-        this.log = log;
-        this.local = log.local;
-        this.keys = log.logDir().keys();
+    LogEncryption(LogLock lock, LocalLog local) {
+        this.lock = lock;
+        this.local = local;
+        this.keys = local.logDir().keys();
     }
 
     /** The name of the master key that the log needs; empty if it has no key. Thread-safe. */
@@ -53,7 +53,7 @@ public final class LogEncryption {
     public void updateKey() throws IOException {
         TopicKey key = local.key();
         Keyring ring = keys.ring();
-        String topic = log.topicPartition().topic();
+        String topic = local.topicPartition().topic();
         if (key == null ? local.config().encrypted() : ring.isRotationDue(key.wrapped())) {
             replace(key, key == null ? ring.forNewLog(topic) : ring.renew(topic, key));
         }
@@ -63,8 +63,8 @@ public final class LogEncryption {
     private void replace(TopicKey key, TopicKey next) throws IOException {
         // Not the log's lock, for which appends would have to wait during the fsync.
         synchronized (local.directoryLock()) {
-            if (next != key && local.key() == key && !log.isClosed()) {
-                keys.store(log.logDir(), local.directory(), next);
+            if (next != key && local.key() == key && !local.isClosed()) {
+                keys.store(local.logDir(), local.directory(), next);
                 local.useKey(next);
             }
         }
@@ -74,13 +74,13 @@ public final class LogEncryption {
     public Optional<Wrapped> checkKeyFile() throws IOException {
         synchronized (local.directoryLock()) {
             TopicKey key = local.key();
-            if (key == null || log.isClosed()) {
+            if (key == null || local.isClosed()) {
                 return Optional.empty();
             }
             // The file of a rotation that has failed halfway is better than the key in memory.
             if (!isRotationDue() && isChanged(key.file())) {
                 LOG.warn("{} Writing {} again, because it was changed", local.logIdent(), TopicKeyFile.NAME);
-                keys.store(log.logDir(), local.directory(), key);
+                keys.store(local.logDir(), local.directory(), key);
             }
             return Optional.of(key.wrapped());
         }
@@ -100,9 +100,9 @@ public final class LogEncryption {
 
     /** The first segment that is not in the form which new ones get; null if there is none. */
     public LogSegment firstOutdated() throws IOException {
-        log.lock.lock();
+        lock.lock();
         try {
-            log.throwIfClosed();
+            local.throwIfClosed();
             boolean encrypted = local.keyForNewSegments() != null;
             LogSegment active = local.segments().last();
             if (active.size() == 0 && active.isEncrypted() && !encrypted) {
@@ -113,14 +113,14 @@ public final class LogEncryption {
                     .findFirst()
                     .orElse(null);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
     /** Deletes the keys that the log does not need. The caller holds the {@link SegmentReplacement}, so no other segment is being written. */
     public void dropUnusedKey() throws IOException {
         dropOlderKeys();
-        log.lock.lock();
+        lock.lock();
         try {
             if (local.key() != null
                     && !local.config().encrypted()
@@ -129,12 +129,12 @@ public final class LogEncryption {
                 hasUnusedKeyFile = true;
             }
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
         if (hasUnusedKeyFile && local.key() == null) {
             flushHeaders();
             synchronized (local.directoryLock()) {
-                log.throwIfClosed();
+                local.throwIfClosed();
                 PlatformFiles.deleteIfExists(local.directory().resolve(TopicKeyFile.NAME));
                 PlatformFiles.flushDirectory(local.directory());
             }
@@ -149,14 +149,14 @@ public final class LogEncryption {
         }
         List<SegmentKey> inUse;
         // An append that began before the rotation may still give a segment the older key.
-        log.lock.lock();
+        lock.lock();
         try {
             inUse = local.segments().all().stream()
                     .map(LogSegment::key)
                     .filter(Objects::nonNull)
                     .toList();
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
         TopicKey smaller = SegmentKey.neededOf(key, inUse);
         if (smaller != key) {
@@ -173,7 +173,7 @@ public final class LogEncryption {
             segment.flush();
         }
         synchronized (local.directoryLock()) {
-            log.throwIfClosed();
+            local.throwIfClosed();
             PlatformFiles.flushDirectory(local.directory());
         }
     }

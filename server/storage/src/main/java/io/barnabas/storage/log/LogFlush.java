@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.storage.log.checkpoint.AtomicFile;
+import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.NoSuchFileException;
@@ -10,14 +11,16 @@ import java.util.Optional;
 
 /** Forces a log to the device, and moves its recovery point when that is done. */
 final class LogFlush {
-    private final LogState log;
+    private final LogLock lock;
     private final LocalLog local;
-    private final LogTopicId topicId;
+    private final LeaderEpochFileCache epochs;
+    private final ProducerState producers;
 
-    LogFlush(LogState log, LogTopicId topicId) {
-        this.log = log;
-        this.local = log.local;
-        this.topicId = topicId;
+    LogFlush(LogLock lock, LocalLog local, LeaderEpochFileCache epochs, ProducerState producers) {
+        this.lock = lock;
+        this.local = local;
+        this.epochs = epochs;
+        this.producers = producers;
     }
 
     /** Flushes the records below {@code offset} to the device. May run during appends. */
@@ -25,7 +28,7 @@ final class LogFlush {
         try {
             forceAlways(offset);
         } catch (IOException e) {
-            onFailure("Error while flushing log for " + log.topicPartition() + " with offset " + offset, e);
+            onFailure("Error while flushing log for " + local.topicPartition() + " with offset " + offset, e);
         }
     }
 
@@ -34,23 +37,23 @@ final class LogFlush {
             force(offset);
         } catch (NoSuchFileException | ClosedChannelException e) {
             // A rename of the directory may be in progress. Under the lock, names and files match.
-            log.lock.lock();
+            lock.lock();
             try {
                 force(offset);
             } finally {
-                log.lock.unlock();
+                lock.unlock();
             }
         }
     }
 
     private void force(long offset) throws IOException {
-        topicId.flush();
+        local.topicId().flush();
         if (offset > local.recoveryPoint()) {
             long beginNs = local.context().time().nanoseconds();
             local.flush(offset);
             local.context().flushes().record(local.context().time().nanoseconds() - beginNs);
             // Recovery does not read epochs from batches below the recovery point.
-            log.epochs.flush();
+            epochs.flush();
             forceSnapshot(offset);
             onFlushed(offset);
         }
@@ -62,11 +65,11 @@ final class LogFlush {
      */
     private void forceSnapshot(long offset) throws IOException {
         Optional<Path> snapshot;
-        log.lock.lock();
+        lock.lock();
         try {
-            snapshot = log.producers.snapshots().file(offset);
+            snapshot = producers.snapshots().file(offset);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
         if (snapshot.isPresent()) {
             AtomicFile.flush(snapshot.get());
@@ -76,34 +79,34 @@ final class LogFlush {
     /** Flushes all records and writes a producer snapshot, so that the next recovery reads nothing before this offset. */
     void flushWithProducers() {
         long end;
-        log.lock.lock();
+        lock.lock();
         try {
-            if (log.isClosed()) {
+            if (local.isClosed()) {
                 return;
             }
-            end = log.logEndOffset();
+            end = local.logEndOffset();
             if (end > local.recoveryPoint()) {
-                log.producers.snapshots().takeWithinSegment(log.producers.manager());
+                producers.snapshots().takeWithinSegment(producers.manager());
             }
         } catch (IOException e) {
-            onFailure("Error while flushing log for " + log.topicPartition(), e);
+            onFailure("Error while flushing log for " + local.topicPartition(), e);
             return;
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
         flush(end);
     }
 
     private void onFlushed(long offset) throws IOException {
-        log.lock.lock();
+        lock.lock();
         try {
             // A truncation may have come between. The recovery point must not be above the end.
-            long end = log.logEndOffset();
+            long end = local.logEndOffset();
             if (Math.min(offset, end) > local.recoveryPoint()) {
                 local.updateRecoveryPoint(Math.min(offset, end));
             }
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -112,8 +115,8 @@ final class LogFlush {
      * the recovery point stays where it is. The records themselves have been forced.
      */
     private void onFailure(String what, IOException e) {
-        if (!log.isClosed()) {
-            ApiException failure = log.failed(what, e);
+        if (!local.isClosed()) {
+            ApiException failure = local.failed(what, e);
             if (!(failure instanceof DiskFullException)) {
                 throw failure;
             }

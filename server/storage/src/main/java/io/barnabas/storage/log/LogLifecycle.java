@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -8,44 +9,51 @@ import org.slf4j.LoggerFactory;
 public final class LogLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
 
-    private final LogState log;
+    private final LogLock lock;
     private final LocalLog local;
-    private final LogTopicId topicId;
+    private final LeaderEpochFileCache epochs;
+    private final ProducerState producers;
     private final SegmentReplacements replacements;
 
-    LogLifecycle(LogState log, LogTopicId topicId, SegmentReplacements replacements) {
-        this.log = log;
-        this.local = log.local;
-        this.topicId = topicId;
+    LogLifecycle(
+            LogLock lock,
+            LocalLog local,
+            LeaderEpochFileCache epochs,
+            ProducerState producers,
+            SegmentReplacements replacements) {
+        this.lock = lock;
+        this.local = local;
+        this.epochs = epochs;
+        this.producers = producers;
         this.replacements = replacements;
     }
 
     /** Writes a producer snapshot, cuts the files to size and closes them. */
     void close() {
-        log.lock.lock();
+        lock.lock();
         try {
-            log.close();
+            local.markClosed();
             replacements.abort();
-            log.producers.snapshots().take(log.producers.manager(), true);
+            producers.snapshots().take(producers.manager(), true);
             local.close();
         } catch (IOException e) {
-            throw log.failed("Error while closing log for " + log.topicPartition(), e);
+            throw local.failed("Error while closing log for " + local.topicPartition(), e);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
     /** Closes the files and leaves them as they are. */
     void closeHandlers() {
-        log.lock.lock();
+        lock.lock();
         try {
-            log.close();
+            local.markClosed();
             replacements.abort();
             local.closeHandlers();
         } catch (IOException e) {
             LOG.warn("{} Error while closing files", local.logIdent(), e);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -55,13 +63,13 @@ public final class LogLifecycle {
      * @throws io.barnabas.common.protocol.ApiException KAFKA_STORAGE_ERROR if the rename fails
      */
     public void renameDir(String newName) {
-        log.lock.lock();
+        lock.lock();
         try {
-            log.close();
+            local.markClosed();
             replacements.abort();
             renameDirOfOpenLog(newName);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -71,17 +79,17 @@ public final class LogLifecycle {
      * @throws io.barnabas.common.protocol.ApiException KAFKA_STORAGE_ERROR if the rename fails
      */
     public void renameDirOfOpenLog(String newName) {
-        log.lock.lock();
+        lock.lock();
         try {
             local.renameDir(newName, this::closeUntilUse);
             replacements.onDirectoryRenamed(local.directory());
-            log.epochs.updateParent(local.directory());
-            topicId.updateParent(local.directory());
-            log.producers.snapshots().updateDirectory(local.directory());
+            epochs.updateParent(local.directory());
+            local.topicId().updateParent(local.directory());
+            producers.snapshots().updateDirectory(local.directory());
         } catch (IOException e) {
-            throw log.failed("Error while renaming dir for " + log.topicPartition(), e);
+            throw local.failed("Error while renaming dir for " + local.topicPartition(), e);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -93,14 +101,14 @@ public final class LogLifecycle {
 
     /** Closes and deletes everything. */
     public void delete() throws IOException {
-        log.lock.lock();
+        lock.lock();
         try {
-            log.close();
+            local.markClosed();
             replacements.abort();
             replacements.closeUntilUse();
             local.deleteDir();
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 }

@@ -221,11 +221,10 @@ public final class LogLoader {
                 .snapshots()
                 .removeStray(segments.all().stream().map(LogSegment::baseOffset).toList());
         producers.rebuild(segments, logEndOffset);
-        UnifiedLog log = assemble(logEndOffset);
-        log.state.wasTiered = wasTiered;
-        if (!wasTiered && log.state.isTierEnabled() && log.state.hasRemoteRecords()) {
+        UnifiedLog log = assemble(logEndOffset, wasTiered);
+        if (!wasTiered && context.isTierEnabled(config) && log.offsets.hasRemoteRecords()) {
             // The log may come from Apache Kafka, and its first election replaces the epoch file without an fsync.
-            TierEpochs.keep(log.state, log.localStartOffset());
+            log.tierEpochs.keep(log.localStartOffset());
         }
         return log;
     }
@@ -248,10 +247,9 @@ public final class LogLoader {
      */
     private long logStartOffset(long firstLocalOffset) {
         long earliest = firstLocalOffset;
-        String topic = context.topicPartition().topic();
-        if (LogState.isTierEnabled(topic, config)) {
+        if (context.isTierEnabled(config)) {
             earliest = 0;
-        } else if (config.brokerHasTier() && !epochs.epochEntries().isEmpty() && LogState.mayBeTiered(topic)) {
+        } else if (config.brokerHasTier() && !epochs.epochEntries().isEmpty() && context.mayBeTiered()) {
             // Apache Kafka stores remote.storage.enable=false for a tiered topic. Only the epochs show the tier then.
             earliest = Math.min(earliest, epochs.epochEntries().get(0).startOffset());
         }
@@ -265,8 +263,8 @@ public final class LogLoader {
         }
     }
 
-    private UnifiedLog assemble(long logEndOffset) throws IOException {
-        LocalLog local = new LocalLog(context, directory, config, segments, marks, checksums);
+    private UnifiedLog assemble(long logEndOffset, boolean wasTiered) throws IOException {
+        LocalLog local = new LocalLog(context, directory, config, topicId, segments, marks, checksums);
         local.useKey(key);
         local.gaps().load(directory, names);
         if (names.contains(LogFileNames.EMPTY_BATCHES)) {
@@ -284,9 +282,9 @@ public final class LogLoader {
                         ? Math.min(checkpoint.recoveryPoint(), logEndOffset)
                         : Math.min(Math.max(checkpoint.recoveryPoint(), 0L), logEndOffset));
         segments.last().prepareForAppends();
-        UnifiedLog log = new UnifiedLog(local, topicId, epochs, producers, logStartOffset);
+        UnifiedLog log = new UnifiedLog(local, epochs, producers, logStartOffset, wasTiered);
         if (logStartOffset < local.gaps().firstOffset()) {
-            log.state.offsets.moveLocalStartOffset(local.gaps().firstOffset());
+            log.offsets.moveLocalStartOffset(local.gaps().firstOffset());
         }
         log.updateHighWatermark(Math.min(checkpoint.highWatermark(), logEndOffset));
         log.repair().onLoaded(names);

@@ -1,16 +1,24 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.epoch.EpochEntry;
+import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.producer.ProducerStateManager;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * The offsets that limit reads: log start offset, last stable offset and high watermark. Changes need the log's lock.
- * Reads are safe from any thread.
+ * The offsets that limit reads: log start offset, last stable offset and high watermark. It also knows for how long a position on disk
+ * stays valid. Changes need the log's lock. Reads are safe from any thread.
  */
 final class LogOffsets {
     private final LocalLog local;
+    private final LeaderEpochFileCache epochs;
     private final ProducerStateManager producers;
     private final LogReader reader;
     private volatile long logStartOffset;
@@ -25,9 +33,17 @@ final class LogOffsets {
 
     /** The time at which the first unstable offset became the present one, ms since the epoch. */
     private volatile long unstableSinceMs;
+    /** The version of the segments' layout, which is odd while a segment is replaced. */
+    private volatile int layout;
 
-    LogOffsets(LocalLog local, ProducerStateManager producers, LogReader reader, long logStartOffset) {
+    LogOffsets(
+            LocalLog local,
+            LeaderEpochFileCache epochs,
+            ProducerStateManager producers,
+            LogReader reader,
+            long logStartOffset) {
         this.local = local;
+        this.epochs = epochs;
         this.producers = producers;
         this.reader = reader;
         this.logStartOffset = logStartOffset;
@@ -43,9 +59,58 @@ final class LogOffsets {
         return Math.max(logStartOffset, remoteEnd);
     }
 
+    /** Whether some records are only in tiered storage. */
+    boolean hasRemoteRecords() {
+        return logStartOffset() < localStartOffset();
+    }
+
+    /**
+     * The leader epochs, of which the first also covers the local offsets before it. Those have no records after a compaction, or are in a
+     * format without epochs. Tiered storage finds a segment by its epoch.
+     */
+    List<EpochEntry> epochsFromLocalStart() {
+        long start = localStartOffset();
+        List<EpochEntry> known = epochs.epochEntries();
+        if (known.isEmpty() || known.get(0).startOffset() <= start) {
+            return known;
+        }
+        List<EpochEntry> extended = new ArrayList<>(known);
+        extended.set(0, new EpochEntry(known.get(0).epoch(), start));
+        return extended;
+    }
+
     /** Whether the offset lies between the log start offset and the local start offset. */
     boolean isOnlyRemote(long offset) {
         return offset < remoteEnd && offset >= logStartOffset;
+    }
+
+    void throwIfOnlyRemote(long offset) {
+        if (isOnlyRemote(offset)) {
+            throw new ApiException(
+                    Errors.OFFSET_MOVED_TO_TIERED_STORAGE,
+                    "Offset " + offset + " of " + local.topicPartition() + " is only in tiered storage");
+        }
+    }
+
+    void throwIfBelowStart(long offset) {
+        throwIfOnlyRemote(offset);
+        if (offset < logStartOffset()) {
+            throw new ApiException(
+                    Errors.OFFSET_OUT_OF_RANGE,
+                    "Received request for offset " + offset + " for partition " + local.topicPartition()
+                            + ", but we only have log segments from offset " + logStartOffset() + " to "
+                            + local.logEndOffset() + ".");
+        }
+    }
+
+    /** Moves the local start past records that stay in tiered storage. The log start offset and the leader epochs stay. */
+    void raiseLocalStartOffset(long offset) throws IOException {
+        List<EpochEntry> covering = epochsFromLocalStart();
+        if (!covering.equals(epochs.epochEntries())) {
+            epochs.restore(covering);
+        }
+        moveLocalStartOffset(offset);
+        local.gaps().removeBelow(local.directory(), offset);
     }
 
     /** Moves the local start offset, up or down; the high watermark is never below it. */
@@ -56,8 +121,8 @@ final class LogOffsets {
         }
     }
 
-    LogOffsetMetadata highWatermark() {
-        return highWatermark.get();
+    long highWatermark() {
+        return highWatermark.get().messageOffset();
     }
 
     long lastStableOffset() {
@@ -69,7 +134,7 @@ final class LogOffsets {
 
     /** Moves the high watermark, up or down, but within the log. */
     void updateHighWatermark(LogOffsetMetadata offset) {
-        LogOffsetMetadata end = local.logEndOffset();
+        LogOffsetMetadata end = local.logEndOffsetMetadata();
         LogOffsetMetadata next = offset;
         if (offset.messageOffset() < localStartOffset()) {
             next = new LogOffsetMetadata(localStartOffset());
@@ -79,6 +144,14 @@ final class LogOffsets {
         highWatermark.set(next);
         producers.onHighWatermarkUpdated(next.messageOffset());
         updateFirstUnstableOffset();
+    }
+
+    /** Moves the log's start past records that were deleted. */
+    void raiseLogStartOffset(long offset) throws IOException {
+        epochs.truncateFromStart(offset);
+        producers.onLogStartOffsetIncremented(offset);
+        moveLogStartOffset(offset);
+        local.gaps().removeBelow(local.directory(), offset);
     }
 
     /** Moves the start; the high watermark is never below it. */
@@ -106,8 +179,34 @@ final class LogOffsets {
         }
     }
 
+    /** Changes segments. The high watermark or the start of an open transaction may lie in them, and have another position now. */
+    void changeLayout(PlatformFiles.Change change) throws IOException {
+        int before = layout;
+        layout = before + 1;
+        try {
+            change.run();
+        } finally {
+            forgetPositions();
+            layout = before + 2;
+        }
+    }
+
+    /**
+     * Returns the version of the segments' layout. A read without the lock is valid if this number is even before it, and the same after
+     * it.
+     */
+    int layout() {
+        return layout;
+    }
+
+    /** Makes the results of earlier reads invalid, because their records may be gone. */
+    void onTruncated() {
+        int before = layout;
+        layout = before + 2;
+    }
+
     /** Forgets the positions of the read limits on disk, so that the next read looks them up again. */
-    void forgetPositions() {
+    private void forgetPositions() {
         highWatermark.set(new LogOffsetMetadata(highWatermark.get().messageOffset()));
         LogOffsetMetadata unstable = firstUnstableOffset.get();
         if (unstable != null) {
@@ -123,7 +222,7 @@ final class LogOffsets {
     /** The end of a read, perhaps without its position on disk. */
     LogOffsetMetadata knownLimit(FetchIsolation isolation) {
         if (isolation == FetchIsolation.LOG_END) {
-            return local.logEndOffset();
+            return local.logEndOffsetMetadata();
         }
         LogOffsetMetadata high = highWatermark.get();
         LogOffsetMetadata unstable = isolation == FetchIsolation.TXN_COMMITTED ? firstUnstableOffset.get() : null;

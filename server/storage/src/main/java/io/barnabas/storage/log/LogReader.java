@@ -33,14 +33,14 @@ final class LogReader {
             long startOffset, int maxLength, boolean minOneMessage, LogOffsetMetadata limit, FetchIsolation isolation)
             throws IOException {
         boolean abortedTxns = isolation == FetchIsolation.TXN_COMMITTED;
-        LogOffsetMetadata end = log.logEndOffset();
+        LogOffsetMetadata end = log.logEndOffsetMetadata();
         log.gaps().throwIfAnyBetween(startOffset, startOffset + 1);
         LogSegment segment = log.segments().floor(startOffset);
         if (startOffset > end.messageOffset() || segment == null) {
             throw new ApiException(
                     Errors.OFFSET_OUT_OF_RANGE,
                     "Received request for offset " + startOffset + " for partition "
-                            + log.context().topicPartition() + ", but we only have log segments upto: "
+                            + log.topicPartition() + ", but we only have log segments upto: "
                             + end.messageOffset() + ".");
         }
         if (startOffset >= limit.messageOffset()) {
@@ -76,7 +76,7 @@ final class LogReader {
 
     /** The offset with its place on disk: that of the batch that holds it, or of the first one after it. */
     LogOffsetMetadata locate(long offset) throws IOException {
-        LogOffsetMetadata end = log.logEndOffset();
+        LogOffsetMetadata end = log.logEndOffsetMetadata();
         if (offset >= end.messageOffset()) {
             return end;
         }
@@ -106,7 +106,7 @@ final class LogReader {
                     -1L, start, epochs.epochForOffset(start).orElse(-1));
         }
         if (timestamp == OffsetQuery.LATEST) {
-            long end = log.logEndOffset().messageOffset();
+            long end = log.logEndOffset();
             return new TimestampAndOffset(-1L, end, epochs.latestEpoch().orElse(-1));
         }
         if (timestamp == OffsetQuery.MAX_TIMESTAMP) {
@@ -139,7 +139,7 @@ final class LogReader {
         boolean all = timestamp == OffsetQuery.LATEST;
         List<Long> offsets = new ArrayList<>();
         if (log.segments().last().size() > 0 && (all || log.context().time().milliseconds() <= timestamp)) {
-            offsets.add(log.logEndOffset().messageOffset());
+            offsets.add(log.logEndOffset());
         }
         List<LogSegment> segments = log.segments().all();
         for (int i = segments.size() - 1; i >= 0; i--) {
@@ -202,7 +202,7 @@ final class LogReader {
             aborted = abortedTxns(startOffset, bound);
             if (log.gaps().isAnyBetween(startOffset, Long.MAX_VALUE) && hasTransactions(segment, slice)) {
                 // Their markers may have been in the gap.
-                log.gaps().throwIfAnyBetween(startOffset, log.logEndOffset().messageOffset());
+                log.gaps().throwIfAnyBetween(startOffset, log.logEndOffset());
             }
         }
         return new FetchDataInfo(slice.records(), slice.firstEntryIncomplete(), aborted);

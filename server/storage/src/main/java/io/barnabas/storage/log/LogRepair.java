@@ -35,9 +35,10 @@ public final class LogRepair {
     /** The delay before a scheduled check. A program that removes several files has normally finished by then. */
     private static final long DELAY_MS = 100;
 
-    private final LogState log;
+    private final LogLock lock;
     private final LocalLog local;
-    private final LogTopicId topicId;
+    private final LogOffsets offsets;
+    private final ProducerState producers;
     private final LogFlush flush;
     private final SegmentReplacements replacements;
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -56,10 +57,17 @@ public final class LogRepair {
     private volatile boolean withheld;
     private volatile boolean markFailed;
 
-    LogRepair(LogState log, LogTopicId topicId, LogFlush flush, SegmentReplacements replacements) {
-        this.log = log;
-        this.local = log.local;
-        this.topicId = topicId;
+    LogRepair(
+            LogLock lock,
+            LocalLog local,
+            LogOffsets offsets,
+            ProducerState producers,
+            LogFlush flush,
+            SegmentReplacements replacements) {
+        this.lock = lock;
+        this.local = local;
+        this.offsets = offsets;
+        this.producers = producers;
         this.flush = flush;
         this.replacements = replacements;
     }
@@ -84,12 +92,12 @@ public final class LogRepair {
             LOG.error("{} Segments are missing. Files named *.missing mark their places", local.logIdent());
         }
         if (hasGaps() || isIncomplete()) {
-            log.logDir().onGap();
+            local.logDir().onGap();
         }
     }
 
     private void loadErasureMark() throws IOException {
-        if (topicId.confirmErasureMark()) {
+        if (local.topicId().confirmErasureMark()) {
             erasureMark = ErasureMark.read(local.directory());
             return;
         }
@@ -107,7 +115,7 @@ public final class LogRepair {
 
     /** The offset before the first segment with records, if {@link #skipMissingStart} would pass it; otherwise -1. */
     public long lastOffsetOfMissingStart() {
-        if (!hasGaps() || log.isInternal()) {
+        if (!hasGaps() || local.context().isInternal()) {
             return -1;
         }
         long first = local.segments().all().stream()
@@ -115,7 +123,7 @@ public final class LogRepair {
                 .findFirst()
                 .orElseGet(local.segments()::last)
                 .baseOffset();
-        return local.gaps().isAnyBetween(log.localStartOffset(), first) ? first - 1 : -1;
+        return local.gaps().isAnyBetween(offsets.localStartOffset(), first) ? first - 1 : -1;
     }
 
     /**
@@ -129,7 +137,7 @@ public final class LogRepair {
 
     /** Requests the role from the controller again within a second, and then with a growing backoff. */
     public void requestRole() {
-        log.logDir().onGap();
+        local.logDir().onGap();
     }
 
     /**
@@ -138,41 +146,41 @@ public final class LogRepair {
      * @throws ApiException KAFKA_STORAGE_ERROR if the disk fails or is full
      */
     public void skipMissingStart() {
-        log.lock.lock();
+        lock.lock();
         try {
             long first = lastOffsetOfMissingStart() + 1;
-            if (first > 0 && (log.isTierEnabled() || log.hasRemoteRecords())) {
+            if (first > 0 && (local.isTierEnabled() || offsets.hasRemoteRecords())) {
                 // A higher log start offset would delete all remote segments, which may even have these offsets.
                 LOG.warn(
                         "{} No in-sync replica has the offsets {} to {}. They are read from tiered storage from now on",
                         local.logIdent(),
-                        log.localStartOffset(),
+                        offsets.localStartOffset(),
                         first - 1);
-                log.moveLocalStartOffset(first);
+                offsets.raiseLocalStartOffset(first);
             } else if (first > 0) {
                 LOG.warn(
                         "{} No in-sync replica has the offsets {} to {}. The log starts at {} from now on",
                         local.logIdent(),
-                        log.logStartOffset(),
+                        offsets.logStartOffset(),
                         first - 1,
                         first);
-                log.moveLogStartOffset(first);
+                offsets.raiseLogStartOffset(first);
             }
         } catch (IOException e) {
-            throw log.failed("Error while moving the log start offset of " + log.topicPartition(), e);
+            throw local.failed("Error while moving the log start offset of " + local.topicPartition(), e);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
     /** Whether this log replaces a damaged one, and has not reached its end yet. */
     public boolean isIncomplete() {
-        return log.logEndOffset() < incompleteBelow;
+        return local.logEndOffset() < incompleteBelow;
     }
 
     /** Records that the broker's start has found no records missing or damaged. */
     public void onLoadedWithoutLoss() {
-        intactEnd = log.logEndOffset();
+        intactEnd = local.logEndOffset();
     }
 
     /**
@@ -183,7 +191,7 @@ public final class LogRepair {
         if (intactEnd < 0 || hasGaps() || isIncomplete()) {
             return false;
         }
-        boolean flushed = local.recoveryPoint() >= Math.min(intactEnd, log.logEndOffset());
+        boolean flushed = local.recoveryPoint() >= Math.min(intactEnd, local.logEndOffset());
         if (!flushed && flushing.compareAndSet(false, true)) {
             Loop.tryExecute(local.context().scheduler(), () -> {
                 try {
@@ -216,7 +224,7 @@ public final class LogRepair {
             Files.write(file(endOffset, LogFileNames.INCOMPLETE), new byte[0]);
             PlatformFiles.flushDirectory(local.directory());
         } catch (IOException e) {
-            throw log.failed("Error while marking the log of " + log.topicPartition() + " as incomplete", e);
+            throw local.failed("Error while marking the log of " + local.topicPartition() + " as incomplete", e);
         }
     }
 
@@ -228,8 +236,8 @@ public final class LogRepair {
     public void updateErasureMark(UnaryOperator<ErasureMark> change) throws IOException {
         synchronized (local.directoryLock()) {
             ErasureMark next = change.apply(erasureMark);
-            if (!next.equals(erasureMark) && !log.isClosed()) {
-                topicId.expectErasureMark(local.directory());
+            if (!next.equals(erasureMark) && !local.isClosed()) {
+                local.topicId().expectErasureMark(local.directory());
                 next.write(local.directory());
                 erasureMark = next;
             }
@@ -267,10 +275,9 @@ public final class LogRepair {
         return hasGaps() || isIncomplete() || withheld || markFailed;
     }
 
-    /** Marks the copy in another log directory as incomplete, withheld or in doubt if this log is. */
+    /** Marks the copy in another log directory as incomplete or withheld if this log is. */
     public void passMarkTo(LogRepair copy) {
         copy.setWithheld(withheld);
-        copy.log.doubtedEnd.set(log.doubtedEnd.get());
         if (isIncomplete()) {
             copy.markIncomplete(incompleteBelow);
         }
@@ -290,7 +297,7 @@ public final class LogRepair {
     /** Looks for missing files. It takes the log's lock only if there are some. */
     synchronized void check() {
         try {
-            if (incompleteBelow >= 0 && log.highWatermark() >= incompleteBelow) {
+            if (incompleteBelow >= 0 && offsets.highWatermark() >= incompleteBelow) {
                 markComplete();
             }
             if (isWhole(names())) {
@@ -299,12 +306,12 @@ public final class LogRepair {
             restoreRolledSegments();
             if (repair()) {
                 // Otherwise the recovery after a crash could end the log at the gap.
-                flush.flush(log.logEndOffset());
+                flush.flush(local.logEndOffset());
             }
         } catch (IOException | ApiException e) {
             LOG.error("{} Could not repair the log. The next check tries again", local.logIdent(), e);
-            if (e instanceof IOException failure && !log.logDir().isOnlyFileMissing(local.directory(), failure)) {
-                log.failed("Error while repairing the log of " + log.topicPartition(), failure);
+            if (e instanceof IOException failure && !local.logDir().isOnlyFileMissing(local.directory(), failure)) {
+                local.failed("Error while repairing the log of " + local.topicPartition(), failure);
             }
         }
     }
@@ -313,7 +320,7 @@ public final class LogRepair {
         try {
             return Set.copyOf(LogFileNames.list(local.directory()));
         } catch (NoSuchFileException e) {
-            if (!log.logDir().isOnlyFileMissing(local.directory(), e)) {
+            if (!local.logDir().isOnlyFileMissing(local.directory(), e)) {
                 throw e;
             }
             return Set.of();
@@ -326,7 +333,7 @@ public final class LogRepair {
                 return false;
             }
         }
-        return !topicId.isMissing(names)
+        return !local.topicId().isMissing(names)
                 && !lacksErasureMark(names)
                 && (local.key() == null || names.contains(TopicKeyFile.NAME));
     }
@@ -356,23 +363,23 @@ public final class LogRepair {
      * for which there is no space becomes a gap.
      */
     private void restoreRolledSegments() throws IOException {
-        log.lock.lock();
+        lock.lock();
         try {
-            if (log.isClosed() || log.logDir().isOffline()) {
+            if (local.isClosed() || local.logDir().isOffline()) {
                 return;
             }
             restoreDirectory(names());
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
         for (LogSegment segment : local.segments().all()) {
             if (segment != local.segments().last()
                     && segment.isOpen()
                     && Files.notExists(segment.logFile())
-                    && !log.logDir().space().isFull()) {
+                    && !local.logDir().space().isFull()) {
                 onRestore(segment.logFile());
                 try {
-                    segment.restore(log.lock, replacements::abort);
+                    segment.restore(lock, replacements::abort);
                     PlatformFiles.flushDirectory(local.directory());
                 } catch (IOException e) {
                     LOG.warn("{} Could not write {} again: {}", local.logIdent(), segment.logFile(), e.toString());
@@ -383,19 +390,19 @@ public final class LogRepair {
 
     /** Repairs the log under its lock. Returns false if the files were only being renamed, or the log is out of use. */
     private boolean repair() throws IOException {
-        log.lock.lock();
+        lock.lock();
         try {
             Set<String> names = names();
-            if (log.isClosed() || log.logDir().isOffline() || isWhole(names)) {
+            if (local.isClosed() || local.logDir().isOffline() || isWhole(names)) {
                 return false;
             }
             replacements.abort();
             restoreDirectory(names);
-            log.changeLayout(() -> repairSegments(names));
+            offsets.changeLayout(() -> repairSegments(names));
             PlatformFiles.flushDirectory(local.directory());
             return true;
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -408,15 +415,15 @@ public final class LogRepair {
             TopicKey key = local.key();
             if (key != null && !names.contains(TopicKeyFile.NAME)) {
                 onRestore(local.directory().resolve(TopicKeyFile.NAME));
-                log.logDir().keys().store(log.logDir(), local.directory(), key);
+                local.logDir().keys().store(local.logDir(), local.directory(), key);
             }
             if (lacksErasureMark(names)) {
                 onRestore(local.directory().resolve(ErasureMark.NAME));
                 erasureMark.write(local.directory());
             }
         }
-        if (topicId.isMissing(names)) {
-            topicId.restore();
+        if (local.topicId().isMissing(names)) {
+            local.topicId().restore();
         }
     }
 
@@ -431,7 +438,7 @@ public final class LogRepair {
             }
             if (lacks(names, segment.logFile())) {
                 onRestore(segment.logFile());
-                segment.restore(log.lock, () -> {});
+                segment.restore(lock, () -> {});
             }
             if (lacksIndex(names, segment)) {
                 LOG.warn("{} An index of {} is missing. It is built again", local.logIdent(), segment.logFile());
@@ -442,7 +449,7 @@ public final class LogRepair {
 
     private void drop(LogSegment segment, boolean hadRecords) throws IOException {
         long end = local.endOf(segment);
-        if (end > log.logStartOffset() && hadRecords) {
+        if (end > offsets.logStartOffset() && hadRecords) {
             local.gaps().add(local.directory(), segment.baseOffset());
             LOG.error(
                     "{} Segment {} with the offsets {} to {} is missing or empty. Another in-sync replica takes over"
@@ -452,11 +459,11 @@ public final class LogRepair {
                     segment.logFile(),
                     segment.baseOffset(),
                     end - 1);
-            log.logDir().onGap();
+            local.logDir().onGap();
         }
         local.removeSegments(List.of(segment));
         segment.deleteIfExists();
-        log.producers.snapshots().delete(segment.baseOffset());
+        producers.snapshots().delete(segment.baseOffset());
     }
 
     private void rebuildIndexes(LogSegment segment, boolean withTransactions) throws IOException {
@@ -470,9 +477,9 @@ public final class LogRepair {
         segment.offsetIndex().create();
         segment.timeIndex().create();
         if (withTransactions) {
-            ProducerState producers = ProducerState.before(segment, local.segments(), local.context());
+            ProducerState before = ProducerState.before(segment, local.segments(), local.context());
             segment.txnIndex().clear();
-            producers.recover(segment, null, 0, batch -> {}, () -> {});
+            before.recover(segment, null, 0, batch -> {}, () -> {});
         } else {
             new SegmentScan(segment).recover(null, batch -> {});
         }

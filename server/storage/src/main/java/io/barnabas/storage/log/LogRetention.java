@@ -16,40 +16,51 @@ import org.slf4j.LoggerFactory;
 final class LogRetention {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
 
-    private final LogState log;
+    private final LogLock lock;
     private final LocalLog local;
+    private final LogOffsets offsets;
+    private final ProducerState producers;
     private final SegmentDeleter deleter;
     private final LogAppender appender;
     private final LogTier tier;
 
-    LogRetention(LogState log, SegmentDeleter deleter, LogAppender appender, LogTier tier) {
+    LogRetention(
+            LogLock lock,
+            LocalLog local,
+            LogOffsets offsets,
+            ProducerState producers,
+            SegmentDeleter deleter,
+            LogAppender appender,
+            LogTier tier) {
         this.tier = tier;
         this.appender = appender;
-        this.log = log;
-        this.local = log.local;
+        this.lock = lock;
+        this.local = local;
+        this.offsets = offsets;
+        this.producers = producers;
         this.deleter = deleter;
     }
 
     /** Raises the log start offset, at most to the high watermark. */
     void maybeIncrementLogStartOffset(long newStartOffset) {
-        log.lock.lock();
+        lock.lock();
         try {
-            if (newStartOffset > log.highWatermark()) {
+            if (newStartOffset > offsets.highWatermark()) {
                 throw new ApiException(
                         Errors.OFFSET_OUT_OF_RANGE,
                         "Cannot increment the log start offset to " + newStartOffset + " of partition "
-                                + log.topicPartition() + " since it is larger than the high watermark "
-                                + log.highWatermark());
+                                + local.topicPartition() + " since it is larger than the high watermark "
+                                + offsets.highWatermark());
             }
-            if (newStartOffset <= log.logStartOffset()) {
+            if (newStartOffset <= offsets.logStartOffset()) {
                 return;
             }
-            log.moveLogStartOffset(newStartOffset);
+            offsets.raiseLogStartOffset(newStartOffset);
             LOG.info("{} Incremented log start offset to {}", local.logIdent(), newStartOffset);
         } catch (IOException e) {
-            throw log.failed("Exception while increasing log start offset of " + log.topicPartition(), e);
+            throw local.failed("Exception while increasing log start offset of " + local.topicPartition(), e);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -64,20 +75,21 @@ final class LogRetention {
         int deleted = 0;
         // Only the share coordinator knows which of its records are obsolete, whatever log.retention.bytes says.
         if (config.delete()
-                && !InternalTopics.SHARE_GROUP_STATE.equals(log.topicPartition().topic())) {
+                && !InternalTopics.SHARE_GROUP_STATE.equals(
+                        local.topicPartition().topic())) {
             deleted += deleteByTime(config.retentionMs(), false, this::deleteUnlessRemoteIsOlder);
             deleted += deleteBySize(config.retentionBytes(), this::deleteUnlessRemoteIsOlder);
         }
-        if (log.isTierEnabled()) {
+        if (local.isTierEnabled()) {
             Deletion locally = (goes, reason) -> deleteCopied(goes, "local " + reason);
             deleted += deleteByTime(config.localRetentionMs(), true, locally);
             deleted += deleteBySize(config.localRetentionBytes(), locally);
-            if (log.hasRemoteRecords()) {
+            if (offsets.hasRemoteRecords()) {
                 // The disk may have been full, or the setting off.
-                tier.keepEpochsBelow(log.localStartOffset());
+                tier.keepEpochsBelow(offsets.localStartOffset());
             }
         }
-        long start = log.logStartOffset();
+        long start = offsets.logStartOffset();
         deleted += delete(segment -> local.endOf(segment) <= start, "log start offset " + start + " breach");
         return deleted;
     }
@@ -128,17 +140,17 @@ final class LogRetention {
     }
 
     private int deleteUnlessRemoteIsOlder(SegmentPredicate goes, String reason) throws IOException {
-        return delete(segment -> !log.hasRemoteRecords() && goes.test(segment), reason);
+        return delete(segment -> !offsets.hasRemoteRecords() && goes.test(segment), reason);
     }
 
     /** Deletes segments that tiered storage has, and keeps the log start. If the active one is due, it is rolled so that it can be copied. */
     private int deleteCopied(SegmentPredicate goes, String reason) throws IOException {
         List<LogSegment> due;
-        log.lock.lock();
+        lock.lock();
         try {
-            due = log.isClosed() ? List.of() : deletable(goes);
+            due = local.isClosed() ? List.of() : deletable(goes);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
         if (due.isEmpty()) {
             return 0;
@@ -152,9 +164,9 @@ final class LogRetention {
             tier.keepProducersAt(end);
             tier.keepEpochsBelow(end);
         }
-        log.lock.lock();
+        lock.lock();
         try {
-            if (log.isClosed()
+            if (local.isClosed()
                     || !local.segments().all().containsAll(due)
                     || !copied.stream().allMatch(this::isCopied)) {
                 return 0;
@@ -162,7 +174,7 @@ final class LogRetention {
             if (!copied.isEmpty()) {
                 LOG.info("{} Deleting segments due to {}: {}", local.logIdent(), reason, copied);
                 // First, so that a read which misses the files turns to the tier (KAFKA-16073).
-                log.moveLocalStartOffset(local.endOf(copied.get(copied.size() - 1)));
+                offsets.raiseLocalStartOffset(local.endOf(copied.get(copied.size() - 1)));
                 local.removeSegments(copied);
                 deleter.delete(copied);
             }
@@ -170,11 +182,11 @@ final class LogRetention {
                     && local.segments().first() == active
                     && local.segments().last() == active
                     && active.size() > 0) {
-                appender.roll(log.logEndOffset());
+                appender.roll(local.logEndOffset());
             }
             return copied.size();
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -185,31 +197,31 @@ final class LogRetention {
 
     /** Deletes segments from the oldest on, until the predicate keeps one. */
     private int delete(SegmentPredicate goes, String reason) throws IOException {
-        log.lock.lock();
+        lock.lock();
         try {
             // The files of a closed log must not change, because the next start relies on them.
-            List<LogSegment> deletable = log.isClosed() ? List.of() : deletable(goes);
+            List<LogSegment> deletable = local.isClosed() ? List.of() : deletable(goes);
             if (deletable.isEmpty()) {
                 return 0;
             }
             LOG.info("{} Deleting segments due to {}: {}", local.logIdent(), reason, deletable);
             if (deletable.size() == local.segments().size()) {
                 // A log always has a segment to append to.
-                local.roll(log.logEndOffset());
-                log.producers.manager().updateMapEndOffset(log.logEndOffset());
-                log.producers.snapshots().take(log.producers.manager(), false);
+                local.roll(local.logEndOffset());
+                producers.manager().updateMapEndOffset(local.logEndOffset());
+                producers.snapshots().take(producers.manager(), false);
             }
             LogSegment last = deletable.get(deletable.size() - 1);
             long newStart = local.segments().higher(last.baseOffset()).baseOffset();
             // Move the start offset first, so that no new read begins in the deleted files.
-            if (newStart > log.logStartOffset()) {
-                log.moveLogStartOffset(newStart);
+            if (newStart > offsets.logStartOffset()) {
+                offsets.raiseLogStartOffset(newStart);
             }
             local.removeSegments(deletable);
             deleter.delete(deletable);
             return deletable.size();
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -218,7 +230,7 @@ final class LogRetention {
         for (LogSegment segment : local.segments().all()) {
             boolean lastAndEmpty = segment == local.segments().last() && segment.size() == 0;
             // Records above the high watermark must not be deleted.
-            if (lastAndEmpty || local.endOf(segment) > log.highWatermark() || !goes.test(segment)) {
+            if (lastAndEmpty || local.endOf(segment) > offsets.highWatermark() || !goes.test(segment)) {
                 break;
             }
             deletable.add(segment);

@@ -40,12 +40,14 @@ import org.slf4j.LoggerFactory;
 public final class LogTier {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
 
-    private final LogState log;
+    private final LogLock lock;
     private final LocalLog local;
-    private final LogTopicId topicId;
+    private final LogOffsets offsets;
+    private final LeaderEpochFileCache epochs;
+    private final ProducerState producers;
+    private final TierEpochs tierEpochs;
     private final LogTruncation truncation;
     private final LogRepair repair;
-    private final Runnable readListener;
     private final CopyCheck copyCheck;
 
     private volatile Copied copied = new Copied(0, 0);
@@ -70,19 +72,29 @@ public final class LogTier {
             SegmentFiles files,
             int truncations) {}
 
-    LogTier(LogState log, LogTopicId topicId, LogTruncation truncation, LogRepair repair, Runnable readListener) {
-        this.log = log;
-        this.local = log.local;
-        this.topicId = topicId;
+    LogTier(
+            LogLock lock,
+            LocalLog local,
+            LogOffsets offsets,
+            LeaderEpochFileCache epochs,
+            ProducerState producers,
+            TierEpochs tierEpochs,
+            LogTruncation truncation,
+            LogRepair repair) {
+        this.lock = lock;
+        this.local = local;
+        this.offsets = offsets;
+        this.epochs = epochs;
+        this.producers = producers;
+        this.tierEpochs = tierEpochs;
         this.truncation = truncation;
         this.repair = repair;
-        this.readListener = readListener;
-        this.copyCheck = new CopyCheck(log);
+        this.copyCheck = new CopyCheck(local, offsets);
     }
 
     /** Whether the topic's settings ask for tiered storage. Internal topics never have it. */
     public boolean isEnabled() {
-        return log.isTierEnabled();
+        return local.isTierEnabled();
     }
 
     /** Whether segments should move to the tier now. Otherwise none is copied, and local retention deletes none. */
@@ -95,11 +107,11 @@ public final class LogTier {
 
     /** Stops {@link #isCopying copying} for a time. It waits for a local deletion that has begun. */
     public void pause(long durationMs) {
-        log.lock.lock();
+        lock.lock();
         try {
             pausedUntilNs = local.context().time().nanoseconds() + TimeUnit.MILLISECONDS.toNanos(durationMs);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -108,24 +120,24 @@ public final class LogTier {
      * take the log start back. It waits for the disk.
      */
     public void forgetRemotePast() {
-        log.lock.lock();
+        lock.lock();
         try {
-            log.throwIfClosed();
-            if (!log.hasRemoteRecords()) {
-                log.epochs.flush();
-                TierEpochs.delete(log);
+            local.throwIfClosed();
+            if (!offsets.hasRemoteRecords()) {
+                epochs.flush();
+                tierEpochs.delete();
                 PlatformFiles.flushDirectory(local.directory());
             }
         } catch (IOException e) {
-            throw log.failed("Error while writing leader epochs of " + log.topicPartition(), e);
+            throw local.failed("Error while writing leader epochs of " + local.topicPartition(), e);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
     /** Whether it is enabled, or has records that are only in the tier although its setting is off. */
     public boolean isTiered() {
-        return isEnabled() || log.hasRemoteRecords();
+        return isEnabled() || offsets.hasRemoteRecords();
     }
 
     /**
@@ -137,22 +149,23 @@ public final class LogTier {
         if (isTiered() || Boolean.parseBoolean(setting.trim())) {
             return true;
         }
-        RemoteTier remote = log.logDir().tier();
+        RemoteTier remote = local.logDir().tier();
         return local.config().brokerHasTier()
-                && topicId.id()
+                && local.topicId()
+                        .id()
                         .filter(id -> remote == null
                                 || remote.mayHaveSegments(
-                                        id, log.topicPartition().partition()))
+                                        id, local.topicPartition().partition()))
                         .isPresent();
     }
 
     /** Whether the log itself knows that it has left records to the tier, whatever the settings and the metadata say. */
     public boolean wasTiered() {
-        return log.wasTiered;
+        return tierEpochs.wasTiered();
     }
 
     public long localStartOffset() {
-        return log.localStartOffset();
+        return offsets.localStartOffset();
     }
 
     /** The offset after the last one that is known to be copied; 0 if unknown. Local retention deletes only below it. */
@@ -177,15 +190,14 @@ public final class LogTier {
     /** The result of ListOffsets for {@link OffsetQuery#LATEST_TIERED}. */
     TimestampAndOffset latestOffset() {
         long last = Math.max(copiedEnd(), localStartOffset()) - 1;
-        return last < log.logStartOffset()
+        return last < offsets.logStartOffset()
                 ? TimestampAndOffset.NOT_FOUND
-                : new TimestampAndOffset(
-                        -1, last, log.epochs.epochForOffset(last).orElse(-1));
+                : new TimestampAndOffset(-1, last, epochs.epochForOffset(last).orElse(-1));
     }
 
     /** The leader epochs, oldest first. They begin at the log start offset, or at the latest at the local start offset if some are lost. */
     public List<EpochEntry> epochs() {
-        return log.epochsFromLocalStart();
+        return offsets.epochsFromLocalStart();
     }
 
     /**
@@ -195,17 +207,17 @@ public final class LogTier {
      * @param truncations {@link UnifiedLog#truncations} before the caller has read the {@link #epochs}. Nothing happens if it has changed
      */
     public void restoreEpochs(List<EpochEntry> older, int truncations) {
-        log.lock.lock();
+        lock.lock();
         try {
-            if (truncations != truncation.truncations() || log.isClosed()) {
+            if (truncations != truncation.truncations() || local.isClosed()) {
                 return;
             }
-            log.epochs.restore(TierEpochs.join(older, epochs(), log.logStartOffset(), log.logEndOffset()));
-            log.epochs.flush();
+            epochs.restore(TierEpochs.join(older, epochs(), offsets.logStartOffset(), local.logEndOffset()));
+            epochs.flush();
         } catch (IOException e) {
-            throw log.failed("Error while writing leader epochs of " + log.topicPartition(), e);
+            throw local.failed("Error while writing leader epochs of " + local.topicPartition(), e);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -220,7 +232,7 @@ public final class LogTier {
         int truncations = truncation.truncations();
         LogSegment segment = local.segments().floor(fromOffset);
         LogSegment next = segment == null ? null : local.segments().higher(segment.baseOffset());
-        if (next == null || next.baseOffset() > log.offsets.lastStableOffset() || log.isClosed()) {
+        if (next == null || next.baseOffset() > offsets.lastStableOffset() || local.isClosed()) {
             return null;
         }
         if (segment.isEncrypted() || local.config().encrypted()) {
@@ -261,13 +273,13 @@ public final class LogTier {
 
     private boolean hasChanged(LogSegment segment, int truncations) {
         return truncations != truncation.truncations()
-                || log.isClosed()
+                || local.isClosed()
                 || !local.segments().all().contains(segment);
     }
 
     /** In the tier, a damaged index would make the segment unreadable, or expose its aborted records, for good. */
     private void rebuildIndex(LogSegment segment, Path index, int truncations) throws IOException {
-        log.lock.lock();
+        lock.lock();
         try {
             if (hasChanged(segment, truncations)) {
                 return;
@@ -275,23 +287,23 @@ public final class LogTier {
             LOG.warn("{} {} is damaged", local.logIdent(), index);
             PlatformFiles.deleteIfExists(index);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
         repair.check();
     }
 
     private SegmentCopy describe(LogSegment segment, long end, long newestMs, Path snapshot, int truncations)
             throws IOException {
-        List<EpochEntry> epochs = new ArrayList<>(epochs());
-        epochs.removeIf(entry -> entry.startOffset() >= end);
-        if (epochs.isEmpty()) {
+        List<EpochEntry> covered = new ArrayList<>(epochs());
+        covered.removeIf(entry -> entry.startOffset() >= end);
+        if (covered.isEmpty()) {
             throw new ApiException(
                     Errors.INVALID_RECORD, segment.logFile() + " has no leader epoch, which tiered storage needs");
         }
-        String checkpoint = LeaderEpochCheckpointFile.format(epochs.stream()
+        String checkpoint = LeaderEpochCheckpointFile.format(covered.stream()
                 .map(entry -> new Line(entry.epoch(), entry.startOffset()))
                 .toList());
-        LeaderEpochFileCache.raiseStart(epochs, segment.baseOffset());
+        LeaderEpochFileCache.raiseStart(covered, segment.baseOffset());
         SegmentFiles files = new SegmentFiles(
                 segment.logFile(),
                 segment.offsetIndex().file(),
@@ -304,7 +316,7 @@ public final class LogTier {
                 end - 1,
                 newestMs >= 0 ? newestMs : segment.lastModified(),
                 segment.size(),
-                List.copyOf(epochs),
+                List.copyOf(covered),
                 files,
                 truncations);
     }
@@ -332,14 +344,14 @@ public final class LogTier {
     /** Keeps the leader epochs below an offset in {@link TierEpochs}. It waits for the disk, so the caller should not hold the lock. */
     void keepEpochsBelow(long offset) throws IOException {
         int truncations = truncation.truncations();
-        TierEpochs.keep(log, offset);
-        log.lock.lock();
+        tierEpochs.keep(offset);
+        lock.lock();
         try {
-            if (truncations != truncation.truncations() && !log.isClosed()) {
-                TierEpochs.delete(log);
+            if (truncations != truncation.truncations() && !local.isClosed()) {
+                tierEpochs.delete();
             }
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -349,17 +361,17 @@ public final class LogTier {
         if (isValidSnapshot(file)) {
             return file;
         }
-        List<ProducerStateEntry> producers = ProducerState.before(segment, local.segments(), local.context())
+        List<ProducerStateEntry> entries = ProducerState.before(segment, local.segments(), local.context())
                 .manager()
                 .snapshotEntries();
-        log.lock.lock();
+        lock.lock();
         try {
-            if (truncations != truncation.truncations() || log.isClosed()) {
+            if (truncations != truncation.truncations() || local.isClosed()) {
                 throw new IOException("The log has changed");
             }
-            return log.producers.snapshots().put(segment.baseOffset(), producers);
+            return producers.snapshots().put(segment.baseOffset(), entries);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -376,7 +388,7 @@ public final class LogTier {
     public boolean isIntact(SegmentCopy copy) {
         LogSegment segment = local.segments().floor(copy.startOffset());
         return copy.truncations() == truncation.truncations()
-                && !log.isClosed()
+                && !local.isClosed()
                 && segment != null
                 && segment.logFile().equals(copy.files().log())
                 && segment.size() == copy.sizeBytes()
@@ -407,11 +419,6 @@ public final class LogTier {
         return all.stream().limit(Math.max(0, all.size() - 1));
     }
 
-    /** Wakes the waiting fetches, after a download or a move of the log start offset. */
-    public void notifyReaders() {
-        readListener.run();
-    }
-
     FetchDataInfo tryRead(
             PartitionLog of,
             long offset,
@@ -426,7 +433,7 @@ public final class LogTier {
 
     /** Continues a search by time. The disk comes first, so that this covers what local retention has deleted meanwhile. */
     CompletableFuture<TimestampAndOffset> search(PartitionLog of, long timestamp, TimestampAndOffset onDisk) {
-        if (!log.hasRemoteRecords()) {
+        if (!offsets.hasRemoteRecords()) {
             return CompletableFuture.completedFuture(onDisk);
         }
         CompletableFuture<TimestampAndOffset> inTier = timestamp == OffsetQuery.MAX_TIMESTAMP
@@ -436,11 +443,11 @@ public final class LogTier {
     }
 
     RemoteTier remote() {
-        RemoteTier remote = log.logDir().tier();
+        RemoteTier remote = local.logDir().tier();
         if (remote == null) {
             throw new ApiException(
                     Errors.REPLICA_NOT_AVAILABLE,
-                    "The records of " + log.topicPartition() + " are in tiered storage, which is off on this broker");
+                    "The records of " + local.topicPartition() + " are in tiered storage, which is off on this broker");
         }
         return remote;
     }

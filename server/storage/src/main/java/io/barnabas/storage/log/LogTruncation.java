@@ -19,25 +19,45 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Deletes records at the end of a log that the partition's leader does not have. */
-final class LogTruncation {
+public final class LogTruncation {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
     private static final int MIN_FREE_DESCRIPTORS = 8;
 
-    private final LogState log;
+    private final LogLock lock;
     private final LocalLog local;
+    private final LogOffsets offsets;
+    private final LeaderEpochFileCache epochs;
+    private final ProducerState producers;
+    private final TierEpochs tierEpochs;
     private final SegmentDeleter deleter;
     private final SegmentReplacements replacements;
     private volatile PlatformFiles.Change checkpointer = () -> {};
     private final AtomicInteger truncations = new AtomicInteger();
+    /** The offset below which records may have been acknowledged, whatever the high watermark says. */
+    private final AtomicLong doubtedEnd = new AtomicLong();
+
     private long lowestOffset = Long.MAX_VALUE;
 
-    LogTruncation(LogState log, SegmentDeleter deleter, SegmentReplacements replacements) {
-        this.log = log;
-        this.local = log.local;
+    LogTruncation(
+            LogLock lock,
+            LocalLog local,
+            LogOffsets offsets,
+            LeaderEpochFileCache epochs,
+            ProducerState producers,
+            TierEpochs tierEpochs,
+            SegmentDeleter deleter,
+            SegmentReplacements replacements) {
+        this.lock = lock;
+        this.local = local;
+        this.offsets = offsets;
+        this.epochs = epochs;
+        this.producers = producers;
+        this.tierEpochs = tierEpochs;
         this.deleter = deleter;
         this.replacements = replacements;
     }
@@ -48,33 +68,39 @@ final class LogTruncation {
 
     /** Treats all present records as possibly acknowledged. See {@link PartitionLog#doubtTail}. */
     void doubtTail() {
-        log.doubtedEnd.set(log.logEndOffset());
+        doubtedEnd.set(local.logEndOffset());
+    }
+
+    /** Makes the copy in another log directory doubt the same records. */
+    public void passDoubtTo(LogTruncation copy) {
+        copy.doubtedEnd.set(doubtedEnd.get());
     }
 
     /** Moves possibly acknowledged records into a stray directory. See {@link PartitionLog#setAsideFrom}. */
     void setAsideFrom(long offset, Optional<Uuid> topicId) {
-        log.lock.lock();
+        lock.lock();
         try {
             // The oldest segments may be missing.
-            long start = Math.max(log.logStartOffset(), local.segments().first().baseOffset());
+            long start =
+                    Math.max(offsets.logStartOffset(), local.segments().first().baseOffset());
             long from = Math.max(offset, start);
-            long end = log.logEndOffset();
-            long highWatermark = log.highWatermark();
-            if (from >= Math.min(end, Math.max(highWatermark, log.doubtedEnd.get()))) {
-                if (log.offsets.isOnlyRemote(offset)) {
+            long end = local.logEndOffset();
+            long highWatermark = offsets.highWatermark();
+            if (from >= Math.min(end, Math.max(highWatermark, doubtedEnd.get()))) {
+                if (offsets.isOnlyRemote(offset)) {
                     // The records stay in the tier. Their leader epochs and producers must leave the log all the same.
                     truncateTo(offset, null);
                 }
                 return;
             }
-            log.throwIfClosed();
+            local.throwIfClosed();
             throwIfShortOfDescriptors();
-            StrayTail tail = new StrayTail(log, topicId, from);
-            boolean done = log.logDir().strays().tryChange(tail.directory(), () -> {
+            StrayTail tail = new StrayTail(local, topicId, from);
+            boolean done = local.logDir().strays().tryChange(tail.directory(), () -> {
                 tail.create();
                 truncateTo(from, tail);
                 // This only removes the gap at the start, if there is one.
-                truncateTo(Math.max(offset, log.logStartOffset()), null);
+                truncateTo(Math.max(offset, offsets.logStartOffset()), null);
             });
             if (!done) {
                 throw new ApiException(Errors.KAFKA_STORAGE_ERROR, tail.directory() + " is being rewritten");
@@ -88,9 +114,9 @@ final class LogTruncation {
                     tail.directory(),
                     highWatermark);
         } catch (IOException e) {
-            throw log.failed("Error while setting records of " + log.topicPartition() + " aside", e);
+            throw local.failed("Error while setting records of " + local.topicPartition() + " aside", e);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -106,15 +132,15 @@ final class LogTruncation {
      */
     private void truncateTo(long offset, StrayTail tail) {
         long targetOffset = local.gaps().truncationPoint(offset);
-        log.lock.lock();
+        lock.lock();
         try {
             if (targetOffset < 0) {
-                throw new IllegalArgumentException("Cannot truncate partition " + log.topicPartition()
+                throw new IllegalArgumentException("Cannot truncate partition " + local.topicPartition()
                         + " to a negative offset (" + targetOffset + ").");
             }
-            if (targetOffset >= log.logEndOffset()) {
+            if (targetOffset >= local.logEndOffset()) {
                 // A leader that was elected and deposed before it appended leaves an epoch at the end of its log.
-                log.epochs.truncateFromEnd(log.logEndOffset());
+                epochs.truncateFromEnd(local.logEndOffset());
                 return;
             }
             throwIfShortOfDescriptors();
@@ -124,7 +150,7 @@ final class LogTruncation {
                 last.translateOffset(targetOffset);
             }
             // A log that started at an offset in the tier would delete the older remote segments as a leader.
-            long restartOffset = log.offsets.isOnlyRemote(targetOffset) ? log.logStartOffset() : targetOffset;
+            long restartOffset = offsets.isOnlyRemote(targetOffset) ? offsets.logStartOffset() : targetOffset;
             lowerRecoveryPoint(restartOffset);
             LOG.info("{} Truncating to offset {}", local.logIdent(), restartOffset);
             if (local.segments().first().baseOffset() > targetOffset) {
@@ -134,40 +160,40 @@ final class LogTruncation {
             removeSegmentsAbove(targetOffset, tail);
             local.truncateTo(targetOffset);
             local.gaps().removeFrom(local.directory(), targetOffset);
-            log.epochs.truncateFromEnd(targetOffset);
-            if (log.logStartOffset() > targetOffset) {
-                log.offsets.moveLogStartOffset(targetOffset);
+            epochs.truncateFromEnd(targetOffset);
+            if (offsets.logStartOffset() > targetOffset) {
+                offsets.moveLogStartOffset(targetOffset);
             }
             onTruncated(targetOffset);
         } catch (IOException e) {
-            throw failed("Error while truncating log to offset " + targetOffset + " for " + log.topicPartition(), e);
+            throw failed("Error while truncating log to offset " + targetOffset + " for " + local.topicPartition(), e);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
     /** Deletes all records. The log continues at this offset. */
     void truncateFullyAndStartAt(long newOffset) {
-        log.lock.lock();
+        lock.lock();
         try {
             throwIfShortOfDescriptors();
             lowerRecoveryPoint(newOffset);
             LOG.info("{} Truncate and start at offset {}", local.logIdent(), newOffset);
             restartAt(newOffset);
         } catch (IOException e) {
-            throw failed("Error while truncating the entire log for " + log.topicPartition(), e);
+            throw failed("Error while truncating the entire log for " + local.topicPartition(), e);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
     /** See {@link PartitionLog#startFromTier}. After a crash the log is the old one, an empty one, or the new one. */
     void startFromTier(long logStartOffset, TierStart start) {
-        List<ProducerStateEntry> producers = producersOf(start);
-        List<EpochEntry> epochs = new ArrayList<>(start.epochs());
-        epochs.removeIf(entry -> entry.startOffset() >= start.offset());
-        LeaderEpochFileCache.raiseStart(epochs, logStartOffset);
-        log.lock.lock();
+        List<ProducerStateEntry> tierProducers = producersOf(start);
+        List<EpochEntry> older = new ArrayList<>(start.epochs());
+        older.removeIf(entry -> entry.startOffset() >= start.offset());
+        LeaderEpochFileCache.raiseStart(older, logStartOffset);
+        lock.lock();
         try {
             truncateFullyAndStartAt(logStartOffset);
             if (start.offset() <= logStartOffset) {
@@ -175,13 +201,13 @@ final class LogTruncation {
             }
             // A start removes the snapshot and the epochs again while they lie above the end of the empty log.
             PlatformFiles.flushDirectory(local.directory());
-            log.producers.snapshots().put(start.offset(), producers);
-            log.epochs.restore(epochs);
-            log.epochs.flush();
-            TierEpochs.keep(log, start.offset());
+            producers.snapshots().put(start.offset(), tierProducers);
+            epochs.restore(older);
+            epochs.flush();
+            tierEpochs.keep(start.offset());
             PlatformFiles.flushDirectory(local.directory());
             List<LogSegment> gone = local.truncateFullyAndStartAt(start.offset());
-            log.offsets.moveLocalStartOffset(start.offset());
+            offsets.moveLocalStartOffset(start.offset());
             deleter.delete(gone);
             local.onRestarted(start.offset());
             onTruncated(0);
@@ -192,9 +218,9 @@ final class LogTruncation {
         } catch (IOException e) {
             // The log must not go on with epochs for records that it does not have.
             forgetEpochsAboveEnd(e);
-            throw failed("Error while starting the log of " + log.topicPartition() + " from tiered storage", e);
+            throw failed("Error while starting the log of " + local.topicPartition() + " from tiered storage", e);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -211,8 +237,8 @@ final class LogTruncation {
 
     private void forgetEpochsAboveEnd(IOException failure) {
         try {
-            log.epochs.truncateFromEnd(log.logEndOffset());
-            log.producers.rebuild(local.segments(), log.logEndOffset());
+            epochs.truncateFromEnd(local.logEndOffset());
+            producers.rebuild(local.segments(), local.logEndOffset());
         } catch (IOException e) {
             failure.addSuppressed(e);
         }
@@ -220,13 +246,13 @@ final class LogTruncation {
 
     /** Returns the lowest offset of a truncation since the last call. See {@link UnifiedLog#takeTruncation}. */
     long takeLowestOffset() {
-        log.lock.lock();
+        lock.lock();
         try {
             long lowest = lowestOffset;
             lowestOffset = Long.MAX_VALUE;
             return lowest;
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -244,7 +270,7 @@ final class LogTruncation {
 
     private void throwIfShortOfDescriptors() {
         if (FileDescriptors.PROCESS.free() < MIN_FREE_DESCRIPTORS) {
-            throw LogDir.withoutDescriptors("The log of " + log.topicPartition() + " cannot be truncated", null);
+            throw LogDir.withoutDescriptors("The log of " + local.topicPartition() + " cannot be truncated", null);
         }
     }
 
@@ -253,7 +279,7 @@ final class LogTruncation {
      * begun cannot wait: segments, indexes and producers no longer match.
      */
     private ApiException failed(String what, IOException cause) {
-        return log.failed(
+        return local.failed(
                 what, NoSpace.lacksDescriptors(cause) ? new ForceFailedException(cause.toString(), cause) : cause);
     }
 
@@ -274,27 +300,27 @@ final class LogTruncation {
     }
 
     private void restartAt(long newOffset) throws IOException {
-        TierEpochs.delete(log);
+        tierEpochs.delete();
         List<LogSegment> gone = local.truncateFullyAndStartAt(newOffset);
         deleter.delete(gone);
         local.gaps().removeFrom(local.directory(), 0);
-        log.epochs.clearAndFlush();
+        epochs.clearAndFlush();
         local.onRestarted(newOffset);
-        log.producers.snapshots().truncateFullyAndStartAt(log.producers.manager(), newOffset);
-        log.offsets.moveLogStartOffset(newOffset);
-        log.offsets.moveLocalStartOffset(0);
+        producers.snapshots().truncateFullyAndStartAt(producers.manager(), newOffset);
+        offsets.moveLogStartOffset(newOffset);
+        offsets.moveLocalStartOffset(0);
         onTruncated(0);
     }
 
     private void onTruncated(long offset) throws IOException {
         lowestOffset = Math.min(lowestOffset, offset);
-        log.doubtedEnd.accumulateAndGet(offset, Math::min);
+        doubtedEnd.accumulateAndGet(offset, Math::min);
         truncations.incrementAndGet();
-        log.onTruncated();
-        long end = log.logEndOffset();
-        log.producers.rebuild(local.segments(), end);
+        offsets.onTruncated();
+        long end = local.logEndOffset();
+        producers.rebuild(local.segments(), end);
         // The position of the old high watermark may be gone even if the offset still exists.
-        log.offsets.updateHighWatermark(new LogOffsetMetadata(Math.min(log.highWatermark(), end)));
+        offsets.updateHighWatermark(new LogOffsetMetadata(Math.min(offsets.highWatermark(), end)));
         replacements.onTruncated();
     }
 }

@@ -38,28 +38,33 @@ final class NonBlockingReader {
     /** The least cost of a preparation, in bytes. */
     private static final int PAGE_BYTES = 4096;
 
-    private final LogState log;
     private final LocalLog local;
+    private final LogOffsets offsets;
+    private final LogReader reader;
+    private final BlockingReader blocking;
     private final Runnable listener;
     /** Oldest first. Additions need this object's monitor. */
     private final CopyOnWriteArrayList<PreparedRead> reads = new CopyOnWriteArrayList<>();
 
     /** @param listener runs after each preparation, on its thread */
-    NonBlockingReader(LogState log, Runnable listener) {
-        this.log = log;
-        this.local = log.local;
+    NonBlockingReader(
+            LocalLog local, LogOffsets offsets, LogReader reader, BlockingReader blocking, Runnable listener) {
+        this.local = local;
+        this.offsets = offsets;
+        this.reader = reader;
+        this.blocking = blocking;
         this.listener = listener;
     }
 
     FetchDataInfo read(long offset, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepareBytes) {
-        log.throwIfBelowStart(offset);
-        int layout = log.layout();
+        offsets.throwIfBelowStart(offset);
+        int layout = offsets.layout();
         try {
             FetchDataInfo read = readTail(offset, maxBytes, isolation, minOneMessage);
             if (read == null) {
                 read = readPrepared(offset, maxBytes, isolation, minOneMessage, prepareBytes);
             }
-            if (read != null && layout % 2 == 0 && layout == log.layout()) {
+            if (read != null && layout % 2 == 0 && layout == offsets.layout()) {
                 return read;
             }
         } catch (IOException | CorruptIndexException | CorruptRecordException e) {
@@ -77,33 +82,33 @@ final class NonBlockingReader {
         try {
             return checked.read(checked.startOffset, maxBytes, minOneMessage, local.emptyBatches());
         } catch (IOException e) {
-            throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "Error while reading " + log.topicPartition(), e);
+            throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "Error while reading " + local.topicPartition(), e);
         }
     }
 
     /** Reads directly if that needs only memory and the warm tail. Returns null otherwise. */
     private FetchDataInfo readTail(long offset, int maxBytes, FetchIsolation isolation, boolean minOneMessage)
             throws IOException {
-        LogOffsetMetadata limit = log.offsets.knownLimit(isolation);
+        LogOffsetMetadata limit = offsets.knownLimit(isolation);
         if (offset < limit.messageOffset()) {
             if (!isInWarmTail(offset, limit, isolation)) {
                 return null;
             }
-            limit = log.offsets.readLimit(isolation);
+            limit = offsets.readLimit(isolation);
         }
-        return log.reader.read(offset, maxBytes, minOneMessage, limit, isolation);
+        return reader.read(offset, maxBytes, minOneMessage, limit, isolation);
     }
 
     private boolean isInWarmTail(long offset, LogOffsetMetadata limit, FetchIsolation isolation) {
         LogSegment active = local.segments().last();
         long nowNs = nowNs();
-        boolean needsLookup = limit.messageOffsetOnly() && limit.messageOffset() < log.logEndOffset();
+        boolean needsLookup = limit.messageOffsetOnly() && limit.messageOffset() < local.logEndOffset();
         // On a stalled disk, even a read from the page cache may need an index that a blocked writer holds.
-        return !log.logDir().watch().state().isStalled()
+        return !local.logDir().watch().state().isStalled()
                 && active.isWarm(offset, nowNs)
                 && (!needsLookup || active.isWarm(limit.messageOffset(), nowNs))
                 && (isolation != FetchIsolation.TXN_COMMITTED || active.hasAbortsInMemory(offset))
-                && !log.reader.hidesEmptyBatches(offset, isolation);
+                && !reader.hidesEmptyBatches(offset, isolation);
     }
 
     /** Returns null if no preparation has the offset. */
@@ -139,7 +144,7 @@ final class NonBlockingReader {
         while (true) {
             CachedRange range = part.range();
             long next = range.endOffset();
-            if (next >= log.offsets.knownLimit(isolation).messageOffset()) {
+            if (next >= offsets.knownLimit(isolation).messageOffset()) {
                 return read;
             }
             FileRecords records = (FileRecords) read.records();
@@ -197,7 +202,7 @@ final class NonBlockingReader {
     private void readAhead(PreparedRead served, int readerBytes) {
         long next = served.range().endOffset();
         FetchIsolation isolation = served.isolation;
-        if (!isInWarmTail(next, log.offsets.knownLimit(isolation), isolation) && find(next, isolation) == null) {
+        if (!isInWarmTail(next, offsets.knownLimit(isolation), isolation) && find(next, isolation) == null) {
             long grown = Math.max(readerBytes, served.isReadAhead ? 2L * served.maxBytes : 0);
             long bytes = Math.min(grown, (long) MAX_READ_AHEAD_FACTOR * readerBytes);
             prepare(next, isolation, (int) Math.min(bytes, MAX_PREPARED_BYTES), true);
@@ -206,11 +211,11 @@ final class NonBlockingReader {
 
     /** The newest valid preparation that contains the offset, or null. */
     private PreparedRead find(long offset, FetchIsolation isolation) {
-        long limit = log.offsets.knownLimit(isolation).messageOffset();
+        long limit = offsets.knownLimit(isolation).messageOffset();
         long nowNs = nowNs();
         PreparedRead found = null;
         for (PreparedRead read : reads) {
-            if (read.isolation == isolation && read.contains(offset) && read.isValid(log.layout(), limit, nowNs)) {
+            if (read.isolation == isolation && read.contains(offset) && read.isValid(offsets.layout(), limit, nowNs)) {
                 found = read;
             }
         }
@@ -230,13 +235,13 @@ final class NonBlockingReader {
         }
         int maxBytes = Math.min(bytes, MAX_PREPARED_BYTES);
         int expectedBytes = expectedBytes(offset, maxBytes);
-        DiskReaders readers = log.logDir().readers(isolation);
+        DiskReaders readers = local.logDir().readers(isolation);
         int unfinished = 0;
         for (PreparedRead read : reads) {
             if (!read.isDone() && read.startOffset == offset && read.isolation == isolation) {
                 return FetchDataInfo.notReady(expectedBytes, false);
             }
-            unfinished += !read.isDone() && log.logDir().readers(read.isolation) == readers ? 1 : 0;
+            unfinished += !read.isDone() && local.logDir().readers(read.isolation) == readers ? 1 : 0;
         }
         if (unfinished >= MAX_UNFINISHED || (readers.isBusy() && (unfinished > 0 || isReadAhead))) {
             return FetchDataInfo.notReady(expectedBytes, false);
@@ -254,16 +259,16 @@ final class NonBlockingReader {
     }
 
     private void run(PreparedRead read) {
-        DiskWatch watch = log.logDir().watch();
+        DiskWatch watch = local.logDir().watch();
         watch.beginRead();
         try {
-            read.prepare(log);
+            read.prepare(local, offsets, reader, blocking);
         } finally {
             watch.end();
         }
         // The directory must not keep a deleted log in memory.
         List<PreparedRead> ofLog = reads;
-        log.logDir().readers(read.isolation).keep(nowNs(), read.heapBytes(), () -> ofLog.remove(read));
+        local.logDir().readers(read.isolation).keep(nowNs(), read.heapBytes(), () -> ofLog.remove(read));
         listener.run();
     }
 

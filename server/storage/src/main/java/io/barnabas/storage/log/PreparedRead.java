@@ -54,31 +54,31 @@ final class PreparedRead {
     }
 
     /** Reads the log, and loads the records into the page cache. It waits for the disk. */
-    void prepare(LogState log) {
-        layout = log.layout();
-        limitOffset = log.offsets.knownLimit(isolation).messageOffset();
+    void prepare(LocalLog local, LogOffsets offsets, LogReader reader, BlockingReader blocking) {
+        layout = offsets.layout();
+        limitOffset = offsets.knownLimit(isolation).messageOffset();
         try {
-            log.throwIfClosed();
-            hidesEmpty = log.reader.hidesEmptyBatches(startOffset, isolation);
-            data = log.read(startOffset, maxBytes, isolation, true);
+            local.throwIfClosed();
+            hidesEmpty = reader.hidesEmptyBatches(startOffset, isolation);
+            data = blocking.read(startOffset, maxBytes, isolation, true);
             if (data.records() instanceof FileRecords records && records.sizeInBytes() > 0) {
-                LogSegment segment = segmentOf(records, log.local);
-                range = new CachedRange(segment, records, log.local.endOf(segment));
+                LogSegment segment = segmentOf(records, local);
+                range = new CachedRange(segment, records, local.endOf(segment));
             }
         } catch (IOException e) {
             // As with a failure of sendfile, the directory stays online: the segment may just have been deleted.
-            if (!(e instanceof ClosedChannelException) && layout == log.layout()) {
+            if (!(e instanceof ClosedChannelException) && layout == offsets.layout()) {
                 LOG.warn(
                         "Could not read {} from offset {}. The client will retry",
-                        log.topicPartition(),
+                        local.topicPartition(),
                         startOffset,
                         e);
             }
-            failure = new ApiException(Errors.KAFKA_STORAGE_ERROR, "Error while reading " + log.topicPartition(), e);
+            failure = new ApiException(Errors.KAFKA_STORAGE_ERROR, "Error while reading " + local.topicPartition(), e);
         } catch (RuntimeException | Error e) {
             failure = Failures.triage(e);
         }
-        doneNs = log.local.context().time().nanoseconds();
+        doneNs = local.context().time().nanoseconds();
         isDone = true;
     }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface RemoteTier {
     /**
-     * Reads like {@link PartitionLog#tryRead}. The end of a download is reported with {@link LogTier#notifyReaders}.
+     * Reads like {@link PartitionLog#tryRead}. The end of a download is reported with {@link UnifiedLog#notifyReaders}.
      *
      * @param offset below the local start offset, and below the limit of the isolation
      * @throws io.barnabas.common.protocol.ApiException never with OFFSET_OUT_OF_RANGE, after which consumers would skip records

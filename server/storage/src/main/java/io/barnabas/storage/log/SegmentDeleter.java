@@ -21,15 +21,15 @@ import org.slf4j.LoggerFactory;
 final class SegmentDeleter {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
 
-    private final LogState log;
     private final LocalLog local;
+    private final ProducerState producers;
 
     /** Segments whose files are marked and not deleted yet. */
     private final Set<LogSegment> marked = ConcurrentHashMap.newKeySet(1);
 
-    SegmentDeleter(LogState log) {
-        this.log = log;
-        this.local = log.local;
+    SegmentDeleter(LocalLog local, ProducerState producers) {
+        this.local = local;
+        this.producers = producers;
     }
 
     /** Deletes the segments and their producer snapshots. */
@@ -48,8 +48,7 @@ final class SegmentDeleter {
     void deleteMarked(List<LogSegment> gone, List<LogSegment> withSnapshots) throws IOException {
         List<Path> snapshots = new ArrayList<>();
         for (LogSegment segment : withSnapshots) {
-            Path snapshot =
-                    log.producers.snapshots().remove(segment.baseOffset()).orElse(null);
+            Path snapshot = producers.snapshots().remove(segment.baseOffset()).orElse(null);
             if (snapshot != null) {
                 snapshots.add(markDeleted(snapshot));
             }
@@ -102,7 +101,7 @@ final class SegmentDeleter {
             }
             LOG.debug("{} Deleted files of {}", local.logIdent(), segments);
         } catch (IOException e) {
-            log.failed("Error while deleting segments for " + log.topicPartition(), e);
+            local.failed("Error while deleting segments for " + local.topicPartition(), e);
         }
     }
 }

@@ -25,8 +25,9 @@ import java.util.List;
  * </ol>
  */
 public final class SegmentReplacement implements AutoCloseable {
-    private final LogState log;
+    private final LogLock lock;
     private final LocalLog local;
+    private final LogOffsets offsets;
     private final SegmentDeleter deleter;
     private final LogAppender appender;
     private final Runnable onEnd;
@@ -36,10 +37,18 @@ public final class SegmentReplacement implements AutoCloseable {
     /** The segment that is being written; its files are in the log's directory, wherever that goes. */
     private LogSegment inProgress;
 
-    SegmentReplacement(LogState log, SegmentDeleter deleter, LogAppender appender, Runnable onEnd, Runnable afterStep) {
+    SegmentReplacement(
+            LogLock lock,
+            LocalLog local,
+            LogOffsets offsets,
+            SegmentDeleter deleter,
+            LogAppender appender,
+            Runnable onEnd,
+            Runnable afterStep) {
         this.appender = appender;
-        this.log = log;
-        this.local = log.local;
+        this.lock = lock;
+        this.local = local;
+        this.offsets = offsets;
         this.deleter = deleter;
         this.onEnd = onEnd;
         this.afterStep = afterStep;
@@ -52,7 +61,7 @@ public final class SegmentReplacement implements AutoCloseable {
      */
     public void throwIfAborted() {
         if (aborted) {
-            throw new ReplacementAbortedException("The cleaning of " + log.topicPartition() + " was aborted");
+            throw new ReplacementAbortedException("The cleaning of " + local.topicPartition() + " was aborted");
         }
     }
 
@@ -62,12 +71,12 @@ public final class SegmentReplacement implements AutoCloseable {
      * @throws ReplacementAbortedException if the cleaning was aborted; the action has not run
      */
     public void ifNotAborted(Runnable action) {
-        log.lock.lock();
+        lock.lock();
         try {
             throwIfAborted();
             action.run();
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -77,14 +86,14 @@ public final class SegmentReplacement implements AutoCloseable {
      * @throws ReplacementAbortedException if the cleaning was aborted
      */
     public void rollIfActive(LogSegment segment) throws IOException {
-        log.lock.lock();
+        lock.lock();
         try {
             throwIfAborted();
             if (segment == local.segments().last()) {
-                appender.roll(log.logEndOffset());
+                appender.roll(local.logEndOffset());
             }
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -94,12 +103,12 @@ public final class SegmentReplacement implements AutoCloseable {
      * @throws ReplacementAbortedException if the cleaning was aborted
      */
     public void expectEmptyBatches() throws IOException {
-        log.lock.lock();
+        lock.lock();
         try {
             throwIfAborted();
-            local.emptyBatches().expectBelow(local.directory(), log.logEndOffset());
+            local.emptyBatches().expectBelow(local.directory(), local.logEndOffset());
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
         if (local.emptyBatches().takeUnflushedMark()) {
             PlatformFiles.flushDirectory(local.directory());
@@ -112,12 +121,12 @@ public final class SegmentReplacement implements AutoCloseable {
      * @throws ReplacementAbortedException if the cleaning was aborted
      */
     public void unlinkDeleted() throws IOException {
-        log.lock.lock();
+        lock.lock();
         try {
             throwIfAborted();
             deleter.unlinkMarked();
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
         PlatformFiles.flushDirectory(local.directory());
     }
@@ -129,7 +138,7 @@ public final class SegmentReplacement implements AutoCloseable {
      * @throws DiskFullException if the log is encrypted and has no key yet
      */
     public LogSegment create(long baseOffset) throws IOException {
-        log.lock.lock();
+        lock.lock();
         try {
             throwIfAborted();
             local.throwIfKeyIsMissing();
@@ -137,7 +146,7 @@ public final class SegmentReplacement implements AutoCloseable {
             inProgress.begin(local.keyForNewSegments());
             return inProgress;
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -151,21 +160,21 @@ public final class SegmentReplacement implements AutoCloseable {
      *     it failed, and its log directory is offline
      */
     public void replace(LogSegment cleaned, List<LogSegment> replaced) {
-        log.lock.lock();
+        lock.lock();
         try {
             throwIfAborted();
             if (!local.segments().all().containsAll(replaced)) {
                 throw new ReplacementAbortedException(
-                        "Retention has removed segments of " + log.topicPartition() + " that were being cleaned");
+                        "Retention has removed segments of " + local.topicPartition() + " that were being cleaned");
             }
             exchangeFiles(cleaned, replaced);
-            log.changeLayout(() -> local.segments().replace(replaced, cleaned));
+            offsets.changeLayout(() -> local.segments().replace(replaced, cleaned));
             inProgress = null;
             deleter.deleteMarked(replaced, replaced.subList(1, replaced.size()));
         } catch (IOException e) {
-            throw log.failed("Error while replacing segments of " + log.topicPartition(), e);
+            throw local.failed("Error while replacing segments of " + local.topicPartition(), e);
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
         makeDurable();
     }
@@ -180,8 +189,8 @@ public final class SegmentReplacement implements AutoCloseable {
             PlatformFiles.flushDirectory(directory);
             local.writeChecksums();
         } catch (IOException e) {
-            if (!log.isClosed()) {
-                throw log.failed("Error while flushing " + directory, e);
+            if (!local.isClosed()) {
+                throw local.failed("Error while flushing " + directory, e);
             }
         }
     }
@@ -225,14 +234,14 @@ public final class SegmentReplacement implements AutoCloseable {
 
     /** Deletes a new segment that has not replaced any others. */
     public void discard() throws IOException {
-        log.lock.lock();
+        lock.lock();
         try {
             if (inProgress != null) {
                 inProgress.deleteIfExists();
                 inProgress = null;
             }
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -255,12 +264,12 @@ public final class SegmentReplacement implements AutoCloseable {
     /** Ends the cleaning, and deletes a new segment that has not replaced any others. */
     @Override
     public void close() throws IOException {
-        log.lock.lock();
+        lock.lock();
         try {
             onEnd.run();
             discard();
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 }

@@ -8,15 +8,20 @@ import java.nio.file.Path;
  * a running cleaning but abort it. Thread-safe.
  */
 public final class SegmentReplacements {
-    private final LogState log;
+    private final LogLock lock;
+    private final LocalLog local;
+    private final LogOffsets offsets;
     private final SegmentDeleter deleter;
     private final LogAppender appender;
     private volatile SegmentReplacement current;
     private volatile Runnable truncationListener = () -> {};
 
-    SegmentReplacements(LogState log, SegmentDeleter deleter, LogAppender appender) {
+    SegmentReplacements(
+            LogLock lock, LocalLog local, LogOffsets offsets, SegmentDeleter deleter, LogAppender appender) {
         this.appender = appender;
-        this.log = log;
+        this.lock = lock;
+        this.local = local;
+        this.offsets = offsets;
         this.deleter = deleter;
     }
 
@@ -35,19 +40,19 @@ public final class SegmentReplacements {
      * @param afterStep runs after each step that changes the directory, so that a test can crash there
      */
     SegmentReplacement begin(Runnable afterStep) {
-        log.lock.lock();
+        lock.lock();
         try {
-            if (log.isClosed()) {
-                throw new ReplacementAbortedException("The log for partition " + log.topicPartition() + " is closed");
+            if (local.isClosed()) {
+                throw new ReplacementAbortedException("The log for partition " + local.topicPartition() + " is closed");
             }
             if (current != null) {
                 throw new ReplacementAbortedException(
-                        "The segments of " + log.topicPartition() + " are being rewritten already");
+                        "The segments of " + local.topicPartition() + " are being rewritten already");
             }
-            current = new SegmentReplacement(log, deleter, appender, this::end, afterStep);
+            current = new SegmentReplacement(lock, local, offsets, deleter, appender, this::end, afterStep);
             return current;
         } finally {
-            log.lock.unlock();
+            lock.unlock();
         }
     }
 

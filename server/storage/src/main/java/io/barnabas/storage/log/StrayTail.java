@@ -30,19 +30,19 @@ final class StrayTail {
      * Chooses the directory without creating it. Its name follows from the records and their key, so that an attempt after a crash replaces
      * the copy of the one before.
      */
-    StrayTail(LogState log, Optional<Uuid> topicId, long offset) throws IOException {
-        this.local = log.local;
+    StrayTail(LocalLog local, Optional<Uuid> topicId, long offset) throws IOException {
+        this.local = local;
         this.topicId = topicId;
         this.offset = offset;
         this.key = local.key();
-        RecordBatch last = local.segments().lastBatchBelow(log.logEndOffset());
+        RecordBatch last = local.segments().lastBatchBelow(local.logEndOffset());
         String records = topicId + " " + offset + " "
                 + (last == null ? "" : last.lastOffset() + " " + last.partitionLeaderEpoch() + " " + last.crc())
                 + (key == null ? "" : " " + key.wrapped().ciphertext());
         String id = UUID.nameUUIDFromBytes(records.getBytes(StandardCharsets.UTF_8))
                 .toString()
                 .replace("-", "");
-        this.directory = local.directory().resolveSibling(LogFileNames.strayDirectoryName(log.topicPartition(), id));
+        this.directory = local.directory().resolveSibling(LogFileNames.strayDirectoryName(local.topicPartition(), id));
     }
 
     Path directory() {
@@ -59,7 +59,7 @@ final class StrayTail {
                 metadata.write(topicId.get());
                 metadata.flush();
             }
-            LogDir dir = local.context().logDir();
+            LogDir dir = local.logDir();
             // The file of an earlier attempt has this key, and perhaps a newer one that its segments need.
             if (key != null && !Files.exists(directory.resolve(TopicKeyFile.NAME))) {
                 dir.keys().store(dir, directory, key);

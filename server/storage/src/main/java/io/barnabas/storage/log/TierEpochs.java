@@ -24,39 +24,52 @@ final class TierEpochs {
     private static final String NAME = "tier-epoch-checkpoint";
     private static final int END = -1;
 
-    private TierEpochs() {}
+    private final LocalLog local;
+    private final LogOffsets offsets;
+    /** See {@link LogTier#wasTiered}. */
+    private volatile boolean wasTiered;
+
+    TierEpochs(LocalLog local, LogOffsets offsets, boolean wasTiered) {
+        this.local = local;
+        this.offsets = offsets;
+        this.wasTiered = wasTiered;
+    }
+
+    boolean wasTiered() {
+        return wasTiered;
+    }
 
     /**
      * Forces the epochs below an offset to the device, unless the file has them already. A failure is only logged, because local retention
      * must be able to free a full disk.
      */
-    static void keep(LogState log, long endOffset) {
+    void keep(long endOffset) {
         List<Line> lines = new ArrayList<>();
-        for (EpochEntry entry : log.epochsFromLocalStart()) {
+        for (EpochEntry entry : offsets.epochsFromLocalStart()) {
             if (entry.startOffset() < endOffset) {
                 lines.add(new Line(entry.epoch(), entry.startOffset()));
             }
         }
-        if (lines.isEmpty() || log.isClosed()) {
+        if (lines.isEmpty() || local.isClosed()) {
             return;
         }
         lines.add(new Line(END, endOffset));
-        log.wasTiered = true;
+        wasTiered = true;
         String text = LeaderEpochCheckpointFile.format(lines);
-        AtomicFile file = new AtomicFile(log.local.directory().resolve(NAME));
+        AtomicFile file = new AtomicFile(local.directory().resolve(NAME));
         try {
             if (!text.equals(file.read())) {
                 file.write(text, true);
             }
         } catch (IOException e) {
-            LOG.warn("{} Could not write {}: {}", log.local.logIdent(), file.file(), e.toString());
+            LOG.warn("{} Could not write {}: {}", local.logIdent(), file.file(), e.toString());
         }
     }
 
     /** Deletes the copy, because the log may get another history. */
-    static void delete(LogState log) throws IOException {
-        log.wasTiered = false;
-        Files.deleteIfExists(log.local.directory().resolve(NAME));
+    void delete() throws IOException {
+        wasTiered = false;
+        Files.deleteIfExists(local.directory().resolve(NAME));
     }
 
     /**

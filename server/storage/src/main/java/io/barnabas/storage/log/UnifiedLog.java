@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
@@ -41,15 +42,19 @@ import java.util.concurrent.Executor;
  * <p>A failure of the disk is reported as {@link Errors#KAFKA_STORAGE_ERROR} and takes the log directory offline.
  */
 public final class UnifiedLog implements PartitionLog {
-    final LogState state;
-    private final LocalLog local;
-    private final LogTopicId topicId;
+    final LogLock lock;
+    final LocalLog local;
+    final LogOffsets offsets;
+    final ProducerState producers;
+    final TierEpochs tierEpochs;
+    private final LeaderEpochFileCache epochs;
+    private final LogReader reader;
+    private final BlockingReader blocking;
     private final LogFlush flush;
     private final LogAppender appender;
     private final LogRetention retention;
     private final SegmentReplacements replacements;
     private final LogTruncation truncation;
-    private final LogProducers producers;
     private final LogLifecycle lifecycle;
     private final LogEncryption encryption;
     private final LogRepair repair;
@@ -60,35 +65,39 @@ public final class UnifiedLog implements PartitionLog {
     /** Assembles a log from the parts that {@link LogLoader} has loaded. */
     UnifiedLog(
             LocalLog local,
-            LogTopicId topicId,
             LeaderEpochFileCache epochs,
             ProducerState producers,
-            long logStartOffset) {
+            long logStartOffset,
+            boolean wasTiered) {
+        this.lock = new LogLock(local.logDir().watch());
         this.local = local;
-        this.state = new LogState(local, epochs, producers, logStartOffset);
-        this.topicId = topicId;
-        this.flush = new LogFlush(state, topicId);
-        this.appender = new LogAppender(state, flush);
-        SegmentDeleter deleter = new SegmentDeleter(state);
-        this.replacements = new SegmentReplacements(state, deleter, appender);
-        this.encryption = new LogEncryption(state);
-        this.truncation = new LogTruncation(state, deleter, replacements);
-        this.producers = new LogProducers(state);
-        this.lifecycle = new LogLifecycle(state, topicId, replacements);
-        this.repair = new LogRepair(state, topicId, flush, replacements);
-        this.nonBlocking = new NonBlockingReader(state, () -> readListener.run());
-        this.tier = new LogTier(state, topicId, truncation, repair, () -> readListener.run());
-        this.retention = new LogRetention(state, deleter, appender, tier);
-        state.setMissingFileListener(repair::schedule);
+        this.epochs = epochs;
+        this.producers = producers;
+        this.reader = new LogReader(local);
+        this.offsets = new LogOffsets(local, epochs, producers.manager(), reader, logStartOffset);
+        this.tierEpochs = new TierEpochs(local, offsets, wasTiered);
+        this.blocking = new BlockingReader(lock, local, offsets, reader);
+        this.nonBlocking = new NonBlockingReader(local, offsets, reader, blocking, this::notifyReaders);
+        this.flush = new LogFlush(lock, local, epochs, producers);
+        this.appender = new LogAppender(lock, local, offsets, epochs, producers, flush);
+        SegmentDeleter deleter = new SegmentDeleter(local, producers);
+        this.replacements = new SegmentReplacements(lock, local, offsets, deleter, appender);
+        this.encryption = new LogEncryption(lock, local);
+        this.truncation = new LogTruncation(lock, local, offsets, epochs, producers, tierEpochs, deleter, replacements);
+        this.lifecycle = new LogLifecycle(lock, local, epochs, producers, replacements);
+        this.repair = new LogRepair(lock, local, offsets, producers, flush, replacements);
+        this.tier = new LogTier(lock, local, offsets, epochs, producers, tierEpochs, truncation, repair);
+        this.retention = new LogRetention(lock, local, offsets, producers, deleter, appender, tier);
+        local.setMissingFileListener(repair::schedule);
     }
 
     public TopicPartition topicPartition() {
-        return local.context().topicPartition();
+        return local.topicPartition();
     }
 
     @Override
     public boolean isFull() {
-        return state.mayUseReserve()
+        return local.context().mayUseReserve()
                 ? logDir().space().isExhausted()
                 : logDir().space().isFull();
     }
@@ -109,7 +118,7 @@ public final class UnifiedLog implements PartitionLog {
     }
 
     public LogDir logDir() {
-        return local.context().logDir();
+        return local.logDir();
     }
 
     public LogConfig config() {
@@ -157,7 +166,7 @@ public final class UnifiedLog implements PartitionLog {
 
     /** The id of the topic, if known. */
     public Optional<Uuid> topicId() {
-        return topicId.id();
+        return local.topicId().id();
     }
 
     /**
@@ -167,9 +176,9 @@ public final class UnifiedLog implements PartitionLog {
      */
     public void assignTopicId(Uuid id) {
         try {
-            topicId.assign(id);
+            local.topicId().assign(id);
         } catch (IOException e) {
-            throw state.failed("Error while writing partition metadata of " + topicPartition(), e);
+            throw local.failed("Error while writing partition metadata of " + topicPartition(), e);
         }
     }
 
@@ -178,30 +187,30 @@ public final class UnifiedLog implements PartitionLog {
     /** The first offset that can be read. */
     @Override
     public long logStartOffset() {
-        return state.logStartOffset();
+        return offsets.logStartOffset();
     }
 
     @Override
     public long localStartOffset() {
-        return state.localStartOffset();
+        return offsets.localStartOffset();
     }
 
     /** The offset the next record gets. */
     @Override
     public long logEndOffset() {
-        return local.logEndOffset().messageOffset();
+        return local.logEndOffset();
     }
 
     /** The offset below which consumers may read. */
     @Override
     public long highWatermark() {
-        return state.highWatermark();
+        return offsets.highWatermark();
     }
 
     /** The offset below which consumers with {@code read_committed} may read. */
     @Override
     public long lastStableOffset() {
-        return state.offsets.lastStableOffset();
+        return offsets.lastStableOffset();
     }
 
     /** The offset below which everything is on the device. */
@@ -211,11 +220,11 @@ public final class UnifiedLog implements PartitionLog {
 
     @Override
     public void updateHighWatermark(long offset) {
-        state.lock.lock();
+        lock.lock();
         try {
-            state.offsets.updateHighWatermark(new LogOffsetMetadata(offset));
+            offsets.updateHighWatermark(new LogOffsetMetadata(offset));
         } finally {
-            state.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -250,19 +259,19 @@ public final class UnifiedLog implements PartitionLog {
 
     @Override
     public FetchDataInfo read(long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage) {
-        return state.read(startOffset, maxBytes, isolation, minOneMessage);
+        return blocking.read(startOffset, maxBytes, isolation, minOneMessage);
     }
 
     @Override
     public FetchDataInfo tryRead(
             long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepareBytes) {
         try {
-            if (!state.offsets.isOnlyRemote(startOffset)) {
+            if (!offsets.isOnlyRemote(startOffset)) {
                 return nonBlocking.read(startOffset, maxBytes, isolation, minOneMessage, prepareBytes);
             }
         } catch (ApiException e) {
             // Local retention may have deleted the segment during the read.
-            if (!state.offsets.isOnlyRemote(startOffset)) {
+            if (!offsets.isOnlyRemote(startOffset)) {
                 throw e;
             }
         }
@@ -272,7 +281,7 @@ public final class UnifiedLog implements PartitionLog {
     /** The header of the last batch; null if the log has no records. */
     public RecordBatch lastBatch() {
         RecordBatch last =
-                state.readFiles("reading from", () -> local.segments().lastBatchBelow(logEndOffset()));
+                blocking.readFiles("reading from", () -> local.segments().lastBatchBelow(logEndOffset()));
         return last == null || last.lastOffset() < logStartOffset() ? null : last;
     }
 
@@ -286,9 +295,9 @@ public final class UnifiedLog implements PartitionLog {
             // Searches share their threads with other directories. KAFKA_STORAGE_ERROR would mean missing segments.
             throw new ApiException(Errors.NOT_LEADER_OR_FOLLOWER, "Log directory " + logDir() + " does not respond");
         }
-        return state.readFiles("searching for timestamp " + timestamp + " in", () -> {
+        return blocking.readFiles("searching for timestamp " + timestamp + " in", () -> {
             long start = timestamp == OffsetQuery.EARLIEST_LOCAL ? localStartOffset() : logStartOffset();
-            return state.reader.search(timestamp, start, state.epochs);
+            return reader.search(timestamp, start, epochs);
         });
     }
 
@@ -299,9 +308,9 @@ public final class UnifiedLog implements PartitionLog {
 
     @Override
     public List<Long> boundariesBefore(long timestamp) {
-        return state.readFiles(
+        return blocking.readFiles(
                 "looking up segments before " + timestamp + " of",
-                () -> state.reader.boundariesBefore(timestamp, logStartOffset()));
+                () -> reader.boundariesBefore(timestamp, logStartOffset()));
     }
 
     @Override
@@ -313,33 +322,33 @@ public final class UnifiedLog implements PartitionLog {
 
     @Override
     public OptionalInt latestEpoch() {
-        return state.epochs.latestEpoch();
+        return epochs.latestEpoch();
     }
 
     @Override
     public EpochEndOffset endOffsetForEpoch(int leaderEpoch) {
-        return state.epochs.endOffsetFor(leaderEpoch, logEndOffset());
+        return epochs.endOffsetFor(leaderEpoch, logEndOffset());
     }
 
     @Override
     public int epochForOffset(long offset) {
-        return state.epochs.epochForOffset(offset).orElse(-1);
+        return epochs.epochForOffset(offset).orElse(-1);
     }
 
     /** All leader epochs and where they start. */
     public LeaderEpochFileCache leaderEpochCache() {
-        return state.epochs;
+        return epochs;
     }
 
     @Override
     public void assignEpochStartOffset(int leaderEpoch, long startOffset) {
-        state.lock.lock();
+        lock.lock();
         try {
-            state.epochs.assign(leaderEpoch, startOffset);
+            epochs.assign(leaderEpoch, startOffset);
         } catch (IOException e) {
-            throw state.failed("Error while writing leader epochs of " + topicPartition(), e);
+            throw local.failed("Error while writing leader epochs of " + topicPartition(), e);
         } finally {
-            state.lock.unlock();
+            lock.unlock();
         }
     }
 
@@ -361,10 +370,10 @@ public final class UnifiedLog implements PartitionLog {
         try {
             return retention.deleteOldSegments();
         } catch (IOException e) {
-            throw state.failed("Error while deleting segments of " + topicPartition(), e);
+            throw local.failed("Error while deleting segments of " + topicPartition(), e);
         } finally {
             if (logStartOffset() != start) {
-                readListener.run();
+                notifyReaders();
             }
         }
     }
@@ -372,6 +381,11 @@ public final class UnifiedLog implements PartitionLog {
     @Override
     public void setReadListener(Runnable listener) {
         readListener = listener;
+    }
+
+    /** Wakes the waiting fetches, after a download or a move of the log start offset. */
+    public void notifyReaders() {
+        readListener.run();
     }
 
     @Override
@@ -443,47 +457,59 @@ public final class UnifiedLog implements PartitionLog {
         return local.segments().size();
     }
 
+    // ---------------------------------------------------------------- producers: appends change them under the lock
+
     @Override
     public int producerCount() {
-        return state.producers.manager().producerIdCount();
+        return producers.manager().producerIdCount();
     }
 
     @Override
     public long producerBytes() {
-        return state.producers.manager().heapBytes();
+        return producers.manager().heapBytes();
     }
 
     @Override
     public int producerBatches(long producerId) {
-        return producers.batchCount(producerId);
+        lock.lock();
+        try {
+            return producers.manager().batchCount(producerId);
+        } finally {
+            lock.unlock();
+        }
     }
 
     @Override
     public boolean isUnstableFor(long ms) {
-        return state.offsets.isUnstableFor(ms);
+        return offsets.isUnstableFor(ms);
     }
 
     @Override
     public List<ProducerStateEntry> activeProducers() {
-        return producers.active();
+        lock.lock();
+        try {
+            return producers.manager().describeProducers();
+        } finally {
+            lock.unlock();
+        }
     }
 
     @Override
     public VerificationGuard startVerification(long producerId, short producerEpoch, int sequence) {
-        state.lock.lock();
+        lock.lock();
         try {
             long nowMs = local.context().time().milliseconds();
-            return state.producers.manager().startVerification(producerId, producerEpoch, sequence, nowMs);
+            return producers.manager().startVerification(producerId, producerEpoch, sequence, nowMs);
         } finally {
-            state.lock.unlock();
+            lock.unlock();
         }
     }
 
     @Override
     public void awaitRetry(long producerId, short producerEpoch, int sequence) {
-        state.lock.lock();
+        lock.lock();
         try {
-            state.producers
+            producers
                     .manager()
                     .awaitRetry(
                             producerId,
@@ -491,9 +517,37 @@ public final class UnifiedLog implements PartitionLog {
                             sequence,
                             local.context().time().milliseconds());
         } finally {
-            state.lock.unlock();
+            lock.unlock();
         }
     }
+
+    /** The last record of every active producer, by producer id. Compaction keeps the batches that contain them. */
+    public Map<Long, LastRecord> lastRecordsOfActiveProducers() {
+        lock.lock();
+        try {
+            return producers.lastRecords();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Forgets producers that have been silent for {@code producer.id.expiration.ms}. */
+    public void removeExpiredProducers() {
+        lock.lock();
+        try {
+            Time time = local.context().time();
+            producers.manager().removeExpiredProducers(time.milliseconds(), time.expiryTimeMs());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The aborted transactions that touch the offsets from {@code startOffset} up to {@code upperBound}. */
+    public List<AbortedTxn> abortedTransactions(long startOffset, long upperBound) throws IOException {
+        return reader.abortedTxns(startOffset, upperBound);
+    }
+
+    // ---------------------------------------------------------------- parts
 
     /** The interface through which the log cleaner replaces segments. */
     public SegmentReplacements replacements() {
@@ -504,13 +558,17 @@ public final class UnifiedLog implements PartitionLog {
         return repair;
     }
 
+    public LogTruncation truncation() {
+        return truncation;
+    }
+
     public void checkFiles() {
         repair.check();
     }
 
     /** Handles an error of code that uses the segments itself, and returns the exception for it. */
     public ApiException failed(String what, IOException cause) {
-        return state.failed(what, cause);
+        return local.failed(what, cause);
     }
 
     public LogTier tier() {
@@ -524,21 +582,6 @@ public final class UnifiedLog implements PartitionLog {
     /** How often records were truncated. Their files may stay for a while, and the log may copy them again. */
     public int truncations() {
         return truncation.truncations();
-    }
-
-    /** The last record of every active producer, by producer id. Compaction keeps the batches that contain them. */
-    public Map<Long, LastRecord> lastRecordsOfActiveProducers() {
-        return producers.lastRecords();
-    }
-
-    /** The aborted transactions that touch the offsets from {@code startOffset} up to {@code upperBound}. */
-    public List<AbortedTxn> abortedTransactions(long startOffset, long upperBound) throws IOException {
-        return state.reader.abortedTxns(startOffset, upperBound);
-    }
-
-    /** Forgets producers that have been silent for {@code producer.id.expiration.ms}. */
-    public void removeExpiredProducers() {
-        producers.removeExpired();
     }
 
     /** When the log was last forced to the device, in milliseconds. */
@@ -564,7 +607,7 @@ public final class UnifiedLog implements PartitionLog {
     }
 
     public boolean isClosed() {
-        return state.isClosed();
+        return local.isClosed();
     }
 
     /** Writes a producer snapshot, cuts the files to size and closes them. */
@@ -590,7 +633,7 @@ public final class UnifiedLog implements PartitionLog {
     @Override
     public String toString() {
         return "Log(dir=" + directory() + ", topicId="
-                + topicId.id().map(Uuid::toString).orElse("none") + ", topic="
+                + local.topicId().id().map(Uuid::toString).orElse("none") + ", topic="
                 + topicPartition().topic()
                 + ", partition=" + topicPartition().partition() + ", highWatermark=" + highWatermark()
                 + ", lastStableOffset=" + lastStableOffset() + ", logStartOffset=" + logStartOffset()

@@ -175,7 +175,7 @@ class EncryptedLogTest {
         logs.log().flush();
         logs.manager.checkpointLogRecoveryOffsets();
         logs.append(1, "b");
-        Path segment = logs.log().state.local.segments().last().logFile();
+        Path segment = logs.log().local.segments().last().logFile();
 
         // When
         logs.kill();

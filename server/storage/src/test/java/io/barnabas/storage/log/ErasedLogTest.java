@@ -293,7 +293,7 @@ class ErasedLogTest {
     }
 
     private void damageHeader(long offset, int position, int value) throws IOException {
-        LogSegment segment = logs.log().state.local.segments().floor(offset);
+        LogSegment segment = logs.log().local.segments().floor(offset);
         byte[] bytes = Files.readAllBytes(segment.logFile());
         bytes[segment.translateOffset(offset).position() + position] = (byte) value;
         Files.write(segment.logFile(), bytes);
@@ -313,7 +313,7 @@ class ErasedLogTest {
     void shouldNotSkipTheEndOfASegmentThatWasCutBetweenTwoBatches() throws IOException {
         // Given that the next segment begins with an empty batch
         eraseRuns();
-        LogSegment segment = logs.log().state.local.segments().floor(30);
+        LogSegment segment = logs.log().local.segments().floor(30);
         int size = segment.translateOffset(30).position();
         assertTrue(segment.baseOffset() < 30);
         logs.close();

@@ -56,7 +56,7 @@ abstract class FiveSegments {
     void closeLog() {
         log.closeHandlers();
         // The lock is reentrant, so a test with one thread would not notice otherwise.
-        assertFalse(log.state.lock.isLocked(), "the log is still locked");
+        assertFalse(log.lock.isLocked(), "the log is still locked");
     }
 
     void deleteLocallyBelow(long offset) {
@@ -91,7 +91,7 @@ abstract class FiveSegments {
 
     /** Removes a rolled segment as another program would, and lets the log notice it. */
     void loseSegment(long baseOffset) throws IOException {
-        log.state.local.segments().floor(baseOffset).closeUntilUse();
+        log.local.segments().floor(baseOffset).closeUntilUse();
         Files.delete(file(baseOffset, LogFileNames.LOG));
         log.checkFiles();
     }

@@ -94,7 +94,7 @@ class LocalRetentionTest extends FiveSegments {
             if (offset == 2) {
                 switch (change) {
                     case "truncated" -> log.truncateTo(4);
-                    case "closed" -> log.state.close();
+                    case "closed" -> log.local.markClosed();
                     default -> log.tier().setCopiedEnd(2, log.truncations());
                 }
             }

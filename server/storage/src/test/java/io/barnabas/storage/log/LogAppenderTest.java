@@ -107,7 +107,7 @@ class LogAppenderTest extends FiveSegments {
         log.appendAsFollower(fetched(offset));
 
         assertEquals(baseOffset, baseOffsets().get(5));
-        assertEquals(baseOffset, log.state.producers.snapshots().latestOffset().orElseThrow());
+        assertEquals(baseOffset, log.producers.snapshots().latestOffset().orElseThrow());
     }
 
     @Test
@@ -271,7 +271,7 @@ class LogAppenderTest extends FiveSegments {
         log.truncateTo(4);
         LogSegment empty = log.logSegments().get(4);
 
-        log.state.local.roll(4);
+        log.local.roll(4);
 
         assertFalse(empty.isOpen());
         assertEquals(List.of(0L, 1L, 2L, 3L, 4L), filesOf(LogFileNames.LOG));
@@ -306,9 +306,9 @@ class LogAppenderTest extends FiveSegments {
     void shouldRaiseTheHighWatermarkWithTheLogStartAndTheLocalStart() {
         log.updateHighWatermark(1);
 
-        log.state.offsets.moveLogStartOffset(2);
+        log.offsets.moveLogStartOffset(2);
         assertEquals(2, log.highWatermark());
-        log.state.offsets.moveLocalStartOffset(3);
+        log.offsets.moveLocalStartOffset(3);
         assertEquals(3, log.highWatermark());
     }
 
@@ -334,23 +334,23 @@ class LogAppenderTest extends FiveSegments {
         // Given
         log.appendAsLeader(LogFixture.producer(9, 0, true, 1, fixture.now), 4);
         fixture.append(log, 1, 1);
-        LogOffsets offsets = log.state.offsets;
+        LogOffsets offsets = log.offsets;
 
         // When / Then
         log.read(4, 100, FetchIsolation.TXN_COMMITTED, true);
         log.updateHighWatermark(7);
         assertEquals(new LogOffsetMetadata(5, 5, 0), offsets.knownLimit(FetchIsolation.TXN_COMMITTED));
-        assertEquals(log.state.local.logEndOffset(), offsets.highWatermark());
-        log.state.changeLayout(() -> {});
+        assertEquals(log.local.logEndOffsetMetadata(), offsets.knownLimit(FetchIsolation.HIGH_WATERMARK));
+        log.offsets.changeLayout(() -> {});
         assertEquals(new LogOffsetMetadata(5), offsets.knownLimit(FetchIsolation.TXN_COMMITTED));
-        assertEquals(new LogOffsetMetadata(7), offsets.highWatermark());
+        assertEquals(new LogOffsetMetadata(7), offsets.knownLimit(FetchIsolation.HIGH_WATERMARK));
     }
 
     @Test
     void shouldMoveAHighWatermarkAtTheEndIntoTheNewSegment() {
         log.appendAsLeader(fixture.batch(1, 1), 4);
 
-        assertEquals(new LogOffsetMetadata(5, 5, 0), log.state.offsets.highWatermark());
+        assertEquals(new LogOffsetMetadata(5, 5, 0), log.offsets.knownLimit(FetchIsolation.HIGH_WATERMARK));
     }
 
     /** Appends the batches, and counts the writes. Each reads the monotonic clock twice. */

@@ -114,17 +114,16 @@ class LogConcurrencyTest {
         List<Future<?>> running = new ArrayList<>();
 
         // When: the file is cut, and the log does not know yet
-        log.state.lock.lock();
+        log.lock.lock();
         try (FileChannel file = FileChannel.open(log.logSegments().get(0).logFile(), StandardOpenOption.WRITE)) {
             file.truncate(0);
             reads.forEach(read -> running.add(readers.submit(read)));
-            while (log.state.lock.getQueueLength() < reads.size()
-                    && running.stream().noneMatch(Future::isDone)) {
+            while (log.lock.getQueueLength() < reads.size() && running.stream().noneMatch(Future::isDone)) {
                 Thread.onSpinWait();
             }
             log.truncateFullyAndStartAt(0);
         } finally {
-            log.state.lock.unlock();
+            log.lock.unlock();
         }
 
         // Then

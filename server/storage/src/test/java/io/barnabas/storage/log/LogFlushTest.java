@@ -39,7 +39,7 @@ class LogFlushTest extends FiveSegments {
         log.flush();
 
         assertEquals(flushedMs, log.lastFlushTime());
-        assertEquals(1, log.state.local.context().flushes().calls().count());
+        assertEquals(1, log.local.context().flushes().calls().count());
     }
 
     @Test
@@ -48,7 +48,7 @@ class LogFlushTest extends FiveSegments {
 
         log.flush();
 
-        assertEquals(3, log.state.local.context().flushes().durations().total(), 0.1);
+        assertEquals(3, log.local.context().flushes().durations().total(), 0.1);
     }
 
     @Test
@@ -195,8 +195,7 @@ class LogFlushTest extends FiveSegments {
 
         assertEquals(5, log.recoveryPoint());
         assertEquals(
-                log.directory(),
-                log.state.producers.snapshots().file(4).orElseThrow().getParent());
+                log.directory(), log.producers.snapshots().file(4).orElseThrow().getParent());
         assertEquals(log.directory(), log.logSegments().get(0).logFile().getParent());
     }
 

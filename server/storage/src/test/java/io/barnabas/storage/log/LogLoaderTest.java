@@ -157,7 +157,7 @@ class LogLoaderTest {
         load(4, 0, true);
 
         assertEquals(List.of(3L, 4L), offsetsOf(LogFileNames.SNAPSHOT));
-        assertEquals(Optional.empty(), log.state.producers.snapshots().file(2));
+        assertEquals(Optional.empty(), log.producers.snapshots().file(2));
     }
 
     @Test
@@ -349,7 +349,7 @@ class LogLoaderTest {
             // When, then
             LogLoader.Checkpoint flushed = new LogLoader.Checkpoint(base + 1, base, base, true);
             LogLoader loader =
-                    new LogLoader(logs.log().state.local.context(), segment.getParent(), LogConfig.of(CONFIG), flushed);
+                    new LogLoader(logs.log().local.context(), segment.getParent(), LogConfig.of(CONFIG), flushed);
             if (plain) {
                 assertDoesNotThrow(loader::begin);
             } else {

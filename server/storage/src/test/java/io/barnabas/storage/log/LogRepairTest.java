@@ -47,7 +47,7 @@ class LogRepairTest {
 
     @AfterEach
     void close() {
-        assertFalse(log.state.lock.isLocked());
+        assertFalse(log.lock.isLocked());
         log.closeHandlers();
     }
 
@@ -130,6 +130,7 @@ class LogRepairTest {
         log.repair().setWithheld(true);
         log.repair().markIncomplete(4);
 
+        log.truncation().passDoubtTo(copy.truncation());
         log.repair().passMarkTo(copy.repair());
 
         assertTrue(copy.repair().isWithheld());

@@ -198,7 +198,7 @@ class LogTierTest extends FiveSegments {
         AtomicInteger calls = new AtomicInteger();
         log.setReadListener(calls::incrementAndGet);
 
-        tier.notifyReaders();
+        log.notifyReaders();
 
         assertEquals(1, calls.get());
     }
@@ -271,15 +271,15 @@ class LogTierTest extends FiveSegments {
     /** Truncates the log to offset 2 when the work on another thread first needs the lock. */
     private <T> T truncateDuring(Callable<T> work) throws Exception {
         FutureTask<T> task = new FutureTask<>(work);
-        log.state.lock.lock();
+        log.lock.lock();
         try {
             new Thread(task).start();
-            while (!log.state.lock.hasQueuedThreads() && !task.isDone()) {
+            while (!log.lock.hasQueuedThreads() && !task.isDone()) {
                 Thread.onSpinWait();
             }
             log.truncateTo(2);
         } finally {
-            log.state.lock.unlock();
+            log.lock.unlock();
         }
         return task.get();
     }

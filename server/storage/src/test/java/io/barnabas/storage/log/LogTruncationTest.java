@@ -40,14 +40,14 @@ class LogTruncationTest extends FiveSegments {
         // Given
         AtomicInteger calls = new AtomicInteger();
         log.replacements().setTruncationListener(calls::incrementAndGet);
-        int layout = log.state.layout();
+        int layout = log.offsets.layout();
 
         // When / Then
         log.truncateTo(5);
-        assertEquals(List.of(0, 0, layout), List.of(calls.get(), log.truncations(), log.state.layout()));
+        assertEquals(List.of(0, 0, layout), List.of(calls.get(), log.truncations(), log.offsets.layout()));
         log.truncateTo(4);
         assertEquals(List.of(1, 1), List.of(calls.get(), log.truncations()));
-        assertNotEquals(layout, log.state.layout());
+        assertNotEquals(layout, log.offsets.layout());
     }
 
     @Test

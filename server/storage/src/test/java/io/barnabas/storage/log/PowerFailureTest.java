@@ -205,7 +205,7 @@ class PowerFailureTest {
         };
 
         // When
-        LostEpochs.restore(log.state.local.segments(), 0, 2, new LeaderEpochFileCache(LogFixture.TP, empty), "");
+        LostEpochs.restore(log.local.segments(), 0, 2, new LeaderEpochFileCache(LogFixture.TP, empty), "");
 
         // Then
         assertEquals(List.of(2), written);

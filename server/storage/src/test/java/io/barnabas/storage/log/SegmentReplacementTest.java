@@ -354,7 +354,7 @@ class SegmentReplacementTest {
             steps.forEach(step -> assertThrows(ReplacementAbortedException.class, step));
         }
         assertEquals(before, setup.fixture.files());
-        assertFalse(setup.log.state.lock.isLocked());
+        assertFalse(setup.log.lock.isLocked());
     }
 
     @Test
@@ -362,14 +362,14 @@ class SegmentReplacementTest {
         Setup setup = new Setup(root);
 
         try (SegmentReplacement replacement = setup.log.replacements().begin()) {
-            replacement.ifNotAborted(() -> assertTrue(setup.log.state.lock.isLocked()));
+            replacement.ifNotAborted(() -> assertTrue(setup.log.lock.isLocked()));
             replacement.rollIfActive(setup.log.logSegments().get(0));
             replacement.expectEmptyBatches();
             setup.clean(replacement);
             replacement.unlinkDeleted();
         }
 
-        assertFalse(setup.log.state.lock.isLocked());
+        assertFalse(setup.log.lock.isLocked());
     }
 
     @Test

@@ -90,7 +90,7 @@ class StrayLogTest {
     void shouldReplaceTheCopyOfAnInterruptedAttempt() throws IOException {
         // Given a crash after the copy
         logs.start().append(3, "a");
-        new StrayTail(logs.log().state, logs.log().topicId(), 1).create();
+        new StrayTail(logs.log().local, logs.log().topicId(), 1).create();
         logs.kill().start().log().doubtTail();
 
         // When
@@ -106,7 +106,7 @@ class StrayLogTest {
         // Given a copy that goes to a full device, once
         logs.start().append(3, "a");
         Path stray =
-                Files.createDirectory(new StrayTail(logs.log().state, logs.log().topicId(), 1).directory());
+                Files.createDirectory(new StrayTail(logs.log().local, logs.log().topicId(), 1).directory());
         Files.createSymbolicLink(LogFileNames.file(stray, 1, ".log.cleaned"), Path.of("/dev/full"));
 
         // When

@@ -78,7 +78,7 @@ class StrayTailTest extends FiveSegments {
 
     @Test
     void shouldKeepTheTailWhileAnErasureRewritesItsDirectory() throws IOException {
-        Path directory = new StrayTail(log.state, log.topicId(), 2).directory();
+        Path directory = new StrayTail(log.local, log.topicId(), 2).directory();
 
         assertTrue(fixture.dir
                 .strays()
@@ -101,7 +101,7 @@ class StrayTailTest extends FiveSegments {
     @ValueSource(booleans = {false, true})
     void shouldRemoveTheDirectoryOfAFailedCopyUnlessAnEarlierAttemptMadeIt(boolean existed) throws IOException {
         // Given a segment that cannot be read
-        StrayTail tail = new StrayTail(log.state, log.topicId(), 2);
+        StrayTail tail = new StrayTail(log.local, log.topicId(), 2);
         if (existed) {
             tail.create();
         }

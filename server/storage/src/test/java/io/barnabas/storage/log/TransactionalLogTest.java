@@ -245,7 +245,7 @@ class TransactionalLogTest {
                 log.close();
                 recoveryPoint = log.logEndOffset();
             } else {
-                log.state.local.closeHandlers();
+                log.local.closeHandlers();
             }
             return loaded(fixture, new LogLoader.Checkpoint(recoveryPoint, start, log.highWatermark(), clean));
         }
@@ -259,7 +259,7 @@ class TransactionalLogTest {
         /** Kills the leader and cuts off the end of its last file, but no committed records. */
         private void tear() throws IOException {
             step = "tear";
-            leader.state.local.closeHandlers();
+            leader.local.closeHandlers();
             Path last = leader.logSegments().get(leader.numberOfSegments() - 1).logFile();
             boolean spares =
                     leader.logSegments().get(leader.numberOfSegments() - 1).baseOffset() >= leader.highWatermark()

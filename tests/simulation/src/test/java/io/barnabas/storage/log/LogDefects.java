@@ -6,7 +6,7 @@ public final class LogDefects {
 
     /** The log forgets all producers, and their open transactions with them. */
     public static void forgetProducers(UnifiedLog log) {
-        log.state.producers.manager().truncateFullyAndStartAt(log.logEndOffset());
+        log.producers.manager().truncateFullyAndStartAt(log.logEndOffset());
         log.updateHighWatermark(log.highWatermark());
     }
 }
