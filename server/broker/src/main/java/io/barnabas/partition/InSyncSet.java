@@ -118,7 +118,8 @@ public final class InSyncSet {
     public boolean isUnderMinIsr() {
         return partition.state() instanceof Leader leader
                 && leader.isr().size()
-                        < leader.effectiveMinInSyncReplicas(partition.log().minInSyncReplicas());
+                        < leader.effectiveMinInSyncReplicas(
+                                partition.log().config().minInSyncReplicas());
     }
 
     /**

@@ -247,7 +247,7 @@ public final class Partition {
     public void appendAsLeader(List<LeaderAppend> appends) {
         Leader leader = leaderOrThrow();
         PartitionLog current = log;
-        int minimum = leader.effectiveMinInSyncReplicas(current.minInSyncReplicas());
+        int minimum = leader.effectiveMinInSyncReplicas(current.config().minInSyncReplicas());
         for (LeaderAppend append : appends) {
             if (append.needsAllReplicas() && leader.isr().size() < minimum) {
                 append.refuse(new ApiException(
@@ -284,7 +284,7 @@ public final class Partition {
         if (current.highWatermark() < requiredOffset) {
             return null;
         }
-        int minimum = leader.effectiveMinInSyncReplicas(current.minInSyncReplicas());
+        int minimum = leader.effectiveMinInSyncReplicas(current.config().minInSyncReplicas());
         return leader.maximalIsr().size() < minimum ? Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND : Errors.NONE;
     }
 
@@ -375,7 +375,7 @@ public final class Partition {
     public TimestampAndOffset offsetOfMaxTimestamp(
             FetchIsolation isolation, int currentLeaderEpoch, boolean leaderOnly) {
         PartitionLog current = readableLog(currentLeaderEpoch, leaderOnly);
-        return visible(current, current.maxTimestamp(), isolation);
+        return visible(current, current.offsetForTimestamp(OffsetQuery.MAX_TIMESTAMP), isolation);
     }
 
     /** Where a leader epoch ends (OffsetForLeaderEpoch, KIP-320). */
@@ -411,7 +411,7 @@ public final class Partition {
     public long deleteRecords(long offset) {
         leaderOrThrow();
         PartitionLog current = log;
-        if (!current.isDeletable()) {
+        if (!current.config().delete()) {
             throw new ApiException(
                     Errors.POLICY_VIOLATION,
                     "Records of partition " + topicPartition + " can not be deleted due to the configured policy");

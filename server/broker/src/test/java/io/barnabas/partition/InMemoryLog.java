@@ -11,6 +11,7 @@ import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LeaderAppend;
 import io.barnabas.storage.log.LogAppendInfo;
+import io.barnabas.storage.log.LogConfigKeys;
 import io.barnabas.storage.log.OffsetQuery;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
@@ -37,8 +38,6 @@ public final class InMemoryLog extends FakePartitionLog {
     private volatile long highWatermark;
     private volatile long emptySegmentAt;
     private volatile Long openTransactionFrom;
-    private volatile int minInSyncReplicas = 1;
-    private volatile boolean deletable = true;
     private volatile ApiException failure;
     private volatile Error nextError;
     private volatile ApiException readFailure;
@@ -140,7 +139,7 @@ public final class InMemoryLog extends FakePartitionLog {
     }
 
     public void minInSyncReplicas(int replicas) {
-        minInSyncReplicas = replicas;
+        configure(LogConfigKeys.MIN_IN_SYNC_REPLICAS, replicas);
     }
 
     /** Runs the action while a new leader records its epoch, which takes a write to a file in a real log. */
@@ -149,7 +148,7 @@ public final class InMemoryLog extends FakePartitionLog {
     }
 
     public void deletable(boolean isDeletable) {
-        deletable = isDeletable;
+        configure(LogConfigKeys.CLEANUP_POLICY, isDeletable ? "delete" : "compact");
     }
 
     /** An open transaction holds the last stable offset here; null for none. */
@@ -397,8 +396,7 @@ public final class InMemoryLog extends FakePartitionLog {
         return TimestampAndOffset.NOT_FOUND;
     }
 
-    @Override
-    public TimestampAndOffset maxTimestamp() {
+    private TimestampAndOffset maxTimestamp() {
         TimestampAndOffset found = TimestampAndOffset.NOT_FOUND;
         for (Batch batch : batches) {
             if (batch.maxTimestamp() > found.timestamp()) {
@@ -422,15 +420,5 @@ public final class InMemoryLog extends FakePartitionLog {
     @Override
     public void maybeIncrementLogStartOffset(long offset) {
         logStartOffset = Math.max(logStartOffset, offset);
-    }
-
-    @Override
-    public int minInSyncReplicas() {
-        return minInSyncReplicas;
-    }
-
-    @Override
-    public boolean isDeletable() {
-        return deletable;
     }
 }

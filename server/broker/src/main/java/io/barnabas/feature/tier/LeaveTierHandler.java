@@ -80,7 +80,7 @@ record LeaveTierHandler(TierContext context) {
         return copiedEnd.thenApply(end -> new LeavingReplica()
                 .setPartition(replica.topicPartition().partition())
                 .setIsEnabled(log.tier().isEnabled())
-                .setLocalStartOffset(log.tier().localStartOffset())
+                .setLocalStartOffset(log.localStartOffset())
                 .setLogStartOffset(log.logStartOffset())
                 .setHighWatermark(log.highWatermark())
                 .setCopiedEndOffset(end));

@@ -55,7 +55,7 @@ final class RemoteRetention {
             return;
         }
         boolean isDue = view == null
-                ? replica.log().logStartOffset() < replica.log().tier().localStartOffset()
+                ? replica.log().logStartOffset() < replica.log().localStartOffset()
                 : isDue(replica, view, replica.survey(view));
         if (replica.moving.isRunning) {
             return;

@@ -75,7 +75,8 @@ final class SegmentCopier {
 
     private static boolean hasBacklog(TieredReplica replica) {
         LogTier tier = replica.log().tier();
-        return replica.isCurrent() && tier.segmentsFrom(Math.max(tier.copiedEnd(), tier.localStartOffset())) > 0;
+        return replica.isCurrent()
+                && tier.segmentsFrom(Math.max(tier.copiedEnd(), replica.log().localStartOffset())) > 0;
     }
 
     /**

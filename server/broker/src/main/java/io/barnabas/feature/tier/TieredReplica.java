@@ -187,7 +187,7 @@ final class TieredReplica {
         int truncations = log.truncations();
         long end = log.logEndOffset();
         List<EpochEntry> epochs = log.tier().epochs();
-        long localStart = log.tier().localStartOffset();
+        long localStart = log.localStartOffset();
         long start = log.logStartOffset();
         return new TierView(
                 new Lineage(epochs, start, end),
@@ -327,7 +327,7 @@ final class TieredReplica {
         Survey last = survey;
         Failure stall = tier.isCopying() ? copying.failure : null;
         long copiedEnd = tier.copiedEnd();
-        long uncopied = Math.max(copiedEnd, tier.localStartOffset());
+        long uncopied = Math.max(copiedEnd, log.localStartOffset());
         String problem = Stream.of(
                         tier.copyCheck().problem(),
                         last.problem(),
@@ -342,7 +342,7 @@ final class TieredReplica {
                 topicPartition(),
                 leads(),
                 log.logStartOffset(),
-                tier.localStartOffset(),
+                log.localStartOffset(),
                 copiedEnd,
                 log.size(),
                 last.bytes(),

@@ -62,7 +62,7 @@ public record PartitionMetric(MetricName name, boolean isInt, ToLongFunction<Par
     /** Whether this broker leads the partition, and its ISR has exactly the minimum size for acks=all. */
     public static boolean isAtMinIsr(Partition partition) {
         return partition.state() instanceof Leader leader
-                && leader.isr().size() == partition.log().minInSyncReplicas();
+                && leader.isr().size() == partition.log().config().minInSyncReplicas();
     }
 
     private static long inSyncReplicas(Partition partition) {

@@ -97,10 +97,14 @@ final class PendingSchemas implements AppendCheck {
      * @param budget null for records that are not compressed
      */
     static RecordSchemas read(PartitionAppend append, PartitionLog log, UnpackBudget budget) {
-        SchemaFields fields = log == null ? SchemaFields.NONE : log.schemaFields();
+        SchemaFields fields = log == null ? SchemaFields.NONE : log.config().schemaFields();
         return fields == SchemaFields.NONE
                 ? null
                 : RecordSchemas.read(
-                        append.records(), fields, append.schemaIds(), log.maxMessageBytes(), BUFFERS.limitedBy(budget));
+                        append.records(),
+                        fields,
+                        append.schemaIds(),
+                        log.config().maxMessageBytes(),
+                        BUFFERS.limitedBy(budget));
     }
 }

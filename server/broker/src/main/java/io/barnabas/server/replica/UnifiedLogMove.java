@@ -32,7 +32,7 @@ final class UnifiedLogMove implements LogMove {
         this.present = present;
         this.future = future;
         this.onMoved = onMoved;
-        present.takeTruncation();
+        present.truncation().takeLowestOffset();
     }
 
     @Override
@@ -110,7 +110,7 @@ final class UnifiedLogMove implements LogMove {
 
     /** Whether the log was truncated since the last append to the copy. */
     private boolean isTruncated() {
-        truncatedTo = Math.min(truncatedTo, present.takeTruncation());
+        truncatedTo = Math.min(truncatedTo, present.truncation().takeLowestOffset());
         return truncatedTo != NOT_TRUNCATED;
     }
 

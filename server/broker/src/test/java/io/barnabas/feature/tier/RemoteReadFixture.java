@@ -419,6 +419,6 @@ final class RemoteReadFixture implements AutoCloseable, StoreCalls, SegmentSourc
     @Override
     public void close() {
         reader.stop();
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
     }
 }

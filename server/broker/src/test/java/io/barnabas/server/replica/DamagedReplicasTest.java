@@ -159,7 +159,7 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
         restartWithoutCompaction();
         UnifiedLog log = manager.getLog(TP).orElseThrow();
         Files.delete(log.logSegments().get(1).logFile());
-        log.checkFiles();
+        log.repair().check();
         sendState(1, 1);
 
         // When / Then

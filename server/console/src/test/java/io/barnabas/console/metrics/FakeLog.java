@@ -6,6 +6,7 @@ import io.barnabas.storage.log.FakePartitionLog;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogAppendInfo;
+import io.barnabas.storage.log.LogConfigKeys;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import java.util.OptionalInt;
@@ -17,6 +18,7 @@ final class FakeLog extends FakePartitionLog {
 
     FakeLog(long endOffset) {
         this.endOffset = endOffset;
+        configure(LogConfigKeys.MIN_IN_SYNC_REPLICAS, 2);
     }
 
     @Override
@@ -50,18 +52,8 @@ final class FakeLog extends FakePartitionLog {
     }
 
     @Override
-    public int minInSyncReplicas() {
-        return 2;
-    }
-
-    @Override
     public long size() {
         return 100 * endOffset;
-    }
-
-    @Override
-    public boolean isDeletable() {
-        return true;
     }
 
     @Override
@@ -101,11 +93,6 @@ final class FakeLog extends FakePartitionLog {
 
     @Override
     public TimestampAndOffset offsetForTimestamp(long timestamp) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public TimestampAndOffset maxTimestamp() {
         throw new UnsupportedOperationException();
     }
 

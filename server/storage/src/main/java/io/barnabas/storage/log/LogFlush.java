@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Forces a log to the device, and moves its recovery point when that is done. */
-final class LogFlush {
+public final class LogFlush {
     private final LogLock lock;
     private final LocalLog local;
     private final LeaderEpochFileCache epochs;
@@ -30,6 +30,16 @@ final class LogFlush {
         } catch (IOException e) {
             onFailure("Error while flushing log for " + local.topicPartition() + " with offset " + offset, e);
         }
+    }
+
+    /** When the log was last forced to the device, in milliseconds. */
+    public long lastFlushTime() {
+        return local.lastFlushedTime();
+    }
+
+    /** Bytes appended since the last flush began: what a recovery would read. */
+    public long unflushedBytes() {
+        return local.unflushedBytes();
     }
 
     private void forceAlways(long offset) throws IOException {
@@ -76,8 +86,11 @@ final class LogFlush {
         }
     }
 
-    /** Flushes all records and writes a producer snapshot, so that the next recovery reads nothing before this offset. */
-    void flushWithProducers() {
+    /**
+     * Flushes all records and writes a producer snapshot, so that the next recovery reads nothing before this offset. Call it rarely,
+     * because it writes a file.
+     */
+    public void flushWithProducers() {
         long end;
         lock.lock();
         try {

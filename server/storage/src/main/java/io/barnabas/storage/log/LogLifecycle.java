@@ -44,7 +44,7 @@ public final class LogLifecycle {
     }
 
     /** Closes the files and leaves them as they are. */
-    void closeHandlers() {
+    public void closeHandlers() {
         lock.lock();
         try {
             local.markClosed();

@@ -295,7 +295,7 @@ public final class LogRepair {
     }
 
     /** Looks for missing files. It takes the log's lock only if there are some. */
-    synchronized void check() {
+    public synchronized void check() {
         try {
             if (incompleteBelow >= 0 && offsets.highWatermark() >= incompleteBelow) {
                 markComplete();

@@ -164,10 +164,6 @@ public final class LogTier {
         return tierEpochs.wasTiered();
     }
 
-    public long localStartOffset() {
-        return offsets.localStartOffset();
-    }
-
     /** The offset after the last one that is known to be copied; 0 if unknown. Local retention deletes only below it. */
     public long copiedEnd() {
         Copied known = copied;
@@ -189,7 +185,7 @@ public final class LogTier {
 
     /** The result of ListOffsets for {@link OffsetQuery#LATEST_TIERED}. */
     TimestampAndOffset latestOffset() {
-        long last = Math.max(copiedEnd(), localStartOffset()) - 1;
+        long last = Math.max(copiedEnd(), offsets.localStartOffset()) - 1;
         return last < offsets.logStartOffset()
                 ? TimestampAndOffset.NOT_FOUND
                 : new TimestampAndOffset(-1, last, epochs.epochForOffset(last).orElse(-1));
@@ -398,7 +394,7 @@ public final class LogTier {
 
     /** The state at the local start offset, from which a copy of this log in another directory can start. It waits for the disk. */
     public TierStart start() throws IOException {
-        long offset = localStartOffset();
+        long offset = offsets.localStartOffset();
         Path file = local.directory().resolve(ProducerSnapshots.fileName(offset));
         return new TierStart(
                 offset, epochs(), ByteBuffer.wrap(isValidSnapshot(file) ? Files.readAllBytes(file) : new byte[0]));
@@ -437,8 +433,8 @@ public final class LogTier {
             return CompletableFuture.completedFuture(onDisk);
         }
         CompletableFuture<TimestampAndOffset> inTier = timestamp == OffsetQuery.MAX_TIMESTAMP
-                ? remote().searchMax(of, Math.max(0, onDisk.timestamp()), localStartOffset())
-                : remote().search(of, timestamp, localStartOffset());
+                ? remote().searchMax(of, Math.max(0, onDisk.timestamp()), offsets.localStartOffset())
+                : remote().search(of, timestamp, offsets.localStartOffset());
         return inTier.thenApply(found -> found.offset() < 0 ? onDisk : found);
     }
 

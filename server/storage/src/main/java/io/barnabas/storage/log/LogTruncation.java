@@ -62,7 +62,8 @@ public final class LogTruncation {
         this.replacements = replacements;
     }
 
-    void setCheckpointer(PlatformFiles.Change action) {
+    /** Sets the action that writes the log's recovery point to the checkpoint file, after a truncation has lowered it. */
+    public void setCheckpointer(PlatformFiles.Change action) {
         checkpointer = action;
     }
 
@@ -244,8 +245,12 @@ public final class LogTruncation {
         }
     }
 
-    /** Returns the lowest offset of a truncation since the last call. See {@link UnifiedLog#takeTruncation}. */
-    long takeLowestOffset() {
+    /**
+     * The lowest offset that the log was truncated to since the last call. A copy of the log must be truncated as well.
+     *
+     * @return 0 when all records were deleted, {@code Long.MAX_VALUE} when the log was not truncated
+     */
+    public long takeLowestOffset() {
         lock.lock();
         try {
             long lowest = lowestOffset;

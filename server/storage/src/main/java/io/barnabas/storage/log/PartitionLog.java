@@ -7,7 +7,6 @@ import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import io.barnabas.storage.producer.VerificationGuard;
-import io.barnabas.storage.validation.SchemaFields;
 import io.barnabas.storage.validation.ValidatedRecords;
 import java.util.List;
 import java.util.OptionalInt;
@@ -164,9 +163,6 @@ public interface PartitionLog {
      */
     List<Long> boundariesBefore(long timestamp);
 
-    /** The local record with the largest time stamp, {@link TimestampAndOffset#NOT_FOUND} in an empty log. */
-    TimestampAndOffset maxTimestamp();
-
     /** The leader epoch in which the record at this offset was written, -1 when unknown. */
     int epochForOffset(long offset);
 
@@ -183,23 +179,8 @@ public interface PartitionLog {
      */
     void setReadListener(Runnable listener);
 
-    /** The topic's min.insync.replicas: the smallest ISR that accepts a write with acks=all. */
-    int minInSyncReplicas();
-
-    /** Whether cleanup.policy allows records to be deleted by offset. */
-    boolean isDeletable();
-
-    /** compression.type of the topic. */
-    String compressionType();
-
-    /** message.downconversion.enable: whether old consumers may have records rewritten. */
-    boolean allowsDownConversion();
-
-    /** The parts of the topic's records that must begin with a known schema id. */
-    SchemaFields schemaFields();
-
-    /** max.message.bytes of the topic. */
-    int maxMessageBytes();
+    /** The settings of the topic as they are now. */
+    LogConfig config();
 
     /** Records that the producer's batch with this sequence number was refused for the moment. Later ones must not be written before it. */
     void awaitRetry(long producerId, short producerEpoch, int sequence);

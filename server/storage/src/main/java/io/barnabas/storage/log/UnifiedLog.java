@@ -9,7 +9,6 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.UnpackBudget;
 import io.barnabas.storage.compaction.LastRecord;
-import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.log.index.AbortedTxn;
@@ -17,7 +16,6 @@ import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import io.barnabas.storage.producer.VerificationGuard;
-import io.barnabas.storage.validation.SchemaFields;
 import io.barnabas.storage.validation.ValidatedRecords;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -121,38 +119,9 @@ public final class UnifiedLog implements PartitionLog {
         return local.logDir();
     }
 
+    @Override
     public LogConfig config() {
         return local.config();
-    }
-
-    @Override
-    public int minInSyncReplicas() {
-        return config().minInSyncReplicas();
-    }
-
-    @Override
-    public boolean isDeletable() {
-        return config().delete();
-    }
-
-    @Override
-    public String compressionType() {
-        return config().compressionType();
-    }
-
-    @Override
-    public SchemaFields schemaFields() {
-        return config().schemaFields();
-    }
-
-    @Override
-    public int maxMessageBytes() {
-        return config().maxMessageBytes();
-    }
-
-    @Override
-    public boolean allowsDownConversion() {
-        return config().messageDownconversionEnable();
     }
 
     /** Replaces the configuration, which takes effect with the next append, roll, or retention run. */
@@ -313,11 +282,6 @@ public final class UnifiedLog implements PartitionLog {
                 () -> reader.boundariesBefore(timestamp, logStartOffset()));
     }
 
-    @Override
-    public TimestampAndOffset maxTimestamp() {
-        return offsetForTimestamp(OffsetQuery.MAX_TIMESTAMP);
-    }
-
     // ---------------------------------------------------------------- leader epochs
 
     @Override
@@ -423,15 +387,6 @@ public final class UnifiedLog implements PartitionLog {
     @Override
     public CompletableFuture<TierStart> findTierStart(int leaderId, int leaderEpoch) {
         return tier.remote().findStart(this, leaderId, leaderEpoch);
-    }
-
-    /**
-     * The lowest offset that the log was truncated to since the last call. A copy of the log must be truncated as well.
-     *
-     * @return 0 when all records were deleted, {@code Long.MAX_VALUE} when the log was not truncated
-     */
-    public long takeTruncation() {
-        return truncation.takeLowestOffset();
     }
 
     // ---------------------------------------------------------------- disk
@@ -562,8 +517,13 @@ public final class UnifiedLog implements PartitionLog {
         return truncation;
     }
 
-    public void checkFiles() {
-        repair.check();
+    public LogFlush flusher() {
+        return flush;
+    }
+
+    /** The interface that renames and deletes the log. */
+    public LogLifecycle lifecycle() {
+        return lifecycle;
     }
 
     /** Handles an error of code that uses the segments itself, and returns the exception for it. */
@@ -584,26 +544,9 @@ public final class UnifiedLog implements PartitionLog {
         return truncation.truncations();
     }
 
-    /** When the log was last forced to the device, in milliseconds. */
-    public long lastFlushTime() {
-        return local.lastFlushedTime();
-    }
-
     /** Forces all records to the device and moves the recovery point to the end. */
     public void flush() {
         flush.flush(logEndOffset());
-    }
-
-    /**
-     * Like {@link #flush()}, and also writes a producer snapshot for the next recovery. Call it rarely, because it writes a file.
-     */
-    public void flushWithProducers() {
-        flush.flushWithProducers();
-    }
-
-    /** Bytes appended since the last flush began: what a recovery would read. */
-    public long unflushedBytes() {
-        return local.unflushedBytes();
     }
 
     public boolean isClosed() {
@@ -613,21 +556,6 @@ public final class UnifiedLog implements PartitionLog {
     /** Writes a producer snapshot, cuts the files to size and closes them. */
     public void close() {
         lifecycle.close();
-    }
-
-    /** Closes the files and leaves them as they are. */
-    public void closeHandlers() {
-        lifecycle.closeHandlers();
-    }
-
-    /** Sets the action that writes the log's recovery point to the checkpoint file, after a truncation has lowered it. */
-    public void setCheckpointer(PlatformFiles.Change action) {
-        truncation.setCheckpointer(action);
-    }
-
-    /** The interface that renames and deletes the log. */
-    public LogLifecycle lifecycle() {
-        return lifecycle;
     }
 
     @Override

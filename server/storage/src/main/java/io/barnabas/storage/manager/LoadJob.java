@@ -151,7 +151,7 @@ final class LoadJob {
             } catch (ApiException closing) {
                 // A full disk fails both. The log must still be tried again when there is room.
                 e.addSuppressed(closing);
-                log.closeHandlers();
+                log.lifecycle().closeHandlers();
             }
             throwIfCancelled();
             throw new LoadPostponedException(e);

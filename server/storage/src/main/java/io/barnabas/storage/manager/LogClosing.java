@@ -139,7 +139,7 @@ final class LogClosing {
 
     private static void close(UnifiedLog log) throws IOException {
         DiskWatch watch = log.logDir().watch();
-        log.checkFiles();
+        log.repair().check();
         log.flush();
         boolean forced = log.recoveryPoint() >= log.logEndOffset();
         log.close();

@@ -37,7 +37,7 @@ final class LogDeleter {
             log.lifecycle().renameDir(LogFileNames.deleteDirectoryName(log.topicPartition(), unique()));
         } catch (ApiException e) {
             LOG.error("Could not rename {} for its deletion", log.directory(), e);
-            log.closeHandlers();
+            log.lifecycle().closeHandlers();
             return;
         }
         log.logDir().onDeletion(log.topicPartition());
@@ -69,7 +69,7 @@ final class LogDeleter {
             dir.takeOffline("Error while setting " + log.directory() + " aside", new IOException(e));
             throw new ApiException(Errors.KAFKA_STORAGE_ERROR, log.directory() + " could not be set aside", e);
         } finally {
-            log.closeHandlers();
+            log.lifecycle().closeHandlers();
         }
     }
 

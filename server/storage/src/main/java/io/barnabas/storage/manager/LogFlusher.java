@@ -67,14 +67,14 @@ final class LogFlusher {
             return;
         }
         List<Unflushed> most = new ArrayList<>();
-        logs.forEach(log -> most.add(new Unflushed(log, log.unflushedBytes())));
+        logs.forEach(log -> most.add(new Unflushed(log, log.flusher().unflushedBytes())));
         most.sort(Comparator.comparingLong(Unflushed::bytes).reversed());
         for (Unflushed next : most) {
             if (stopped || left <= maxUnflushedBytes / 2) {
                 return;
             }
             try {
-                next.log().flushWithProducers();
+                next.log().flusher().flushWithProducers();
             } catch (RuntimeException | Error e) {
                 LOG.error("Could not flush {}", next.log(), Failures.triage(e));
             }
@@ -93,7 +93,7 @@ final class LogFlusher {
     private static long unflushed(Collection<UnifiedLog> logs) {
         long bytes = 0;
         for (UnifiedLog log : logs) {
-            bytes += log.unflushedBytes();
+            bytes += log.flusher().unflushedBytes();
         }
         return bytes;
     }

@@ -284,7 +284,7 @@ public final class LogManager implements AutoCloseable {
     }
 
     private void followTruncations(UnifiedLog log) {
-        log.setCheckpointer(() -> dirs.checkpoints(log.logDir()).lowerRecoveryPoint(log));
+        log.truncation().setCheckpointer(() -> dirs.checkpoints(log.logDir()).lowerRecoveryPoint(log));
         log.replacements().setTruncationListener(() -> cleaning.onTruncated(log));
     }
 

@@ -50,7 +50,9 @@ final class LogTasks {
         LOG.info("Starting log cleanup with a period of {} ms.", settings.retentionCheckMs());
         every(settings.retentionCheckMs(), manager::cleanupLogs);
         // A follower reads no old segments, so nothing else would notice that they are missing.
-        every(settings.retentionCheckMs(), () -> forEachLog("files", log -> true, UnifiedLog::checkFiles));
+        every(
+                settings.retentionCheckMs(),
+                () -> forEachLog("files", log -> true, log -> log.repair().check()));
         LOG.info("Starting log flusher with a default period of {} ms.", settings.flushCheckMs());
         every(settings.flushCheckMs(), manager::flushDirtyLogs);
         every(settings.flushRecoveryOffsetCheckpointMs(), manager::advanceRecoveryPoints);
@@ -81,7 +83,10 @@ final class LogTasks {
     }
 
     void flushDirtyLogs(long now) {
-        forEachLog("flush", log -> now - log.lastFlushTime() >= log.config().flushMs(), UnifiedLog::flush);
+        forEachLog(
+                "flush",
+                log -> now - log.flusher().lastFlushTime() >= log.config().flushMs(),
+                UnifiedLog::flush);
     }
 
     private void forEachLog(String kind, Predicate<UnifiedLog> which, Consumer<UnifiedLog> task) {

@@ -224,7 +224,7 @@ class ApacheStorageTest {
         assertEquals(LongStream.range(0, 600).boxed().toList(), LogFixture.offsets(clean, 0));
         assertTrue(clean.logSegments().get(0).offsetIndex().entries() > 10);
         assertEquals(300L, clean.offsetForTimestamp(fixture.now + 100).offset());
-        clean.closeHandlers();
+        clean.lifecycle().closeHandlers();
         UnifiedLog recovered = fixture.loadUnclean(CONFIG);
         assertEquals(LongStream.range(0, 600).boxed().toList(), LogFixture.offsets(recovered, 0));
         assertEquals(1, recovered.latestEpoch().orElseThrow());

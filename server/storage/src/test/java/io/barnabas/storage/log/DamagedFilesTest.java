@@ -220,7 +220,7 @@ class DamagedFilesTest {
                 committed.add(offset);
             }
             switch (each) {
-                case ' ' -> log.flushWithProducers();
+                case ' ' -> log.flusher().flushWithProducers();
                 case '.' -> append(log, new RecordBatchBuilder(Compression.NONE));
                 case 'A' -> end(log, 'a', ControlRecordType.ABORT);
                 case 'C' -> end(log, 'c', ControlRecordType.COMMIT);

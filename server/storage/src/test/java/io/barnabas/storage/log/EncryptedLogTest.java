@@ -65,7 +65,7 @@ class EncryptedLogTest {
         PlatformFiles.deleteTree(logs.log().directory());
 
         // When
-        logs.log().checkFiles();
+        logs.log().repair().check();
         logs.append(1, "b");
         logs.kill().start();
 

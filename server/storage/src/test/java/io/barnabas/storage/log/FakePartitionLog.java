@@ -5,15 +5,16 @@ import io.barnabas.common.record.compression.UnpackBudget;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import io.barnabas.storage.producer.VerificationGuard;
-import io.barnabas.storage.validation.SchemaFields;
 import io.barnabas.storage.validation.ValidatedRecords;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /** The base of fake logs: default settings, no producers and no limits. */
 public abstract class FakePartitionLog implements PartitionLog {
+    private volatile LogConfig config = LogConfig.of(Map.of(LogConfigKeys.MAX_MESSAGE_BYTES, "" + Integer.MAX_VALUE));
     private volatile Executor slowDisk;
     private volatile Executor diskThreads = Runnable::run;
     private volatile boolean isTailInDoubt;
@@ -97,29 +98,19 @@ public abstract class FakePartitionLog implements PartitionLog {
         return List.of();
     }
 
-    @Override
-    public String compressionType() {
-        return "producer";
+    /** Changes a setting of the topic. */
+    protected final void configure(String key, Object value) {
+        config = config.withOverrides(Map.of(key, value.toString()));
     }
 
     @Override
-    public boolean allowsDownConversion() {
-        return true;
-    }
-
-    @Override
-    public SchemaFields schemaFields() {
-        return SchemaFields.NONE;
+    public LogConfig config() {
+        return config;
     }
 
     @Override
     public ValidatedRecords validate(MemoryRecords records, UnpackBudget budget) {
         throw new UnsupportedOperationException("Tests with compressed batches need a real log");
-    }
-
-    @Override
-    public int maxMessageBytes() {
-        return Integer.MAX_VALUE;
     }
 
     @Override

@@ -54,7 +54,7 @@ abstract class FiveSegments {
 
     @AfterEach
     void closeLog() {
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
         // The lock is reentrant, so a test with one thread would not notice otherwise.
         assertFalse(log.lock.isLocked(), "the log is still locked");
     }
@@ -76,7 +76,7 @@ abstract class FiveSegments {
     }
 
     void restart(long checkpointedStart) throws IOException {
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
         load(checkpointedStart);
     }
 
@@ -93,7 +93,7 @@ abstract class FiveSegments {
     void loseSegment(long baseOffset) throws IOException {
         log.local.segments().floor(baseOffset).closeUntilUse();
         Files.delete(file(baseOffset, LogFileNames.LOG));
-        log.checkFiles();
+        log.repair().check();
     }
 
     /** Overwrites the header of a segment's batch. */

@@ -153,7 +153,7 @@ class FsyncTest {
 
     @Test
     void shouldKeepTheProducerSnapshotAtTheRecoveryPoint() throws IOException {
-        log.flushWithProducers();
+        log.flusher().flushWithProducers();
 
         assertPowerCutKeeps(RECORDS, ".*5\\.snapshot");
     }
@@ -313,7 +313,7 @@ class FsyncTest {
         remove(name);
 
         // When
-        log.checkFiles();
+        log.repair().check();
 
         // Then
         assertPowerCutKeeps(".*" + name);
@@ -328,7 +328,7 @@ class FsyncTest {
         remove("1.log");
 
         // When
-        log.checkFiles();
+        log.repair().check();
 
         // Then
         assertPowerCutKeeps(RECORDS, ".*1\\.missing");
@@ -347,7 +347,7 @@ class FsyncTest {
                 .appendControlRecord(fixture.now, abort, new EndTransactionMarker(abort, 0).serializeValue());
         log.appendAsLeader(marker.build(), 5, AppendContext.COORDINATOR);
         appendUpTo(8);
-        log.flushWithProducers();
+        log.flusher().flushWithProducers();
         remove("6.index");
         remove("6.txnindex");
 
@@ -355,7 +355,7 @@ class FsyncTest {
         if (restarts) {
             load(0, 8);
         } else {
-            log.checkFiles();
+            log.repair().check();
         }
         PlatformFiles.flushDirectory(log.directory());
 

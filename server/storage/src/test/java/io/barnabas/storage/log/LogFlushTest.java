@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 class LogFlushTest extends FiveSegments {
     @Test
     void shouldCountTheActiveSegmentAsUnflushedUntilAllIsFlushed() throws IOException {
-        assertEquals(5L * SEGMENT_BYTES, log.unflushedBytes());
+        assertEquals(5L * SEGMENT_BYTES, log.flusher().unflushedBytes());
 
         fixture.scheduler.runAll();
-        assertEquals(SEGMENT_BYTES, log.unflushedBytes());
+        assertEquals(SEGMENT_BYTES, log.flusher().unflushedBytes());
         assertEquals(List.of(), filesOf(LogFileNames.UNFLUSHED));
 
         log.flush();
-        assertEquals(0, log.unflushedBytes());
+        assertEquals(0, log.flusher().unflushedBytes());
     }
 
     @Test
@@ -38,7 +38,7 @@ class LogFlushTest extends FiveSegments {
 
         log.flush();
 
-        assertEquals(flushedMs, log.lastFlushTime());
+        assertEquals(flushedMs, log.flusher().lastFlushTime());
         assertEquals(1, log.local.context().flushes().calls().count());
     }
 
@@ -73,11 +73,11 @@ class LogFlushTest extends FiveSegments {
     void shouldKeepOneSnapshotWithinTheActiveSegment() throws IOException {
         // Given
         set("segment.bytes", "1000");
-        log.flushWithProducers();
+        log.flusher().flushWithProducers();
         fixture.append(log, 1, 1);
 
         // When
-        log.flushWithProducers();
+        log.flusher().flushWithProducers();
 
         // Then
         assertEquals(6, log.recoveryPoint());
@@ -86,10 +86,10 @@ class LogFlushTest extends FiveSegments {
 
     @Test
     void shouldKeepASnapshotAtWhichTheNextSegmentBegins() throws IOException {
-        log.flushWithProducers();
+        log.flusher().flushWithProducers();
         fixture.append(log, 1, 1);
 
-        log.flushWithProducers();
+        log.flusher().flushWithProducers();
 
         assertEquals(List.of(1L, 2L, 3L, 4L, 5L, 6L), filesOf(LogFileNames.SNAPSHOT));
     }
@@ -102,7 +102,7 @@ class LogFlushTest extends FiveSegments {
         fixture.append(log, 1, 1);
 
         // When
-        log.flushWithProducers();
+        log.flusher().flushWithProducers();
 
         // Then
         assertEquals(List.of(1L, 2L, 3L, 4L, 6L), filesOf(LogFileNames.SNAPSHOT));
@@ -112,7 +112,7 @@ class LogFlushTest extends FiveSegments {
     void shouldKeepTheSnapshotOfTheActiveSegmentAfterARestart() throws IOException {
         restart(0);
 
-        log.flushWithProducers();
+        log.flusher().flushWithProducers();
 
         assertEquals(List.of(1L, 2L, 3L, 4L, 5L), filesOf(LogFileNames.SNAPSHOT));
     }
@@ -121,7 +121,7 @@ class LogFlushTest extends FiveSegments {
     void shouldWriteNoSnapshotForALogThatIsFlushed() throws IOException {
         log.flush();
 
-        log.flushWithProducers();
+        log.flusher().flushWithProducers();
 
         assertEquals(List.of(1L, 2L, 3L, 4L), filesOf(LogFileNames.SNAPSHOT));
     }
@@ -160,7 +160,7 @@ class LogFlushTest extends FiveSegments {
     void shouldGoOfflineIfTheSnapshotCannotBeWritten() throws IOException {
         block(file(5, LogFileNames.SNAPSHOT));
 
-        assertError(Errors.KAFKA_STORAGE_ERROR, log::flushWithProducers);
+        assertError(Errors.KAFKA_STORAGE_ERROR, log.flusher()::flushWithProducers);
 
         assertTrue(fixture.dir.isOffline());
     }
@@ -176,11 +176,11 @@ class LogFlushTest extends FiveSegments {
 
     @Test
     void shouldLeaveAClosedLogAsItIs() throws IOException {
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
         List<String> files = fixture.files();
 
         log.flush();
-        log.flushWithProducers();
+        log.flusher().flushWithProducers();
 
         assertEquals(files, fixture.files());
         assertEquals(0, log.recoveryPoint());
@@ -191,7 +191,7 @@ class LogFlushTest extends FiveSegments {
     void shouldFlushInARenamedDirectory() {
         log.lifecycle().renameDirOfOpenLog("orders-1");
 
-        log.flushWithProducers();
+        log.flusher().flushWithProducers();
 
         assertEquals(5, log.recoveryPoint());
         assertEquals(

@@ -51,7 +51,7 @@ class LogKillTest {
             if (random.nextBoolean()) {
                 manager.close();
             } else {
-                log.closeHandlers();
+                log.lifecycle().closeHandlers();
                 for (LogDir dir : manager.logDirs()) {
                     dir.close();
                 }

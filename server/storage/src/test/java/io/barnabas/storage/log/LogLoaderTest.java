@@ -57,7 +57,7 @@ class LogLoaderTest {
 
     @AfterEach
     void close() {
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
     }
 
     private Path file(long offset, String suffix) {
@@ -94,7 +94,7 @@ class LogLoaderTest {
         assertEquals(3 * bytes, loader.unflushedBytes());
         log = loader.finish();
         assertEquals(List.of(3, 2, 1), remaining);
-        assertEquals(3 * bytes, log.unflushedBytes());
+        assertEquals(3 * bytes, log.flusher().unflushedBytes());
     }
 
     @Test

@@ -73,7 +73,7 @@ class LogRecoveryTest {
         for (int i = 0; i < 5; i++) {
             fixture.append(log, 1, 1);
         }
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
         Files.writeString(fixture.directory().resolve("leader-epoch-checkpoint"), "");
         LogLoader.Checkpoint checkpoint = new LogLoader.Checkpoint(recoveryPoint, 2L, 5L, false);
         int[] batches = {0};
@@ -191,7 +191,7 @@ class LogRecoveryTest {
         long recoveryPoint = log.recoveryPoint();
         List<Long> bases =
                 log.logSegments().stream().map(segment -> segment.baseOffset()).toList();
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
         Path early = fixture.directory().resolve(String.format("%020d.log", bases.get(0)));
         byte[] earlyBytes = Files.readAllBytes(early);
         earlyBytes[80] ^= 1;
@@ -202,7 +202,7 @@ class LogRecoveryTest {
 
         // Then
         assertEquals(40L, fromPoint.logEndOffset(), "what was flushed is not read again");
-        fromPoint.closeHandlers();
+        fromPoint.lifecycle().closeHandlers();
         UnifiedLog fromStart = fixture.loadUnclean(config);
         assertEquals(0L, fromStart.logEndOffset());
         assertEquals(1, fromStart.numberOfSegments());
@@ -219,7 +219,7 @@ class LogRecoveryTest {
             fixture.append(log, 1, 100);
             LogFixture.inNewSegment(log, CONFIG, () -> fixture.append(log, 1, 100));
         }
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
         Path second = fixture.directory().resolve("00000000000000000002.log");
         byte[] bytes = Files.readAllBytes(second);
         bytes[bytes.length - 1] ^= 1;
@@ -247,7 +247,7 @@ class LogRecoveryTest {
                 0L, fixture.now, 7L, (short) 0, new EndTransactionMarker(ControlRecordType.ABORT, 0));
         log.appendAsLeader(abort, 3, AppendContext.COORDINATOR);
         log.appendAsLeader(LogFixture.idempotent(8L, 0, 2, fixture.now), 4, AppendContext.CLIENT);
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
         for (String name : fixture.files()) {
             if (!name.endsWith(".log")) {
                 Files.delete(fixture.directory().resolve(name));
@@ -372,7 +372,7 @@ class LogRecoveryTest {
         for (long offset = 0; offset < 80; offset += 2) {
             log.appendAsFollower(oldMessages(magic, offset, fixture.now));
         }
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
 
         // When
         UnifiedLog again = fixture.load(CONFIG, new LogLoader.Checkpoint(50L, 0L, 0L, false));

@@ -48,7 +48,7 @@ class LogRepairTest {
     @AfterEach
     void close() {
         assertFalse(log.lock.isLocked());
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
     }
 
     private void restart() throws IOException {
@@ -73,18 +73,18 @@ class LogRepairTest {
         assertEquals(-1, log.repair().incompleteBelow());
         log.repair().markIncomplete(4);
         restart();
-        log.checkFiles();
+        log.repair().check();
         assertEquals(4, log.repair().incompleteBelow());
         assertTrue(log.repair().awaitsRole());
         assertTrue(hasRequestedRole());
 
         log.appendAsLeader(fixture.batch(1, 1), 0);
-        log.checkFiles();
+        log.repair().check();
         assertFalse(log.repair().awaitsRole());
         assertTrue(Files.exists(file(4, LogFileNames.INCOMPLETE)), "a truncation may still remove the record");
 
         log.updateHighWatermark(4);
-        log.checkFiles();
+        log.repair().check();
         assertFalse(Files.exists(file(4, LogFileNames.INCOMPLETE)));
     }
 
@@ -92,7 +92,7 @@ class LogRepairTest {
     void shouldRemoveTheMarkOfAReplacedLogThatWasEmpty() {
         log.repair().markIncomplete(0);
 
-        log.checkFiles();
+        log.repair().check();
 
         assertFalse(Files.exists(file(0, LogFileNames.INCOMPLETE)));
     }
@@ -135,7 +135,7 @@ class LogRepairTest {
 
         assertTrue(copy.repair().isWithheld());
         assertEquals(4, copy.repair().incompleteBelow());
-        copy.closeHandlers();
+        copy.lifecycle().closeHandlers();
     }
 
     @Test
@@ -144,7 +144,7 @@ class LogRepairTest {
         log.repair().updateErasureMark(none -> mark);
         Files.delete(fixture.directory().resolve(ErasureMark.NAME));
 
-        log.checkFiles();
+        log.repair().check();
 
         assertEquals(mark, ErasureMark.read(fixture.directory()));
     }
@@ -157,7 +157,7 @@ class LogRepairTest {
             Path key = logs.log().directory().resolve(TopicKeyFile.NAME);
             Files.delete(key);
 
-            logs.log().checkFiles();
+            logs.log().repair().check();
 
             assertTrue(Files.exists(key));
         }
@@ -169,7 +169,7 @@ class LogRepairTest {
         log.read(1, 1, FetchIsolation.LOG_END, true);
         PlatformFiles.deleteTree(fixture.directory());
 
-        log.checkFiles();
+        log.repair().check();
 
         assertTrue(Files.exists(file(1, LogFileNames.LOG)));
         assertEquals(List.of(1L, 2L), LogFixture.offsets(log, 1));
@@ -181,7 +181,7 @@ class LogRepairTest {
         log.read(1, 1, FetchIsolation.LOG_END, true);
         Files.delete(file(1, LogFileNames.LOG));
 
-        log.checkFiles();
+        log.repair().check();
 
         assertTrue(Files.exists(file(1, LogFileNames.LOG)));
         assertEquals(3, log.recoveryPoint());
@@ -191,7 +191,7 @@ class LogRepairTest {
     void shouldWriteAFileAgainThatIsRemovedDuringTheRepair() throws IOException {
         // Given
         SimVolume volume = new SimVolume(Time.SYSTEM);
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
         root = new SimFileSystem(volume).getPath("/logs");
         fill();
         log.repair().updateErasureMark(none -> new ErasureMark(2, Set.of()));
@@ -204,7 +204,7 @@ class LogRepairTest {
             volume.setStepListener(() -> {});
             volume.erase(mark.toString());
         });
-        log.checkFiles();
+        log.repair().check();
 
         // Then
         assertTrue(Files.exists(mark));
@@ -225,13 +225,13 @@ class LogRepairTest {
     void shouldReplaceAMissingSegmentWithAGapAndFlushTheLog() throws IOException {
         // Given
         fixture.append(log, 1, 1);
-        log.checkFiles();
+        log.repair().check();
         assertEquals(3, log.recoveryPoint());
         assertFalse(hasRequestedRole());
         Files.delete(file(1, LogFileNames.LOG));
 
         // When
-        log.checkFiles();
+        log.repair().check();
 
         // Then
         assertEquals(
@@ -256,7 +256,7 @@ class LogRepairTest {
         Files.delete(file(1, LogFileNames.LOG));
 
         // When
-        log.checkFiles();
+        log.repair().check();
 
         // Then
         assertEquals(1, log.numberOfSegments());
@@ -270,7 +270,7 @@ class LogRepairTest {
 
         Files.delete(file(0, LogFileNames.LOG));
         Files.delete(file(1, LogFileNames.LOG));
-        log.checkFiles();
+        log.repair().check();
         assertEquals(1, log.repair().lastOffsetOfMissingStart());
 
         log.repair().skipMissingStart();
@@ -312,7 +312,7 @@ class LogRepairTest {
         try (SegmentReplacement cleaning = log.replacements().begin()) {
             Files.delete(file(1, LogFileNames.LOG));
 
-            log.checkFiles();
+            log.repair().check();
 
             assertThrows(ReplacementAbortedException.class, cleaning::throwIfAborted);
             assertEquals(!open, log.repair().hasGaps());
@@ -325,7 +325,7 @@ class LogRepairTest {
         byte[] before = Files.readAllBytes(file(1, suffix));
         Files.delete(file(1, suffix));
 
-        log.checkFiles();
+        log.repair().check();
 
         assertArrayEquals(before, Files.readAllBytes(file(1, suffix)));
     }
@@ -336,7 +336,7 @@ class LogRepairTest {
         restart();
         Files.delete(file(3, LogFileNames.TIME_INDEX));
 
-        log.checkFiles();
+        log.repair().check();
 
         assertTrue(Files.exists(file(3, LogFileNames.TIME_INDEX)), "each check would read the segment again");
     }
@@ -346,13 +346,13 @@ class LogRepairTest {
     void shouldNotBringBackALogThatIsClosedOrOffline(boolean closed) throws IOException {
         Files.createFile(root.resolve(LogDir.LOCK_FILE));
         if (closed) {
-            log.closeHandlers();
+            log.lifecycle().closeHandlers();
         } else {
             fixture.dir.takeOffline("Error while reading", new IOException("Input/output error"));
         }
         PlatformFiles.deleteTree(fixture.directory());
 
-        log.checkFiles();
+        log.repair().check();
 
         assertFalse(Files.exists(fixture.directory()));
     }
@@ -362,7 +362,7 @@ class LogRepairTest {
         PlatformFiles.deleteTree(fixture.directory());
         Files.createFile(fixture.directory());
 
-        log.checkFiles();
+        log.repair().check();
 
         assertTrue(fixture.dir.isOffline());
     }

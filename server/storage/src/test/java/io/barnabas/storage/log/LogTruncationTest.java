@@ -55,8 +55,8 @@ class LogTruncationTest extends FiveSegments {
         log.truncateTo(3);
         log.truncateTo(2);
 
-        assertEquals(2, log.takeTruncation());
-        assertEquals(Long.MAX_VALUE, log.takeTruncation());
+        assertEquals(2, log.truncation().takeLowestOffset());
+        assertEquals(Long.MAX_VALUE, log.truncation().takeLowestOffset());
     }
 
     @Test
@@ -85,7 +85,7 @@ class LogTruncationTest extends FiveSegments {
         // Given
         log.flush();
         List<Long> atCheckpoint = new ArrayList<>();
-        log.setCheckpointer(() -> atCheckpoint.addAll(List.of(log.recoveryPoint(), log.size())));
+        log.truncation().setCheckpointer(() -> atCheckpoint.addAll(List.of(log.recoveryPoint(), log.size())));
 
         // When
         if (fully) {
@@ -149,7 +149,7 @@ class LogTruncationTest extends FiveSegments {
         assertEquals(List.of(), filesOf(LogFileNames.UNFLUSHED));
         assertEquals(List.of(), log.tier().epochs());
         assertEquals(0, log.producerCount());
-        assertEquals(0, log.takeTruncation());
+        assertEquals(0, log.truncation().takeLowestOffset());
         assertFalse(log.tier().wasTiered());
     }
 
@@ -181,7 +181,7 @@ class LogTruncationTest extends FiveSegments {
     @ParameterizedTest
     @CsvSource({"No space left on device, false", "Too many open files, true"})
     void shouldGoOfflineWithoutDescriptorsButNotOnAFullDisk(String problem, boolean offline) {
-        log.setCheckpointer(() -> {
+        log.truncation().setCheckpointer(() -> {
             throw new IOException(problem);
         });
 

@@ -189,7 +189,7 @@ class MissingFilesTest {
         overwrite(0, 0, ".log");
 
         // When / Then
-        assertThrows(ApiException.class, log::maxTimestamp);
+        assertThrows(ApiException.class, () -> log.offsetForTimestamp(OffsetQuery.MAX_TIMESTAMP));
         assertThrows(ApiException.class, () -> log.offsetForTimestamp(OffsetQuery.EARLIEST));
     }
 
@@ -250,9 +250,9 @@ class MissingFilesTest {
         remove(1, ".log");
 
         // When / Then: before the repair, and after it
-        assertThrows(ApiException.class, log::maxTimestamp);
+        assertThrows(ApiException.class, () -> log.offsetForTimestamp(OffsetQuery.MAX_TIMESTAMP));
         fixture.scheduler.runAll();
-        assertThrows(ApiException.class, log::maxTimestamp);
+        assertThrows(ApiException.class, () -> log.offsetForTimestamp(OffsetQuery.MAX_TIMESTAMP));
     }
 
     @ParameterizedTest
@@ -378,7 +378,7 @@ class MissingFilesTest {
         remove(1, ".index");
 
         // When it is noticed while the broker runs, and at its start
-        log.checkFiles();
+        log.repair().check();
         assertEquals(4, fixture.append(log, 1, 600).firstOffset());
         ApiException offline = assertThrows(ApiException.class, this::restart);
 

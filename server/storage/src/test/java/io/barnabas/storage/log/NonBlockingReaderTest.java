@@ -51,7 +51,7 @@ class NonBlockingReaderTest {
 
     @AfterEach
     void close() {
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
     }
 
     private void append(int batches, int valueSize) {

@@ -49,8 +49,8 @@ class PowerFailureTest {
         // Given
         UnifiedLog log = fixture.create(CONFIG);
         append(log, 3);
-        log.flushWithProducers();
-        log.closeHandlers();
+        log.flusher().flushWithProducers();
+        log.lifecycle().closeHandlers();
         Files.write(LogFileNames.file(fixture.directory(), 0, LogFileNames.TXN_INDEX), new byte[AbortedTxn.SIZE]);
 
         // When
@@ -74,7 +74,7 @@ class PowerFailureTest {
         // Given
         UnifiedLog log = fixture.create(CONFIG);
         byte[] shortened = appendThreeSegments(log);
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
         Files.write(log.logSegments().get(0).logFile(), shortened);
 
         // When
@@ -91,7 +91,7 @@ class PowerFailureTest {
         UnifiedLog log = fixture.create(CONFIG);
         byte[] shortened = appendThreeSegments(log);
         log.flush();
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
         Files.write(log.logSegments().get(0).logFile(), shortened);
 
         // When
@@ -112,7 +112,7 @@ class PowerFailureTest {
         assertEquals(2, log.numberOfSegments());
 
         // When
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
         Files.write(log.logSegments().get(1).logFile(), new byte[0]);
         UnifiedLog again = fixture.loadUnclean(CONFIG);
 
@@ -131,7 +131,7 @@ class PowerFailureTest {
 
         // When
         assertThrows(ApiException.class, () -> log.truncateTo(2));
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
         UnifiedLog again = fixture.loadUnclean(CONFIG);
 
         // Then
@@ -146,7 +146,7 @@ class PowerFailureTest {
         log.appendAsFollower(MemoryRecords.withEndTransactionMarker(
                 1, fixture.now, 7, (short) 0, new EndTransactionMarker(ControlRecordType.ABORT, 0)));
         log.flush();
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
         Path index = LogFileNames.file(fixture.directory(), 0, LogFileNames.TXN_INDEX);
         Files.setLastModifiedTime(index, FileTime.fromMillis(0));
         // Without it, the segment is read from its start.

@@ -58,7 +58,7 @@ class ProducerRecoveryTest {
         append(log, 8L, 0, 1);
         log.flush();
         log.maybeIncrementLogStartOffset(3L);
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
 
         // When
         UnifiedLog again = fixture.load(CONFIG, new LogLoader.Checkpoint(4L, 3L, 4L, false));
@@ -76,7 +76,7 @@ class ProducerRecoveryTest {
         UnifiedLog second = fixture.loadClean(CONFIG, 3L);
         append(second, 8L, 0, 1);
         second.maybeIncrementLogStartOffset(4L);
-        second.closeHandlers();
+        second.lifecycle().closeHandlers();
 
         // When
         UnifiedLog again = fixture.load(CONFIG, new LogLoader.Checkpoint(3L, 4L, 4L, false));
@@ -91,7 +91,7 @@ class ProducerRecoveryTest {
         LogFixture.inNewSegment(log, CONFIG, () -> append(log, 8L, 0, 1));
         log.maybeIncrementLogStartOffset(3L);
         assertEquals(1, log.deleteOldSegments());
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
 
         // When
         UnifiedLog again = fixture.load(CONFIG, new LogLoader.Checkpoint(3L, 3L, 4L, false));

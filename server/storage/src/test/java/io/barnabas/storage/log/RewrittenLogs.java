@@ -70,7 +70,7 @@ public final class RewrittenLogs implements AutoCloseable {
 
     /** Closes the files as they are. */
     RewrittenLogs kill() throws IOException {
-        manager.allLogs().forEach(UnifiedLog::closeHandlers);
+        manager.allLogs().forEach(log -> log.lifecycle().closeHandlers());
         for (LogDir dir : manager.logDirs()) {
             dir.close();
         }

@@ -232,7 +232,7 @@ class SegmentReplacementTest {
                 assertEquals(end, reloaded.logEndOffset(), where);
                 assertEquals(List.of(), leftOvers(setup.fixture.directory()), where);
                 assertNotNull(reloaded.lastRecordsOfActiveProducers().get(5L), where);
-                reloaded.closeHandlers();
+                reloaded.lifecycle().closeHandlers();
             }
         }
     }
@@ -383,7 +383,7 @@ class SegmentReplacementTest {
         }
         long end = setup.log.logEndOffset();
         List<AbortedTxn> aborted = setup.log.abortedTransactions(0, end);
-        setup.log.closeHandlers();
+        setup.log.lifecycle().closeHandlers();
 
         // When
         Files.delete(index);

@@ -42,12 +42,12 @@ class TailRecoveryTest {
         fixture = new LogFixture(root);
         UnifiedLog written = fixture.create(CONFIG);
         append(written, FLUSHED);
-        written.flushWithProducers();
+        written.flusher().flushWithProducers();
         flushedBytes = (int) written.size();
         append(written, 20);
         assertEquals(FLUSHED, written.recoveryPoint());
-        assertEquals(written.size() - flushedBytes, written.unflushedBytes());
-        written.closeHandlers();
+        assertEquals(written.size() - flushedBytes, written.flusher().unflushedBytes());
+        written.lifecycle().closeHandlers();
         log = Files.readAllBytes(file(".log"));
         index = Arrays.copyOf(Files.readAllBytes(file(".index")), 2000);
         timeIndex = Arrays.copyOf(Files.readAllBytes(file(".timeindex")), 2400);
@@ -144,7 +144,7 @@ class TailRecoveryTest {
 
             // Then
             assertEquals(FLUSHED + (length - flushedBytes) / batch, again.logEndOffset(), "cut at " + length);
-            again.closeHandlers();
+            again.lifecycle().closeHandlers();
         }
     }
 
@@ -188,7 +188,7 @@ class TailRecoveryTest {
 
         // Then
         assertEquals(79, damaged.activeProducers().get(0).lastSeq());
-        damaged.closeHandlers();
+        damaged.lifecycle().closeHandlers();
         Files.deleteIfExists(snapshot);
         expectAll(loader().load());
     }
@@ -232,7 +232,7 @@ class TailRecoveryTest {
         // Given a second segment. Apache Kafka leaves no mark at the end of the first
         UnifiedLog rolled = loader().load();
         LogFixture.inNewSegment(rolled, CONFIG, () -> append(rolled, 1));
-        rolled.closeHandlers();
+        rolled.lifecycle().closeHandlers();
         Files.delete(fixture.directory().resolve("00000000000000000080.unflushed"));
         Files.delete(fixture.directory().resolve("000000000000000000" + FLUSHED + ".snapshot"));
         int batch = flushedBytes / FLUSHED;
@@ -265,14 +265,14 @@ class TailRecoveryTest {
         // Given
         UnifiedLog again = loader().load();
         again.appendAsLeader(LogFixture.producer(9L, 0, true, 2, fixture.now), 0, AppendContext.CLIENT);
-        again.flushWithProducers();
+        again.flusher().flushWithProducers();
         long recoveryPoint = again.recoveryPoint();
         again.appendAsLeader(
                 MemoryRecords.withEndTransactionMarker(
                         0L, fixture.now, 9L, (short) 0, new EndTransactionMarker(ControlRecordType.ABORT, 0)),
                 0,
                 AppendContext.COORDINATOR);
-        again.closeHandlers();
+        again.lifecycle().closeHandlers();
         Files.deleteIfExists(file(".txnindex"));
 
         // When
@@ -294,18 +294,18 @@ class TailRecoveryTest {
         // When
         for (int i = 0; i < 5; i++) {
             append(again, 3);
-            again.flushWithProducers();
+            again.flusher().flushWithProducers();
         }
 
         // Then
         assertEquals(95L, again.recoveryPoint());
-        assertEquals(0, again.unflushedBytes());
+        assertEquals(0, again.flusher().unflushedBytes());
         List<String> snapshots = fixture.files().stream()
                 .filter(name -> name.endsWith(".snapshot"))
                 .toList();
         assertEquals(List.of("00000000000000000095.snapshot"), snapshots);
         LogFixture.inNewSegment(again, CONFIG, () -> append(again, 1));
-        again.flushWithProducers();
+        again.flusher().flushWithProducers();
         assertTrue(fixture.files().contains("00000000000000000095.snapshot"), "that of the segment stays");
         assertTrue(fixture.files().contains("00000000000000000096.snapshot"));
         again.close();

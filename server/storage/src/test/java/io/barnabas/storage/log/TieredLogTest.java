@@ -259,7 +259,7 @@ class TieredLogTest extends FiveSegments {
     @Test
     void shouldNeverLookForRecordsOfTheMetadataTopicInTheTier() throws IOException {
         // Given: leader epochs that begin below the first segment, as after a power cut
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
         Files.delete(file(0, LogFileNames.LOG));
         LogContext context = new LogContext(
                 new TopicPartition("__remote_log_metadata", 0),
@@ -316,7 +316,7 @@ class TieredLogTest extends FiveSegments {
         deleteLocallyBelow(2);
         log.logSegments().get(0).closeUntilUse();
         Files.delete(file(2, LogFileNames.LOG));
-        log.checkFiles();
+        log.repair().check();
 
         // When
         log.repair().skipMissingStart();

@@ -104,7 +104,7 @@ class LogLoadingTest {
 
     private static void kill(LogManager killed) throws IOException {
         for (UnifiedLog log : killed.allLogs()) {
-            log.closeHandlers();
+            log.lifecycle().closeHandlers();
         }
         for (LogDir dir : killed.logDirs()) {
             dir.close();

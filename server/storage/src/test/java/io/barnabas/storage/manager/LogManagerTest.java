@@ -171,7 +171,7 @@ class LogManagerTest {
         LogManager killed = started();
         UnifiedLog log = killed.getOrCreateLog(TP, Optional.empty(), true);
         append(log, 30);
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
         killed.logDirs().forEach(dir -> assertFalse(dir.isOffline()));
         for (LogDir dir : killed.logDirs()) {
             dir.close();

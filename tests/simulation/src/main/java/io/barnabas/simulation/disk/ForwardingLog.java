@@ -6,13 +6,13 @@ import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogAppendInfo;
+import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.TierStart;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import io.barnabas.storage.producer.VerificationGuard;
-import io.barnabas.storage.validation.SchemaFields;
 import io.barnabas.storage.validation.ValidatedRecords;
 import java.util.List;
 import java.util.OptionalInt;
@@ -144,11 +144,6 @@ public class ForwardingLog implements PartitionLog {
     }
 
     @Override
-    public TimestampAndOffset maxTimestamp() {
-        return log.maxTimestamp();
-    }
-
-    @Override
     public int epochForOffset(long offset) {
         return log.epochForOffset(offset);
     }
@@ -159,38 +154,13 @@ public class ForwardingLog implements PartitionLog {
     }
 
     @Override
-    public int minInSyncReplicas() {
-        return log.minInSyncReplicas();
-    }
-
-    @Override
-    public boolean isDeletable() {
-        return log.isDeletable();
+    public LogConfig config() {
+        return log.config();
     }
 
     @Override
     public List<Long> boundariesBefore(long timestamp) {
         return log.boundariesBefore(timestamp);
-    }
-
-    @Override
-    public String compressionType() {
-        return log.compressionType();
-    }
-
-    @Override
-    public boolean allowsDownConversion() {
-        return log.allowsDownConversion();
-    }
-
-    @Override
-    public SchemaFields schemaFields() {
-        return log.schemaFields();
-    }
-
-    @Override
-    public int maxMessageBytes() {
-        return log.maxMessageBytes();
     }
 
     @Override

@@ -74,11 +74,14 @@ final class OldFetchVersions {
         } catch (ApiException e) {
             return e.error();
         }
-        if (log != null && CompressionType.ZSTD.label().equals(log.compressionType())) {
+        if (log != null && CompressionType.ZSTD.label().equals(log.config().compressionType())) {
             return Errors.UNSUPPORTED_COMPRESSION_TYPE;
         }
         // message.downconversion.enable applies only to consumers (KIP-283).
-        boolean forbidden = log != null && !fromFollower && needConversion(version) && !log.allowsDownConversion();
+        boolean forbidden = log != null
+                && !fromFollower
+                && needConversion(version)
+                && !log.config().messageDownconversionEnable();
         return forbidden ? Errors.UNSUPPORTED_VERSION : Errors.NONE;
     }
 

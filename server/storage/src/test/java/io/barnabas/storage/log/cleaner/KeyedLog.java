@@ -102,6 +102,6 @@ final class KeyedLog implements AutoCloseable {
 
     @Override
     public void close() {
-        log.closeHandlers();
+        log.lifecycle().closeHandlers();
     }
 }
