@@ -560,7 +560,7 @@ public final class KafkaServer {
         }
         if (logManager != null) {
             if (coordination.lastBrokerEpoch() == BrokerRegistration.NO_EPOCH) {
-                logManager.keepUncleanDirs();
+                logManager.loading().keepUnclean();
             }
             logManager.shutdown(coordination.lastBrokerEpoch());
         }

@@ -312,7 +312,7 @@ final class OpenErasure {
         } else if (!formerlyTiered.contains(topic)) {
             return null;
         }
-        RemoteTier tier = log.logDir().tier();
+        RemoteTier tier = logs.tier();
         return tier == null
                 ? "The topic was tiered, but this broker has no remote store that it could list. Give it the store."
                 : listings.obstacle(tier, requireNonNull(view.topicIds().get(topic)))

@@ -1,7 +1,7 @@
 package io.barnabas.feature.tier;
 
 import io.barnabas.common.protocol.ApiException;
-import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.TieredLog;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ final class CachedChunk {
 
     /** The log whose readers wait for it. Null while none does, so that the cache keeps no deleted log in memory. */
     @Nullable
-    UnifiedLog waiter;
+    TieredLog waiter;
 
     @Nullable
     Chunk chunk;

@@ -15,7 +15,7 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.quota.TokenBucket;
 import io.barnabas.storage.file.PageCache;
 import io.barnabas.storage.log.LogDir;
-import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.TieredLog;
 import io.barnabas.storage.space.FileDescriptors;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -91,7 +91,7 @@ final class ChunkCache {
      * @param depth the number of chunks in the read-ahead; 0 for none
      * @throws ApiException if its download has just failed
      */
-    synchronized @Nullable Chunk poll(UnifiedLog log, ChunkRange range, Need need, int depth) {
+    synchronized @Nullable Chunk poll(TieredLog log, ChunkRange range, Need need, int depth) {
         CachedChunk entry = entries.get(range.key());
         if (entry != null && entry.failure != null) {
             if (loop.nowMs() - entry.usedMs < StoreReads.FAILURE_LIFETIME_MS) {
@@ -298,7 +298,7 @@ final class ChunkCache {
     }
 
     private void notifyWaiter(CachedChunk entry) {
-        UnifiedLog log;
+        TieredLog log;
         synchronized (this) {
             log = entry.waiter;
             entry.waiter = null;

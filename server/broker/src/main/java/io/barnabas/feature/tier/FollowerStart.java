@@ -16,7 +16,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.log.OffsetQuery;
 import io.barnabas.storage.log.TierStart;
-import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.TieredLog;
 import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.producer.ProducerSnapshotFile;
 import io.barnabas.storage.tier.RemoteSegment;
@@ -77,7 +77,7 @@ final class FollowerStart {
     }
 
     /** The future fails with an {@link ApiException}. */
-    synchronized CompletableFuture<TierStart> find(UnifiedLog log, int leaderId, int leaderEpoch) {
+    synchronized CompletableFuture<TierStart> find(TieredLog log, int leaderId, int leaderEpoch) {
         Leader leader = new Leader(leaderId, leaderEpoch, log.topicPartition());
         Uuid topicId = log.topicId().orElse(Uuid.ZERO_UUID);
         long deadlineMs = loop.nowMs() + TIMEOUT_MS;

@@ -8,7 +8,7 @@ import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.config.KafkaConfig;
-import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.TieredLog;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -60,7 +60,7 @@ final class IndexCache {
     private final Map<Record, Entry> done = new LinkedHashMap<>(16, 0.75f, true);
 
     /** The log whose readers wait for each running lookup. */
-    private final Map<Record, UnifiedLog> running = new LinkedHashMap<>();
+    private final Map<Record, TieredLog> running = new LinkedHashMap<>();
 
     private long heapBytes;
 
@@ -76,7 +76,7 @@ final class IndexCache {
      * @throws ApiException if the lookup has just failed
      */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-    <V extends Value> @Nullable V poll(Record key, UnifiedLog log, Need need, Supplier<CompletableFuture<V>> lookup) {
+    <V extends Value> @Nullable V poll(Record key, TieredLog log, Need need, Supplier<CompletableFuture<V>> lookup) {
         synchronized (this) {
             Entry entry = done.get(key);
             long nowMs = loop.nowMs();
@@ -130,7 +130,7 @@ final class IndexCache {
             entry.failure = toError(thrown);
             entry.expiryMs = entry.usedMs + StoreReads.FAILURE_LIFETIME_MS;
         }
-        UnifiedLog log;
+        TieredLog log;
         synchronized (this) {
             log = running.remove(key);
             add(key, entry);

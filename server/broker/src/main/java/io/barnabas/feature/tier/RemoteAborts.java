@@ -3,7 +3,7 @@ package io.barnabas.feature.tier;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.TieredLog;
 import io.barnabas.storage.log.index.AbortedTxn;
 import io.barnabas.storage.producer.CorruptSnapshotException;
 import io.barnabas.storage.producer.ProducerSnapshotFile;
@@ -140,8 +140,8 @@ final class RemoteAborts {
 
     /** If retention deletes a segment during the search, the local start offset changes, and with it the key of the result. */
     private @Nullable Found inLocalLog(RemoteLog remote, Chunk chunk, long localStart, long endOffset, Need need) {
-        UnifiedLog log = remote.log();
-        if (log.repair().hasGaps()) {
+        TieredLog log = remote.log();
+        if (log.hasGaps()) {
             throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "Segments of " + log.topicPartition() + " are missing");
         }
         InLocalLog key = new InLocalLog(chunk.range().key(), localStart, endOffset, log.truncations());

@@ -5,7 +5,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.feature.tier.rules.Lineage;
 import io.barnabas.feature.tier.rules.PartitionSegments;
-import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.TieredLog;
 import io.barnabas.storage.tier.RemoteSegment;
 import java.util.Comparator;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +40,7 @@ final class RemoteLog {
     private static final class CaughtUp implements IndexCache.Value {}
 
     private final Services services;
-    private final UnifiedLog log;
+    private final TieredLog log;
     private final Uuid topicId;
     private final PartitionSegments segments;
     private final Lineage lineage;
@@ -49,7 +49,7 @@ final class RemoteLog {
     private boolean isLoading;
 
     /** @throws ApiException REPLICA_NOT_AVAILABLE while the metadata is loading */
-    RemoteLog(Services services, UnifiedLog log) {
+    RemoteLog(Services services, TieredLog log) {
         this.services = services;
         this.log = log;
         this.topicId = log.topicId().orElse(Uuid.ZERO_UUID);
@@ -60,10 +60,10 @@ final class RemoteLog {
                     Errors.REPLICA_NOT_AVAILABLE, "The remote segments of " + log.topicPartition() + " are loading");
         }
         this.segments = known;
-        this.lineage = new Lineage(log.tier().epochs(), log.logStartOffset(), log.logEndOffset());
+        this.lineage = new Lineage(log.epochs(), log.logStartOffset(), log.logEndOffset());
     }
 
-    UnifiedLog log() {
+    TieredLog log() {
         return log;
     }
 

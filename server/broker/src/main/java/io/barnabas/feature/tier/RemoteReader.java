@@ -13,7 +13,7 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.RemoteTier;
-import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.TieredLog;
 import io.barnabas.storage.log.index.AbortedTxn;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import java.io.IOException;
@@ -66,7 +66,7 @@ final class RemoteReader {
 
     /** See {@link RemoteTier#tryRead}. */
     FetchDataInfo tryRead(
-            UnifiedLog log,
+            TieredLog log,
             long offset,
             int maxBytes,
             FetchIsolation isolation,
@@ -143,12 +143,12 @@ final class RemoteReader {
     }
 
     /** See {@link RemoteTier#search}. */
-    CompletableFuture<TimestampAndOffset> search(UnifiedLog log, long timestamp, long endOffset) {
+    CompletableFuture<TimestampAndOffset> search(TieredLog log, long timestamp, long endOffset) {
         return new RemoteSearch(services, loop, log, timestamp, endOffset).start();
     }
 
     /** See {@link RemoteTier#searchMax}. */
-    CompletableFuture<TimestampAndOffset> searchMax(UnifiedLog log, long minTimestamp, long endOffset) {
+    CompletableFuture<TimestampAndOffset> searchMax(TieredLog log, long minTimestamp, long endOffset) {
         long limit = new RemoteLog(services, log).maxTimestampBelow(endOffset);
         LongFunction<CompletableFuture<TimestampAndOffset>> search = timestamp -> search(log, timestamp, endOffset);
         if (limit < minTimestamp) {

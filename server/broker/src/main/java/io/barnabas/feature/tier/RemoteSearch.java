@@ -5,7 +5,7 @@ import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.FileBatchCursor;
-import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.TieredLog;
 import io.barnabas.storage.log.segment.SegmentScan;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.tier.RemoteSegment;
@@ -37,7 +37,7 @@ final class RemoteSearch {
     private final CompletableFuture<TimestampAndOffset> result = new CompletableFuture<>();
     private final RemoteLog.Services services;
     private final Loop loop;
-    private final UnifiedLog log;
+    private final TieredLog log;
     private final long timestamp;
     private final long endOffset;
     private final long startMs;
@@ -47,7 +47,7 @@ final class RemoteSearch {
 
     private boolean hasFailed;
 
-    RemoteSearch(RemoteLog.Services services, Loop loop, UnifiedLog log, long timestamp, long endOffset) {
+    RemoteSearch(RemoteLog.Services services, Loop loop, TieredLog log, long timestamp, long endOffset) {
         this.services = services;
         this.loop = loop;
         this.log = log;

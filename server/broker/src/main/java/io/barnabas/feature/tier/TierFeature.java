@@ -13,10 +13,9 @@ import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
-import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.RemoteTier;
 import io.barnabas.storage.log.TierStart;
-import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.TieredLog;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.manager.LogManager;
 import java.util.ArrayList;
@@ -147,27 +146,27 @@ public final class TierFeature implements Feature, RemoteTier {
 
     @Override
     public FetchDataInfo tryRead(
-            PartitionLog log,
+            TieredLog log,
             long offset,
             int maxBytes,
             FetchIsolation isolation,
             boolean minOneMessage,
             int prepareBytes) {
-        return reader.tryRead((UnifiedLog) log, offset, maxBytes, isolation, minOneMessage, prepareBytes);
+        return reader.tryRead(log, offset, maxBytes, isolation, minOneMessage, prepareBytes);
     }
 
     @Override
-    public CompletableFuture<TimestampAndOffset> search(PartitionLog log, long timestamp, long endOffset) {
-        return reader.search((UnifiedLog) log, timestamp, endOffset);
+    public CompletableFuture<TimestampAndOffset> search(TieredLog log, long timestamp, long endOffset) {
+        return reader.search(log, timestamp, endOffset);
     }
 
     @Override
-    public CompletableFuture<TimestampAndOffset> searchMax(PartitionLog log, long minTimestamp, long endOffset) {
-        return reader.searchMax((UnifiedLog) log, minTimestamp, endOffset);
+    public CompletableFuture<TimestampAndOffset> searchMax(TieredLog log, long minTimestamp, long endOffset) {
+        return reader.searchMax(log, minTimestamp, endOffset);
     }
 
     @Override
-    public CompletableFuture<TierStart> findStart(PartitionLog log, int leaderId, int leaderEpoch) {
-        return followerStart.find((UnifiedLog) log, leaderId, leaderEpoch);
+    public CompletableFuture<TierStart> findStart(TieredLog log, int leaderId, int leaderEpoch) {
+        return followerStart.find(log, leaderId, leaderEpoch);
     }
 }

@@ -74,7 +74,7 @@ public class LogManagerLogs implements PartitionLogs {
         // A log that was open before its topic became tiered knows its true start.
         if (Tiering.isOn(overrides.apply(topicPartition.topic()))
                 && logManager.getLog(topicPartition).isEmpty()
-                && logManager.logDirs().stream().allMatch(dir -> dir.tier() == null)) {
+                && logManager.tier() == null) {
             // This error makes the controller treat the replica as offline.
             throw new ApiException(Errors.KAFKA_STORAGE_ERROR, TieredTopics.refusal(topicPartition.topic()));
         }

@@ -95,7 +95,8 @@ final class RemoteReadFixture implements AutoCloseable, StoreCalls, SegmentSourc
 
     RemoteReadFixture(Path root) throws IOException {
         dir = new LogDir(root, new DiskSpace(root.toString(), this, 0, time), (name, threads) -> thread);
-        LogContext context = new LogContext(PARTITION, dir, new ManualLoop(), time, () -> 86_400_000, new Timer());
+        LogContext context =
+                new LogContext(PARTITION, dir, new ManualLoop(), time, () -> 86_400_000, new Timer(), () -> null);
         Path folder = Files.createDirectories(root.resolve("orders-0"));
         log = new LogLoader(context, folder, logConfig(1 << 20), LogLoader.Checkpoint.NEW).load();
         log.assignTopicId(TOPIC_ID);

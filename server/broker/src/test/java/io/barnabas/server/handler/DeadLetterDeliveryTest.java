@@ -25,9 +25,9 @@ import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogConfig;
-import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.RemoteTier;
 import io.barnabas.storage.log.TierStart;
+import io.barnabas.storage.log.TieredLog;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import java.io.IOException;
@@ -148,27 +148,22 @@ class DeadLetterDeliveryTest extends ShareDeliveryFixture {
 
         @Override
         public FetchDataInfo tryRead(
-                PartitionLog log,
-                long offset,
-                int maxBytes,
-                FetchIsolation isolation,
-                boolean minOne,
-                int prepareBytes) {
+                TieredLog log, long offset, int maxBytes, FetchIsolation isolation, boolean minOne, int prepareBytes) {
             return maxBytes == 1 && pendingReads.getAndDecrement() > 0 ? FetchDataInfo.notReady(1, false) : batch;
         }
 
         @Override
-        public CompletableFuture<TimestampAndOffset> search(PartitionLog log, long timestamp, long endOffset) {
+        public CompletableFuture<TimestampAndOffset> search(TieredLog log, long timestamp, long endOffset) {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        public CompletableFuture<TimestampAndOffset> searchMax(PartitionLog log, long minTimestamp, long endOffset) {
+        public CompletableFuture<TimestampAndOffset> searchMax(TieredLog log, long minTimestamp, long endOffset) {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        public CompletableFuture<TierStart> findStart(PartitionLog log, int leaderId, int leaderEpoch) {
+        public CompletableFuture<TierStart> findStart(TieredLog log, int leaderId, int leaderEpoch) {
             throw new UnsupportedOperationException();
         }
     }

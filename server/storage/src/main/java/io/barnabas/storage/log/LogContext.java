@@ -6,6 +6,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.metrics.Timer;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /**
  * The services and settings that a log needs.
@@ -16,6 +17,7 @@ import java.util.function.IntSupplier;
  * @param time the broker's clock
  * @param producerIdExpirationMs {@code producer.id.expiration.ms} as it is now
  * @param flushes gets how long it took to force segments to the device
+ * @param tier the way to the remote segments; it gives null on a broker without tiered storage
  */
 public record LogContext(
         TopicPartition topicPartition,
@@ -23,7 +25,8 @@ public record LogContext(
         ScheduledExecutorService scheduler,
         Time time,
         IntSupplier producerIdExpirationMs,
-        Timer flushes) {
+        Timer flushes,
+        Supplier<RemoteTier> tier) {
     private static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
 
     /** Whether coordinators keep their state here. */

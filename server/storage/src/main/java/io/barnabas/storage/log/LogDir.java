@@ -73,7 +73,6 @@ public final class LogDir implements AutoCloseable {
 
     private volatile Consumer<LogDir> onFailure = dir -> {};
     private volatile KeyFiles keys;
-    private volatile RemoteTier tier;
     private volatile FileChannel lockChannel;
     private volatile boolean stamped;
     private volatile boolean stampWithdrawn;
@@ -100,15 +99,6 @@ public final class LogDir implements AutoCloseable {
 
     public void share(KeyFiles ofBroker) {
         keys = ofBroker;
-    }
-
-    /** The way to its logs' remote segments; null on a broker without tiered storage. */
-    public RemoteTier tier() {
-        return tier;
-    }
-
-    public void useTier(RemoteTier ofBroker) {
-        tier = ofBroker;
     }
 
     public StrayDirs strays() {

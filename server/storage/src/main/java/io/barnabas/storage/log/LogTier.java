@@ -149,7 +149,7 @@ public final class LogTier {
         if (isTiered() || Boolean.parseBoolean(setting.trim())) {
             return true;
         }
-        RemoteTier remote = local.logDir().tier();
+        RemoteTier remote = local.context().tier().get();
         return local.config().brokerHasTier()
                 && local.topicId()
                         .id()
@@ -415,20 +415,8 @@ public final class LogTier {
         return all.stream().limit(Math.max(0, all.size() - 1));
     }
 
-    FetchDataInfo tryRead(
-            PartitionLog of,
-            long offset,
-            int maxBytes,
-            FetchIsolation isolation,
-            boolean minOneMessage,
-            int prepareBytes) {
-        return offset >= of.limit(isolation)
-                ? LogReader.empty(isolation == FetchIsolation.TXN_COMMITTED)
-                : remote().tryRead(of, offset, maxBytes, isolation, minOneMessage, prepareBytes);
-    }
-
     /** Continues a search by time. The disk comes first, so that this covers what local retention has deleted meanwhile. */
-    CompletableFuture<TimestampAndOffset> search(PartitionLog of, long timestamp, TimestampAndOffset onDisk) {
+    CompletableFuture<TimestampAndOffset> search(TieredLog of, long timestamp, TimestampAndOffset onDisk) {
         if (!offsets.hasRemoteRecords()) {
             return CompletableFuture.completedFuture(onDisk);
         }
@@ -439,7 +427,7 @@ public final class LogTier {
     }
 
     RemoteTier remote() {
-        RemoteTier remote = local.logDir().tier();
+        RemoteTier remote = local.context().tier().get();
         if (remote == null) {
             throw new ApiException(
                     Errors.REPLICA_NOT_AVAILABLE,

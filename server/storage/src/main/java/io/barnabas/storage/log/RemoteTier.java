@@ -8,17 +8,17 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The port through which logs reach the records that are only in tiered storage (KIP-405): those from the log start offset to the {@link
  * PartitionLog#localStartOffset local start offset}. No method blocks. Futures complete on any thread within a time limit, and fail with
- * an {@code ApiException}. Each log passes itself, never a wrapper.
+ * an {@code ApiException}.
  */
 public interface RemoteTier {
     /**
-     * Reads like {@link PartitionLog#tryRead}. The end of a download is reported with {@link UnifiedLog#notifyReaders}.
+     * Reads like {@link PartitionLog#tryRead}. The end of a download is reported with {@link TieredLog#notifyReaders}.
      *
      * @param offset below the local start offset, and below the limit of the isolation
      * @throws io.barnabas.common.protocol.ApiException never with OFFSET_OUT_OF_RANGE, after which consumers would skip records
      */
     FetchDataInfo tryRead(
-            PartitionLog log,
+            TieredLog log,
             long offset,
             int maxBytes,
             FetchIsolation isolation,
@@ -31,13 +31,13 @@ public interface RemoteTier {
      * @param endOffset exclusive: the local start offset
      * @return {@link TimestampAndOffset#NOT_FOUND} if there is none
      */
-    CompletableFuture<TimestampAndOffset> search(PartitionLog log, long timestamp, long endOffset);
+    CompletableFuture<TimestampAndOffset> search(TieredLog log, long timestamp, long endOffset);
 
     /** Like {@link #search}, for the first record with the largest timestamp, if that is at least {@code minTimestamp}. */
-    CompletableFuture<TimestampAndOffset> searchMax(PartitionLog log, long minTimestamp, long endOffset);
+    CompletableFuture<TimestampAndOffset> searchMax(TieredLog log, long minTimestamp, long endOffset);
 
     /** Finds where a follower can start whose next records the leader has only in the tier. */
-    CompletableFuture<TierStart> findStart(PartitionLog log, int leaderId, int leaderEpoch);
+    CompletableFuture<TierStart> findStart(TieredLog log, int leaderId, int leaderEpoch);
 
     /** Whether the store has a segment of this partition, or may have one, because its metadata is not loaded. */
     boolean mayHaveSegments(Uuid topicId, int partition);

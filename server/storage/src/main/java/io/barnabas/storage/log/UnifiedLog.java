@@ -10,6 +10,7 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.UnpackBudget;
 import io.barnabas.storage.compaction.LastRecord;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
+import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.log.index.AbortedTxn;
 import io.barnabas.storage.log.segment.LogSegment;
@@ -39,7 +40,7 @@ import java.util.concurrent.Executor;
  *
  * <p>A failure of the disk is reported as {@link Errors#KAFKA_STORAGE_ERROR} and takes the log directory offline.
  */
-public final class UnifiedLog implements PartitionLog {
+public final class UnifiedLog implements PartitionLog, TieredLog {
     final LogLock lock;
     final LocalLog local;
     final LogOffsets offsets;
@@ -89,6 +90,7 @@ public final class UnifiedLog implements PartitionLog {
         local.setMissingFileListener(repair::schedule);
     }
 
+    @Override
     public TopicPartition topicPartition() {
         return local.topicPartition();
     }
@@ -115,6 +117,7 @@ public final class UnifiedLog implements PartitionLog {
         return local.directory();
     }
 
+    @Override
     public LogDir logDir() {
         return local.logDir();
     }
@@ -133,7 +136,7 @@ public final class UnifiedLog implements PartitionLog {
         }
     }
 
-    /** The id of the topic, if known. */
+    @Override
     public Optional<Uuid> topicId() {
         return local.topicId().id();
     }
@@ -244,7 +247,9 @@ public final class UnifiedLog implements PartitionLog {
                 throw e;
             }
         }
-        return tier.tryRead(this, startOffset, maxBytes, isolation, minOneMessage, prepareBytes);
+        return startOffset >= limit(isolation)
+                ? LogReader.empty(isolation == FetchIsolation.TXN_COMMITTED)
+                : tier.remote().tryRead(this, startOffset, maxBytes, isolation, minOneMessage, prepareBytes);
     }
 
     /** The header of the last batch; null if the log has no records. */
@@ -305,6 +310,11 @@ public final class UnifiedLog implements PartitionLog {
     }
 
     @Override
+    public List<EpochEntry> epochs() {
+        return tier.epochs();
+    }
+
+    @Override
     public void assignEpochStartOffset(int leaderEpoch, long startOffset) {
         lock.lock();
         try {
@@ -347,7 +357,7 @@ public final class UnifiedLog implements PartitionLog {
         readListener = listener;
     }
 
-    /** Wakes the waiting fetches, after a download or a move of the log start offset. */
+    @Override
     public void notifyReaders() {
         readListener.run();
     }
@@ -405,6 +415,11 @@ public final class UnifiedLog implements PartitionLog {
     /** The base offset of the next segment, or else the log end offset. */
     public long segmentEndOffset(LogSegment segment) {
         return local.endOf(segment);
+    }
+
+    @Override
+    public boolean hasGaps() {
+        return repair.hasGaps();
     }
 
     @Override
@@ -497,7 +512,7 @@ public final class UnifiedLog implements PartitionLog {
         }
     }
 
-    /** The aborted transactions that touch the offsets from {@code startOffset} up to {@code upperBound}. */
+    @Override
     public List<AbortedTxn> abortedTransactions(long startOffset, long upperBound) throws IOException {
         return reader.abortedTxns(startOffset, upperBound);
     }
@@ -539,7 +554,7 @@ public final class UnifiedLog implements PartitionLog {
         return encryption;
     }
 
-    /** How often records were truncated. Their files may stay for a while, and the log may copy them again. */
+    @Override
     public int truncations() {
         return truncation.truncations();
     }

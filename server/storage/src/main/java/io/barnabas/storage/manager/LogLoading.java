@@ -271,8 +271,11 @@ public final class LogLoading {
                 .orElse(new LogDirAtStart(dir.toString(), false, -1, Set.of(), null));
     }
 
-    /** Keeps the directories that may have lost records from counting as {@link #isSettled settled}. */
-    void keepUnclean() {
+    /**
+     * Keeps the directories that may have lost records from counting as {@link #isSettled settled}, and so from being marked as cleanly
+     * shut down. Call it if the controller has not been notified of this start.
+     */
+    public void keepUnclean() {
         directories.stream().filter(LogDirLoader::mayHaveLost).forEach(unclean -> incomplete.add(unclean.dir()));
     }
 

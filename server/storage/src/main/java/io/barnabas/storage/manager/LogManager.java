@@ -75,6 +75,7 @@ public final class LogManager implements AutoCloseable {
     private volatile Runnable freeSpaceListener = () -> {};
     private boolean isShutDown;
     private volatile LogCleaning cleaning = LogCleaning.NONE;
+    private volatile RemoteTier tier;
 
     /**
      * A manager that has not touched the disk yet.
@@ -143,8 +144,13 @@ public final class LogManager implements AutoCloseable {
         cleaning = cleaner;
     }
 
-    public void useTier(RemoteTier tier) {
-        logDirs().forEach(dir -> dir.useTier(tier));
+    public void useTier(RemoteTier ofBroker) {
+        tier = ofBroker;
+    }
+
+    /** The way to the remote segments; null on a broker without tiered storage. */
+    public RemoteTier tier() {
+        return tier;
     }
 
     public LogDirWatcher watcher() {
@@ -208,14 +214,6 @@ public final class LogManager implements AutoCloseable {
         return dirs.all().stream().map(loading::atStart).toList();
     }
 
-    /**
-     * Keeps the directories that may have lost records from being marked as cleanly shut down. Call it if the controller has not been
-     * notified of this start.
-     */
-    public void keepUncleanDirs() {
-        loading.keepUnclean();
-    }
-
     /** Takes over logs that are loaded. */
     private final class LoadingListener implements LogLoading.Listener {
         @Override
@@ -274,7 +272,7 @@ public final class LogManager implements AutoCloseable {
     }
 
     private LogContext context(LogDir dir, TopicPartition tp) {
-        return new LogContext(tp, dir, work.scheduler(dir), time, () -> producerIdExpirationMs, flushes);
+        return new LogContext(tp, dir, work.scheduler(dir), time, () -> producerIdExpirationMs, flushes, this::tier);
     }
 
     private UnifiedLog openNew(LogDir dir, TopicPartition tp, Path directory, LogConfig config) throws IOException {

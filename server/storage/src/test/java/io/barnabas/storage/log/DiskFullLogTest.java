@@ -53,8 +53,8 @@ class DiskFullLogTest {
                 new DiskSpace(root.toString(), volume, 64 * MIB, fixture.time),
                 (name, threads) -> fixture.readers);
         Files.createDirectories(fixture.directory());
-        LogContext context =
-                new LogContext(LogFixture.TP, dir, fixture.scheduler, fixture.time, () -> 86_400_000, new Timer());
+        LogContext context = new LogContext(
+                LogFixture.TP, dir, fixture.scheduler, fixture.time, () -> 86_400_000, new Timer(), () -> null);
         log = new LogLoader(context, fixture.directory(), LogConfig.of(Map.of()), LogLoader.Checkpoint.NEW).load();
         append(0);
     }
@@ -117,7 +117,8 @@ class DiskFullLogTest {
     void shouldLetTheMetadataOfTheTierUseTheReserveOnLeadersAndFollowers() throws IOException {
         // Given
         var partition = new TopicPartition("__remote_log_metadata", 0);
-        var context = new LogContext(partition, dir, fixture.scheduler, fixture.time, () -> 86_400_000, new Timer());
+        var context = new LogContext(
+                partition, dir, fixture.scheduler, fixture.time, () -> 86_400_000, new Timer(), () -> null);
         Path folder = Files.createDirectory(root.resolve(partition.toString()));
         UnifiedLog metadata = new LogLoader(context, folder, LogConfig.of(Map.of()), LogLoader.Checkpoint.NEW).load();
         room(60 * MIB);

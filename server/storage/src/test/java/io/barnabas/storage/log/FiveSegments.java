@@ -41,7 +41,7 @@ abstract class FiveSegments {
     @BeforeEach
     void createLog(@TempDir Path root) throws IOException {
         fixture = new LogFixture(root);
-        fixture.dir.useTier(new Tier());
+        fixture.tier = new Tier();
         Files.createDirectories(fixture.directory());
         load(0);
         firstMs = fixture.now;
@@ -136,7 +136,7 @@ abstract class FiveSegments {
 
         @Override
         public FetchDataInfo tryRead(
-                PartitionLog of,
+                TieredLog of,
                 long offset,
                 int maxBytes,
                 FetchIsolation isolation,
@@ -146,17 +146,17 @@ abstract class FiveSegments {
         }
 
         @Override
-        public CompletableFuture<TimestampAndOffset> search(PartitionLog of, long timestamp, long endOffset) {
+        public CompletableFuture<TimestampAndOffset> search(TieredLog of, long timestamp, long endOffset) {
             return search;
         }
 
         @Override
-        public CompletableFuture<TimestampAndOffset> searchMax(PartitionLog of, long minTimestamp, long endOffset) {
+        public CompletableFuture<TimestampAndOffset> searchMax(TieredLog of, long minTimestamp, long endOffset) {
             return search.thenApply(found -> found.timestamp() < minTimestamp ? TimestampAndOffset.NOT_FOUND : found);
         }
 
         @Override
-        public CompletableFuture<TierStart> findStart(PartitionLog of, int leaderId, int leaderEpoch) {
+        public CompletableFuture<TierStart> findStart(TieredLog of, int leaderId, int leaderEpoch) {
             throw new UnsupportedOperationException();
         }
     }

@@ -56,6 +56,7 @@ public final class LogFixture {
             return now * 1_000_000L;
         }
     };
+    volatile RemoteTier tier;
 
     public LogFixture(Path root) {
         this.root = root;
@@ -68,7 +69,7 @@ public final class LogFixture {
     }
 
     LogContext context() {
-        return new LogContext(TP, dir, scheduler, time, () -> 86_400_000, new Timer());
+        return new LogContext(TP, dir, scheduler, time, () -> 86_400_000, new Timer(), () -> tier);
     }
 
     UnifiedLog create(Map<String, String> overrides) throws IOException {

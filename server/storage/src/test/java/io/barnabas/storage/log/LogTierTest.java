@@ -154,7 +154,7 @@ class LogTierTest extends FiveSegments {
         assertTrue(tier.mayHaveCopies());
         tierHasSegments = false;
         assertFalse(tier.mayHaveCopies());
-        fixture.dir.useTier(null);
+        fixture.tier = null;
         assertTrue(tier.mayHaveCopies(), "the tier has not started yet");
     }
 

@@ -267,7 +267,8 @@ class TieredLogTest extends FiveSegments {
                 fixture.scheduler,
                 fixture.time,
                 () -> 86_400_000,
-                new Timer());
+                new Timer(),
+                () -> fixture.tier);
 
         // When
         log = new LogLoader(context, fixture.directory(), config(), new LogLoader.Checkpoint(0, 0, 0, false)).load();

@@ -101,7 +101,7 @@ class LogManagerTest {
         // When: a broker stops before it has registered
         LogManager unregistered = started(clean, added);
         assertEquals(expected, unregistered.atStart());
-        unregistered.keepUncleanDirs();
+        unregistered.loading().keepUnclean();
         unregistered.shutdown(-1L);
 
         // Then

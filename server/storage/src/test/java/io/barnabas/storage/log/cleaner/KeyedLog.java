@@ -47,7 +47,13 @@ final class KeyedLog implements AutoCloseable {
         };
         LogDir dir = new LogDir(root, new DiskSpace("", volume, 0, fixture.time), (name, threads) -> fixture.scheduler);
         LogContext context = new LogContext(
-                new TopicPartition("facts", 0), dir, fixture.scheduler, fixture.time, () -> 86_400_000, new Timer());
+                new TopicPartition("facts", 0),
+                dir,
+                fixture.scheduler,
+                fixture.time,
+                () -> 86_400_000,
+                new Timer(),
+                () -> null);
         Path directory = Files.createDirectory(root.resolve("facts-0"));
         log = new LogLoader(context, directory, config(Map.of()), LogLoader.Checkpoint.NEW).load();
     }
