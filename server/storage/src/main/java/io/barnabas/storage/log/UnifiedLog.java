@@ -40,7 +40,7 @@ import java.util.concurrent.Executor;
  *
  * <p>A failure of the disk is reported as {@link Errors#KAFKA_STORAGE_ERROR} and takes the log directory offline.
  */
-public final class UnifiedLog implements PartitionLog, TieredLog {
+public final class UnifiedLog implements PartitionLog, TieredLog, RewritableLog {
     final LogLock lock;
     final LocalLog local;
     final LogOffsets offsets;
@@ -112,7 +112,7 @@ public final class UnifiedLog implements PartitionLog, TieredLog {
         return logDir().threads();
     }
 
-    /** The partition's directory. */
+    @Override
     public Path directory() {
         return local.directory();
     }
@@ -185,7 +185,7 @@ public final class UnifiedLog implements PartitionLog, TieredLog {
         return offsets.lastStableOffset();
     }
 
-    /** The offset below which everything is on the device. */
+    @Override
     public long recoveryPoint() {
         return local.recoveryPoint();
     }
@@ -338,7 +338,7 @@ public final class UnifiedLog implements PartitionLog, TieredLog {
         retention.maybeIncrementLogStartOffset(newStartOffset);
     }
 
-    /** Deletes the segments that retention or the log start offset allows to delete; returns how many. */
+    @Override
     public int deleteOldSegments() {
         long start = logStartOffset();
         try {
@@ -407,12 +407,12 @@ public final class UnifiedLog implements PartitionLog, TieredLog {
         return local.segments().sizeInBytes();
     }
 
-    /** The segments, oldest first: a snapshot. */
+    @Override
     public List<LogSegment> logSegments() {
         return local.segments().all();
     }
 
-    /** The base offset of the next segment, or else the log end offset. */
+    @Override
     public long segmentEndOffset(LogSegment segment) {
         return local.endOf(segment);
     }
@@ -491,7 +491,7 @@ public final class UnifiedLog implements PartitionLog, TieredLog {
         }
     }
 
-    /** The last record of every active producer, by producer id. Compaction keeps the batches that contain them. */
+    @Override
     public Map<Long, LastRecord> lastRecordsOfActiveProducers() {
         lock.lock();
         try {
@@ -519,7 +519,7 @@ public final class UnifiedLog implements PartitionLog, TieredLog {
 
     // ---------------------------------------------------------------- parts
 
-    /** The interface through which the log cleaner replaces segments. */
+    @Override
     public SegmentReplacements replacements() {
         return replacements;
     }
@@ -541,7 +541,7 @@ public final class UnifiedLog implements PartitionLog, TieredLog {
         return lifecycle;
     }
 
-    /** Handles an error of code that uses the segments itself, and returns the exception for it. */
+    @Override
     public ApiException failed(String what, IOException cause) {
         return local.failed(what, cause);
     }
@@ -550,6 +550,7 @@ public final class UnifiedLog implements PartitionLog, TieredLog {
         return tier;
     }
 
+    @Override
     public LogEncryption encryption() {
         return encryption;
     }
@@ -559,7 +560,7 @@ public final class UnifiedLog implements PartitionLog, TieredLog {
         return truncation.truncations();
     }
 
-    /** Forces all records to the device and moves the recovery point to the end. */
+    @Override
     public void flush() {
         flush.flush(logEndOffset());
     }

@@ -2,7 +2,7 @@ package io.barnabas.storage.manager;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.log.LogDir;
-import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.RewritableLog;
 
 /**
  * Notifies the log cleaner of events in the log manager. The methods do not wait for a running cleaning. A cleaning
@@ -17,24 +17,24 @@ public interface LogCleaning {
         }
 
         @Override
-        public void onTruncated(UnifiedLog log) {}
+        public void onTruncated(RewritableLog log) {}
 
         @Override
         public void forget(TopicPartition topicPartition, LogDir dir) {}
 
         @Override
-        public void onMoved(UnifiedLog from, UnifiedLog to) {}
+        public void onMoved(RewritableLog from, RewritableLog to) {}
     };
 
     /** Whether the cleaner is enabled. It also applies the retention of compacted logs. */
     boolean isEnabled();
 
     /** Reports that a log was truncated, so that what is appended next counts as dirty. It is called under the log's lock. */
-    void onTruncated(UnifiedLog log);
+    void onTruncated(RewritableLog log);
 
     /** Forgets a log that was deleted or is about to be created, so that a new log does not inherit the old state. */
     void forget(TopicPartition topicPartition, LogDir dir);
 
     /** Reports that a log takes the place of one in another log directory. */
-    void onMoved(UnifiedLog from, UnifiedLog to);
+    void onMoved(RewritableLog from, RewritableLog to);
 }

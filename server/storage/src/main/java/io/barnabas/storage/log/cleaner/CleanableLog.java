@@ -2,7 +2,7 @@ package io.barnabas.storage.log.cleaner;
 
 import io.barnabas.common.Durations;
 import io.barnabas.storage.log.LogConfig;
-import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.RewritableLog;
 import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.List;
  * @param compactionDelayMs by how much the oldest dirty record exceeds {@code max.compaction.lag.ms}, 0 if it does not
  */
 record CleanableLog(
-        UnifiedLog log,
+        RewritableLog log,
         long firstDirtyOffset,
         long firstUncleanableOffset,
         long cleanBytes,
@@ -25,7 +25,7 @@ record CleanableLog(
         long compactionDelayMs) {
 
     /** A log and its cleanable range. The active segment and records above the last stable offset are never cleaned. */
-    static CleanableLog of(UnifiedLog log, long firstDirtyOffset, long nowMs) throws IOException {
+    static CleanableLog of(RewritableLog log, long firstDirtyOffset, long nowMs) throws IOException {
         List<LogSegment> segments = log.logSegments();
         long limit = limit(log, segments, firstDirtyOffset, nowMs);
         int last = segments.size() - 1;
@@ -49,7 +49,7 @@ record CleanableLog(
                 log, firstDirtyOffset, uncleanable, clean, cleanable, compactionDelayMs(log, firstDirtyOffset, nowMs));
     }
 
-    private static long limit(UnifiedLog log, List<LogSegment> segments, long firstDirtyOffset, long nowMs)
+    private static long limit(RewritableLog log, List<LogSegment> segments, long firstDirtyOffset, long nowMs)
             throws IOException {
         int last = segments.size() - 1;
         long limit = Math.min(log.lastStableOffset(), segments.get(last).baseOffset());
@@ -64,7 +64,7 @@ record CleanableLog(
         return Math.max(limit, firstDirtyOffset);
     }
 
-    private static long compactionDelayMs(UnifiedLog log, long firstDirtyOffset, long nowMs) throws IOException {
+    private static long compactionDelayMs(RewritableLog log, long firstDirtyOffset, long nowMs) throws IOException {
         LogConfig config = log.config();
         long maxLagMs = Math.max(0, config.maxCompactionLagMs());
         if (maxLagMs == Long.MAX_VALUE) {

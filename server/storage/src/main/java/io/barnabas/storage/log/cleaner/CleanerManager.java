@@ -3,12 +3,14 @@ package io.barnabas.storage.log.cleaner;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.log.LogDir;
-import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.RewritableLog;
+import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -24,9 +26,9 @@ final class CleanerManager {
     private final Logs logs;
     private final CleanerCheckpoints checkpoints;
     private final Time time;
-    private final Set<UnifiedLog> inProgress = ConcurrentHashMap.newKeySet();
+    private final Set<RewritableLog> inProgress = ConcurrentHashMap.newKeySet();
     /** The logs whose cleaning has failed. */
-    private final Set<UnifiedLog> uncleanable = ConcurrentHashMap.newKeySet();
+    private final Set<RewritableLog> uncleanable = ConcurrentHashMap.newKeySet();
 
     private volatile double dirtiestRatio;
     private volatile long maxCompactionDelayMs;
@@ -35,13 +37,13 @@ final class CleanerManager {
     /** The broker's logs, as they are now. */
     interface Logs {
         /** The logs that the cleaner may work on. */
-        Collection<UnifiedLog> all();
+        Collection<? extends RewritableLog> all();
 
         /** Whether the broker serves this log. */
-        boolean serves(UnifiedLog log);
+        boolean serves(RewritableLog log);
 
         /** The future logs, which will replace current logs. The cleaner skips those current logs until then. */
-        Collection<UnifiedLog> future();
+        Collection<? extends RewritableLog> future();
     }
 
     CleanerManager(Logs logs, CleanerCheckpoints checkpoints, Time time) {
@@ -67,7 +69,7 @@ final class CleanerManager {
     }
 
     /** Logs that cannot be cleaned. Thread-safe. */
-    Collection<UnifiedLog> uncleanable() {
+    Collection<RewritableLog> uncleanable() {
         return Collections.unmodifiableSet(uncleanable);
     }
 
@@ -83,7 +85,7 @@ final class CleanerManager {
         long maxDelayMs = 0;
         CleanableLog filthiest = null;
         uncleanable.removeIf(log -> !isServed(log));
-        for (UnifiedLog log : logs.all()) {
+        for (RewritableLog log : logs.all()) {
             if (isFree(log)) {
                 onVisit.accept(log.logDir());
                 CleanableLog candidate = lookAt(log, now);
@@ -105,7 +107,7 @@ final class CleanerManager {
     }
 
     /** Looks at the log again when it is taken, because another thread may have cleaned it meanwhile. */
-    private Optional<CleanableLog> take(UnifiedLog log, long now, Consumer<LogDir> onVisit) {
+    private Optional<CleanableLog> take(RewritableLog log, long now, Consumer<LogDir> onVisit) {
         if (!inProgress.add(log)) {
             return takeFilthiest(onVisit);
         }
@@ -121,7 +123,7 @@ final class CleanerManager {
      * Whether the volume has space for a cleaned segment, which is needed until the old ones are deleted. The coordinators need the
      * remaining space more.
      */
-    private static boolean hasRoomFor(UnifiedLog log) {
+    private static boolean hasRoomFor(RewritableLog log) {
         long bytes = Math.min(log.size(), log.config().segmentBytes());
         boolean room = log.logDir().space().hasRoomFor(bytes);
         if (!room) {
@@ -130,7 +132,7 @@ final class CleanerManager {
         return room;
     }
 
-    private CleanableLog lookAt(UnifiedLog log, long now) {
+    private CleanableLog lookAt(RewritableLog log, long now) {
         try {
             return CleanableLog.of(log, firstDirtyOffset(log), now);
         } catch (NoSuchFileException e) {
@@ -145,8 +147,8 @@ final class CleanerManager {
     }
 
     /** Runs the work for each idle compacted log, which is in progress meanwhile. */
-    void forEachIdle(Consumer<UnifiedLog> work) {
-        for (UnifiedLog log : logs.all()) {
+    void forEachIdle(Consumer<RewritableLog> work) {
+        for (RewritableLog log : logs.all()) {
             if (isFree(log) && inProgress.add(log)) {
                 try {
                     work.accept(log);
@@ -157,7 +159,7 @@ final class CleanerManager {
         }
     }
 
-    private boolean isFree(UnifiedLog log) {
+    private boolean isFree(RewritableLog log) {
         return mayBeCleaned(log)
                 && !inProgress.contains(log)
                 && !uncleanable.contains(log)
@@ -165,22 +167,22 @@ final class CleanerManager {
     }
 
     /** Whether the log may still be cleaned: it is compacted, online, served, not waiting for its key, and not moving. */
-    boolean mayBeCleaned(UnifiedLog log) {
+    boolean mayBeCleaned(RewritableLog log) {
         return log.config().compact()
                 && !log.logDir().isOffline()
                 // A segment that is made of those around a gap would hide it.
-                && !log.repair().hasGaps()
+                && !log.hasGaps()
                 && !(log.config().encrypted() && log.encryption().masterKey().isEmpty())
                 && isServed(log)
                 && !isMoving(log.topicPartition());
     }
 
-    private boolean isServed(UnifiedLog log) {
+    private boolean isServed(RewritableLog log) {
         return logs.serves(log);
     }
 
     private boolean isMoving(TopicPartition tp) {
-        for (UnifiedLog future : logs.future()) {
+        for (RewritableLog future : logs.future()) {
             if (future.topicPartition().equals(tp)) {
                 return true;
             }
@@ -189,17 +191,17 @@ final class CleanerManager {
     }
 
     /** Marks the log as no longer in progress. */
-    void done(UnifiedLog log) {
+    void done(RewritableLog log) {
         inProgress.remove(log);
     }
 
     /** Checkpoints that the log is clean below this offset. */
-    void cleaned(UnifiedLog log, long endOffset) {
+    void cleaned(RewritableLog log, long endOffset) {
         checkpoints.put(log.logDir(), log.topicPartition(), endOffset);
     }
 
     /** Excludes the log from cleaning until the next start. */
-    void markUncleanable(UnifiedLog log, Exception reason) {
+    void markUncleanable(RewritableLog log, Exception reason) {
         LOG.warn(
                 "Unexpected exception thrown when cleaning log {}. Marking its partition ({}) as uncleanable",
                 log,
@@ -215,7 +217,7 @@ final class CleanerManager {
         return partitions;
     }
 
-    private long firstDirtyOffset(UnifiedLog log) {
+    private long firstDirtyOffset(RewritableLog log) {
         TopicPartition tp = log.topicPartition();
         long start = log.localStartOffset();
         OptionalLong known = checkpoints.get(log.logDir(), tp);
@@ -248,8 +250,9 @@ final class CleanerManager {
     }
 
     /** Lowers the first dirty offset of a truncated log to the start of its active segment, if it is above that. */
-    void onTruncated(UnifiedLog log) {
-        long active = log.logSegments().get(log.numberOfSegments() - 1).baseOffset();
+    void onTruncated(RewritableLog log) {
+        List<LogSegment> segments = log.logSegments();
+        long active = segments.get(segments.size() - 1).baseOffset();
         OptionalLong known = checkpoints.get(log.logDir(), log.topicPartition());
         if (known.isPresent() && known.getAsLong() > active) {
             checkpoints.put(log.logDir(), log.topicPartition(), active);
@@ -261,7 +264,7 @@ final class CleanerManager {
     }
 
     /** Passes the cleaned offset to the copy of a moved log. It still holds, because the original was not cleaned during the move. */
-    void onMoved(UnifiedLog from, UnifiedLog to) {
+    void onMoved(RewritableLog from, RewritableLog to) {
         OptionalLong known = checkpoints.get(from.logDir(), from.topicPartition());
         checkpoints.remove(from.logDir(), from.topicPartition());
         if (known.isPresent()) {

@@ -4,7 +4,7 @@ import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.storage.log.LogDir;
-import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.RewritableLog;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -43,7 +43,7 @@ final class CleanerMetrics {
             ofDirectory("uncleanable-partitions-count", dir, () ->
                     (int) uncleanable(dir).count());
             ofDirectory("uncleanable-bytes", dir, () -> uncleanable(dir)
-                    .mapToLong(UnifiedLog::size)
+                    .mapToLong(RewritableLog::size)
                     .sum());
         }
     }
@@ -63,7 +63,7 @@ final class CleanerMetrics {
                 gauge);
     }
 
-    private Stream<UnifiedLog> uncleanable(LogDir dir) {
+    private Stream<RewritableLog> uncleanable(LogDir dir) {
         return manager.uncleanable().stream().filter(log -> log.logDir() == dir);
     }
 

@@ -7,8 +7,8 @@ import io.barnabas.storage.compaction.OffsetMap;
 import io.barnabas.storage.log.DiskFullException;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.ReplacementAbortedException;
+import io.barnabas.storage.log.RewritableLog;
 import io.barnabas.storage.log.SegmentReplacement;
-import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
@@ -76,7 +76,7 @@ public final class CleanerThread {
         return cleaned;
     }
 
-    private void deleteOldSegments(UnifiedLog log) {
+    private void deleteOldSegments(RewritableLog log) {
         visited = log.logDir();
         try {
             log.deleteOldSegments();
@@ -88,7 +88,7 @@ public final class CleanerThread {
     }
 
     private boolean clean(CleanableLog cleanable) {
-        UnifiedLog log = cleanable.log();
+        RewritableLog log = cleanable.log();
         try (SegmentReplacement replacement = log.replacements().begin()) {
             if (!manager.mayBeCleaned(log)) {
                 return false;
@@ -113,7 +113,7 @@ public final class CleanerThread {
     }
 
     private void clean(CleanableLog cleanable, SegmentReplacement replacement) throws IOException {
-        UnifiedLog log = cleanable.log();
+        RewritableLog log = cleanable.log();
         CleaningGuard guard = new CleaningGuard(replacement, stopping, throttler);
         Cleaning.Result result;
         try {
@@ -133,7 +133,7 @@ public final class CleanerThread {
         sayWhatWasInvalid(result);
     }
 
-    private void onDiskFailure(UnifiedLog log, IOException failure) {
+    private void onDiskFailure(RewritableLog log, IOException failure) {
         if (!manager.mayBeCleaned(log)) {
             LOG.info("The cleaning for partition {} is aborted: its files were deleted", log.topicPartition());
             return;
@@ -163,7 +163,7 @@ public final class CleanerThread {
         return new Cleaning.CleanerMemory(map, now.ioBytesPerThread(), buffers);
     }
 
-    private static String name(UnifiedLog log) {
+    private static String name(RewritableLog log) {
         return log.directory().getFileName().toString();
     }
 }

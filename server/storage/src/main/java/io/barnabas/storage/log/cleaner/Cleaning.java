@@ -12,8 +12,8 @@ import io.barnabas.storage.compaction.LastRecord;
 import io.barnabas.storage.compaction.OffsetMap;
 import io.barnabas.storage.compaction.OffsetMapBuilder;
 import io.barnabas.storage.log.ReplacementAbortedException;
+import io.barnabas.storage.log.RewritableLog;
 import io.barnabas.storage.log.SegmentReplacement;
-import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -33,7 +33,7 @@ final class Cleaning {
 
     private final int cleanerId;
     private final CleanableLog cleanable;
-    private final UnifiedLog log;
+    private final RewritableLog log;
     private final SegmentReplacement replacement;
     private final CleaningGuard guard;
     private final CleanerMemory memory;

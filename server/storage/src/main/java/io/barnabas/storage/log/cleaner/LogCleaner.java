@@ -7,6 +7,7 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.RewritableLog;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.manager.LogCleaning;
 import io.barnabas.storage.manager.LogDirWatcher;
@@ -70,7 +71,7 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
                     }
 
                     @Override
-                    public boolean serves(UnifiedLog log) {
+                    public boolean serves(RewritableLog log) {
                         return logManager.getLog(log.topicPartition()).orElse(null) == log;
                     }
 
@@ -195,7 +196,7 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
     }
 
     @Override
-    public void onTruncated(UnifiedLog log) {
+    public void onTruncated(RewritableLog log) {
         manager.onTruncated(log);
     }
 
@@ -205,7 +206,7 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
     }
 
     @Override
-    public void onMoved(UnifiedLog from, UnifiedLog to) {
+    public void onMoved(RewritableLog from, RewritableLog to) {
         manager.onMoved(from, to);
     }
 

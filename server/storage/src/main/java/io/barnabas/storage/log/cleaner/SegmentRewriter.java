@@ -11,8 +11,8 @@ import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.storage.compaction.BatchEraser;
 import io.barnabas.storage.compaction.NeededBatches;
 import io.barnabas.storage.log.ReplacementAbortedException;
+import io.barnabas.storage.log.RewritableLog;
 import io.barnabas.storage.log.SegmentReplacement;
-import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.index.CorruptIndexException;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.log.segment.SegmentScan;
@@ -76,7 +76,7 @@ public final class SegmentRewriter implements AutoCloseable {
      * @throws IOException if the disk fails, or has no space for the copy of a segment
      */
     public Erased erase(
-            UnifiedLog log, KeyHashes keys, long endOffset, BooleanSupplier cancelled, LongConsumer onRemoved)
+            RewritableLog log, KeyHashes keys, long endOffset, BooleanSupplier cancelled, LongConsumer onRemoved)
             throws IOException {
         log.replacements().abort();
         try (SegmentReplacement replacement = log.replacements().begin()) {
@@ -100,7 +100,7 @@ public final class SegmentRewriter implements AutoCloseable {
      * @throws ReplacementAbortedException if the log is being cleaned, truncated or closed
      * @throws IOException if the disk fails, or has no space for the copy of a segment
      */
-    public boolean recode(UnifiedLog log) throws IOException {
+    public boolean recode(RewritableLog log) throws IOException {
         log.encryption().updateKey();
         try (SegmentReplacement replacement = log.replacements().begin()) {
             LogSegment outdated = log.encryption().firstOutdated();
@@ -120,7 +120,7 @@ public final class SegmentRewriter implements AutoCloseable {
      * Looks for keys in about {@code maxBytes} of a log. It changes nothing and is not throttled, like a consumer. It skips damage, which
      * must not keep the other records from being erased.
      */
-    public static Inspected inspect(UnifiedLog log, KeyHashes keys, long fromOffset, int maxBytes) throws IOException {
+    public static Inspected inspect(RewritableLog log, KeyHashes keys, long fromOffset, int maxBytes) throws IOException {
         BatchEraser eraser =
                 new BatchEraser(keys.newMatcher(), Long.MAX_VALUE, log.logEndOffset(), new BufferSupplier(4));
         long readBytes = 0;
@@ -163,14 +163,14 @@ public final class SegmentRewriter implements AutoCloseable {
 
     /** The work on one log. */
     private final class Pass {
-        private final UnifiedLog log;
+        private final RewritableLog log;
         private final SegmentReplacement replacement;
         private final CleaningGuard guard;
         private final SegmentBatches batches;
         /** The offset after the last batch that was read. */
         private long nextOffset;
 
-        Pass(UnifiedLog log, SegmentReplacement replacement, BooleanSupplier cancelled) {
+        Pass(RewritableLog log, SegmentReplacement replacement, BooleanSupplier cancelled) {
             this.log = log;
             this.replacement = replacement;
             long logBytes = log.size();
