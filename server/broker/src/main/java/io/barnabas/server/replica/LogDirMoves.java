@@ -94,8 +94,8 @@ final class LogDirMoves {
                 return Errors.NONE;
             }
             stop(tp);
-            if (!logs.isIn(hosted.partition().log(), directory)) {
-                LogMove move = logs.beginMove(hosted.partition().log(), directory, hosted::replaceLog);
+            if (!hosted.partition().log().isIn(directory)) {
+                LogMove move = logs.beginMove(tp, directory, hosted::replaceLog);
                 moves.put(tp, move);
                 scheduler.execute(() -> copy(tp, hosted, move));
             }

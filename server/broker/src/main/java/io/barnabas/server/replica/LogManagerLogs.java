@@ -315,12 +315,6 @@ public class LogManagerLogs implements PartitionLogs {
     }
 
     @Override
-    public boolean isIn(PartitionLog log, String directory) {
-        return log instanceof UnifiedLog unified
-                && unified.logDir().path().toString().equals(directory);
-    }
-
-    @Override
     public Errors checkDirectory(String directory) {
         LogDir dir = logManager.logDir(directory).orElse(null);
         if (dir == null) {
@@ -335,8 +329,8 @@ public class LogManagerLogs implements PartitionLogs {
     }
 
     @Override
-    public LogMove beginMove(PartitionLog log, String directory, Consumer<PartitionLog> onMoved) {
-        UnifiedLog present = (UnifiedLog) log;
+    public LogMove beginMove(TopicPartition topicPartition, String directory, Consumer<PartitionLog> onMoved) {
+        UnifiedLog present = logManager.getLog(topicPartition).orElseThrow(Errors.KAFKA_STORAGE_ERROR::exception);
         LogDir dir = logManager.logDir(directory).orElseThrow(Errors.LOG_DIR_NOT_FOUND::exception);
         return new UnifiedLogMove(logManager, present, logManager.createFutureLog(present, dir), onMoved);
     }

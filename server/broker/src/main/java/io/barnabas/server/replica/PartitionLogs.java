@@ -169,9 +169,6 @@ public interface PartitionLogs {
     /** All directories with their logs. */
     List<Directory> describe();
 
-    /** Whether the log lies in the directory of that path. */
-    boolean isIn(PartitionLog log, String directory);
-
     /** Whether a log may be moved to the directory of that path: NONE, LOG_DIR_NOT_FOUND or KAFKA_STORAGE_ERROR. */
     Errors checkDirectory(String directory);
 
@@ -179,12 +176,12 @@ public interface PartitionLogs {
     void prefer(TopicPartition topicPartition, String directory);
 
     /**
-     * Begins a copy of a log in another directory. It replaces an earlier copy.
+     * Begins a copy of the partition's log in another directory. It replaces an earlier copy.
      *
      * @param onMoved receives the copy when it takes the place of the log, in an event of the partition's owner
      * @throws io.barnabas.common.protocol.ApiException KAFKA_STORAGE_ERROR, LOG_DIR_NOT_FOUND
      */
-    LogMove beginMove(PartitionLog log, String directory, Consumer<PartitionLog> onMoved);
+    LogMove beginMove(TopicPartition topicPartition, String directory, Consumer<PartitionLog> onMoved);
 
     /** Writes the high watermarks of all logs to the checkpoint files (replication-offset-checkpoint). */
     void checkpointHighWatermarks();

@@ -536,7 +536,7 @@ public final class ReplicaManager {
     public void onLogDirFailure(String directory) {
         partitions.forEach((tp, hosted) -> {
             Partition partition = hosted.partition();
-            if (partition.log() != null && logs.isIn(partition.log(), directory)) {
+            if (partition.log() != null && partition.log().isIn(directory)) {
                 hosted.setLogFailure(new ApiException(Errors.KAFKA_STORAGE_ERROR, directory + " has failed"));
                 fetchers.unfollow(tp);
                 hosted.owner().executeAlways(() -> {

@@ -251,11 +251,10 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
     void shouldNotLeadWithAnIncompleteLogThatHasMovedToAnotherDirectory() {
         // Given
         sendState(1, 1);
-        PartitionLog copy = sendState(1, 1);
+        sendState(1, 1);
 
         // When
-        assertTrue(
-                logs.beginMove(copy, otherDirectory().toString(), moved -> {}).maybeFinish());
+        assertTrue(logs.beginMove(TP, otherDirectory().toString(), moved -> {}).maybeFinish());
 
         // Then
         assertThrows(ApiException.class, () -> sendState(0, 0));

@@ -143,11 +143,6 @@ public final class FakeLogs implements PartitionLogs {
     }
 
     @Override
-    public boolean isIn(PartitionLog log, String directory) {
-        return directory.equals("/all");
-    }
-
-    @Override
     public void checkpointHighWatermarks() {
         checkpoints++;
     }
@@ -192,7 +187,7 @@ public final class FakeLogs implements PartitionLogs {
     public void prefer(TopicPartition topicPartition, String directory) {}
 
     @Override
-    public LogMove beginMove(PartitionLog log, String directory, Consumer<PartitionLog> onMoved) {
+    public LogMove beginMove(TopicPartition topicPartition, String directory, Consumer<PartitionLog> onMoved) {
         return move;
     }
 }

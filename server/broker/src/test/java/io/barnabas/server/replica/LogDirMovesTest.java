@@ -97,7 +97,7 @@ class LogDirMovesTest {
     }
 
     private LogMove beginMove() {
-        return logs.beginMove(log, there.toString(), copy -> log = (UnifiedLog) copy);
+        return logs.beginMove(log.topicPartition(), there.toString(), copy -> log = (UnifiedLog) copy);
     }
 
     private static void copyAll(LogMove move) {
@@ -246,7 +246,7 @@ class LogDirMovesTest {
         assertEquals(Optional.of(new Uuid(1, 2)), log.topicId());
         assertEquals(List.of("orders-0"), directories(there));
         assertEquals(List.of("orders-0-delete"), directories(here));
-        assertTrue(logs.isIn(log, there.toString()));
+        assertTrue(log.isIn(there.toString()));
         append(3, 5);
         manager.shutdown(-1);
         manager = started();

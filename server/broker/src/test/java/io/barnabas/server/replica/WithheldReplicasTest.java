@@ -346,7 +346,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
         // Given
         log().repair().updateErasureMark(mark -> CURRENT);
         LogMove move = logs.beginMove(
-                log(),
+                log().topicPartition(),
                 root.resolve(log().logDir().path().endsWith("a") ? "b" : "a").toString(),
                 moved -> {});
         move.append(move.read(100_000));

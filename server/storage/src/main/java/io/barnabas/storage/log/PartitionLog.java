@@ -197,6 +197,9 @@ public interface PartitionLog {
     /** Whether an append may wait for the disk, because the disk is slow or flush.messages is set. Takes no lock. */
     boolean appendsMayBlock();
 
+    /** Whether the log lies in the log directory of that path. */
+    boolean isIn(String logDirPath);
+
     /** The threads that may wait for this log's disk. All logs of a log directory have the same. */
     Executor diskThreads();
 

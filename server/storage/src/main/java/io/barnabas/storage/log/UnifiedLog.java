@@ -123,6 +123,11 @@ public final class UnifiedLog implements PartitionLog, TieredLog, RewritableLog 
     }
 
     @Override
+    public boolean isIn(String logDirPath) {
+        return logDir().path().toString().equals(logDirPath);
+    }
+
+    @Override
     public LogConfig config() {
         return local.config();
     }

@@ -94,6 +94,11 @@ public abstract class FakePartitionLog implements PartitionLog {
     }
 
     @Override
+    public boolean isIn(String logDirPath) {
+        return logDirPath.equals("/all");
+    }
+
+    @Override
     public List<Long> boundariesBefore(long timestamp) {
         return List.of();
     }

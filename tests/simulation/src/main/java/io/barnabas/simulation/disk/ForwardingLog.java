@@ -179,6 +179,11 @@ public class ForwardingLog implements PartitionLog {
     }
 
     @Override
+    public boolean isIn(String logDirPath) {
+        return log.isIn(logDirPath);
+    }
+
+    @Override
     public long size() {
         return log.size();
     }

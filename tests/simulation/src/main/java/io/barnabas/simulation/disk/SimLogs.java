@@ -14,7 +14,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -109,9 +108,9 @@ public final class SimLogs extends LogManagerLogs {
 
     /** The copy is checked like a recovered log. It must end where the original does. */
     @Override
-    public LogMove beginMove(PartitionLog log, String directory, Consumer<PartitionLog> onMoved) {
-        WatchedLog original = watched(log).orElseThrow();
-        return super.beginMove(original.real(), directory, copy -> {
+    public LogMove beginMove(TopicPartition topicPartition, String directory, Consumer<PartitionLog> onMoved) {
+        WatchedLog original = open.get(topicPartition);
+        return super.beginMove(topicPartition, directory, copy -> {
             original.files().beforeRecovery();
             onMoved.accept(watch((UnifiedLog) copy));
         });
@@ -133,16 +132,5 @@ public final class SimLogs extends LogManagerLogs {
         open.remove(topicPartition);
         wrapped.remove(topicPartition);
         disk.onDeleted(topicPartition);
-    }
-
-    @Override
-    public boolean isIn(PartitionLog log, String directory) {
-        return watched(log).filter(each -> super.isIn(each.real(), directory)).isPresent();
-    }
-
-    private Optional<WatchedLog> watched(PartitionLog log) {
-        return open.values().stream()
-                .filter(each -> wrapped.get(each.real().topicPartition()) == log)
-                .findFirst();
     }
 }

@@ -139,7 +139,7 @@ class LogCrashTest {
             log.real().flush();
 
             // When the power fails right after its move
-            LogMove move = logs.beginMove(log, "/d1", copy -> {});
+            LogMove move = logs.beginMove(partition, "/d1", copy -> {});
             while (!move.maybeFinish()) {
                 move.append(move.read(1_000));
             }
@@ -148,7 +148,7 @@ class LogCrashTest {
 
             // Then only the copy is there, with all records
             logs = startWithBothDirectories(new SimProcess("broker", 0));
-            assertTrue(logs.isIn(logs.getOrCreate(partition, TOPIC_ID, false), "/d1"));
+            assertTrue(logs.getOrCreate(partition, TOPIC_ID, false).isIn("/d1"));
             assertEquals(20, logs.log(partition).logEndOffset());
         }
 
