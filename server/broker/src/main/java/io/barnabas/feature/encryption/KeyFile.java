@@ -1,5 +1,6 @@
 package io.barnabas.feature.encryption;
 
+import static java.util.Objects.requireNonNull;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.barnabas.storage.encryption.KeyUnavailableException;
@@ -61,7 +62,7 @@ public final class KeyFile implements MasterKey {
             Files.deleteIfExists(file);
             throw e;
         }
-        PlatformFiles.flushDirectory(file.toAbsolutePath().getParent());
+        PlatformFiles.flushDirectory(requireNonNull(file.toAbsolutePath().getParent()));
         return name;
     }
 
@@ -92,7 +93,7 @@ public final class KeyFile implements MasterKey {
             Files.deleteIfExists(copy);
             throw e;
         }
-        PlatformFiles.flushDirectory(target.toAbsolutePath().getParent());
+        PlatformFiles.flushDirectory(requireNonNull(target.toAbsolutePath().getParent()));
         return name;
     }
 

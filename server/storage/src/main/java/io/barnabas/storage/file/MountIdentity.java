@@ -1,5 +1,7 @@
 package io.barnabas.storage.file;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,9 +39,9 @@ public final class MountIdentity {
             String bootTime = line(root.resolve("proc/stat"), "btime ");
             // A copy can keep all times but that of the last change of the inode.
             Map<String, Object> stat = Files.readAttributes(file, "unix:dev,ino,ctime");
-            Path device = root.resolve("sys/dev/block/" + majorAndMinor((Long) stat.get("dev")))
+            Path device = root.resolve("sys/dev/block/" + majorAndMinor((Long) requireNonNull(stat.get("dev"))))
                     .toRealPath();
-            if (OLD_KERNEL.matcher(kernel).lookingAt() || isBackdated(file.getParent())) {
+            if (OLD_KERNEL.matcher(kernel).lookingAt() || isBackdated(requireNonNull(file.getParent()))) {
                 return Optional.empty();
             }
             for (String type : List.of("ext4", "xfs")) {

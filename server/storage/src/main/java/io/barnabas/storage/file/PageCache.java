@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Loads parts of files into the operating system's page cache, and estimates how long they stay there. */
 public final class PageCache {
@@ -61,14 +62,14 @@ public final class PageCache {
         private static final int SAMPLE_SPACING_BYTES = 256 * 1024;
 
         /** Null on other systems. It stays open. */
-        static final FileChannel NULL_DEVICE = openNullDevice(FileSystems.getDefault());
+        static final @Nullable FileChannel NULL_DEVICE = openNullDevice(FileSystems.getDefault());
 
         /** Null if mappings cannot be ended. They would then keep deleted segments on the disk until a garbage collection. */
-        private static final Unmapper UNMAPPER = findUnmapper();
+        private static final @Nullable Unmapper UNMAPPER = findUnmapper();
 
         private record Unmapper(Object unsafe, Method invokeCleaner) {}
 
-        private static FileChannel openNullDevice(FileSystem system) {
+        private static @Nullable FileChannel openNullDevice(FileSystem system) {
             if (!System.getProperty("os.name").equals("Linux")) {
                 return null;
             }
@@ -80,7 +81,7 @@ public final class PageCache {
             }
         }
 
-        private static Unmapper findUnmapper() {
+        private static @Nullable Unmapper findUnmapper() {
             if (Runtime.version().feature() >= JAVA_WITHOUT_UNSAFE) {
                 return null;
             }

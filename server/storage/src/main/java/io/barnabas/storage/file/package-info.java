@@ -5,4 +5,7 @@
  * a log directory, and is used only with {@code Files} and {@code FileChannel}. So the file system of that path gets
  * every operation. {@code Path.of}, {@code Path.toFile} and the files of {@code java.io} would bypass it.
  */
+@NullMarked
 package io.barnabas.storage.file;
+
+import org.jspecify.annotations.NullMarked;

@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.AppendOrigin;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The conditions of a leader's append that do not depend on its records.
@@ -12,7 +13,7 @@ import io.barnabas.storage.validation.AppendOrigin;
  * @param afterTakeover true while an unknown producer must begin with sequence number 0, because its earlier batches
  *     may still be on their way from the previous leader
  */
-public record AppendContext(AppendOrigin origin, VerificationGuard guard, boolean afterTakeover) {
+public record AppendContext(AppendOrigin origin, @Nullable VerificationGuard guard, boolean afterTakeover) {
     /** The context for records of a producer. */
     public static final AppendContext CLIENT = new AppendContext(AppendOrigin.CLIENT);
 
@@ -36,7 +37,7 @@ public record AppendContext(AppendOrigin origin, VerificationGuard guard, boolea
     }
 
     /** Creates a context with the guard of a transaction verification, which may be null. */
-    public AppendContext(AppendOrigin origin, VerificationGuard guard) {
+    public AppendContext(AppendOrigin origin, @Nullable VerificationGuard guard) {
         this(origin, guard, false);
     }
 }

@@ -5,6 +5,7 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.validation.ValidatedRecords;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Batches that are appended with one write. They have their offsets, but the log and the producer state do not contain
@@ -63,7 +64,7 @@ final class AppendGroup {
     }
 
     /** The last batch of the same idempotent producer, or null. */
-    private RecordBatch lastOf(RecordBatch batch) {
+    private @Nullable RecordBatch lastOf(RecordBatch batch) {
         for (int i = appends.size() - 1; i >= 0 && batch.hasProducerId(); i--) {
             RecordBatch other = appends.get(i).valid().batch();
             if (other.producerId() == batch.producerId()) {

@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when the volume of a log directory is full, the process lacks file descriptors, or a log waits for its key or for the repair
@@ -11,7 +12,7 @@ import io.barnabas.common.protocol.Errors;
 public final class DiskFullException extends ApiException {
     private static final long serialVersionUID = 1L;
 
-    DiskFullException(String message, Throwable cause) {
+    DiskFullException(String message, @Nullable Throwable cause) {
         super(Errors.KAFKA_STORAGE_ERROR, message, cause);
     }
 }

@@ -4,6 +4,7 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Records;
 import io.barnabas.storage.log.index.AbortedTxn;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of reading a log.
@@ -16,7 +17,11 @@ import java.util.List;
  * @param pending null unless {@link PartitionLog#tryRead} has found that the records are not ready yet
  */
 public record FetchDataInfo(
-        Records records, boolean firstEntryIncomplete, List<AbortedTxn> abortedTransactions, Cut cut, Pending pending) {
+        Records records,
+        boolean firstEntryIncomplete,
+        @Nullable List<AbortedTxn> abortedTransactions,
+        Cut cut,
+        @Nullable Pending pending) {
     /** The reason why a read has stopped before its limits. */
     public enum Cut {
         NONE,
@@ -37,7 +42,8 @@ public record FetchDataInfo(
      */
     public record Pending(int bytes, boolean isNew, int maxWaitMs) {}
 
-    public FetchDataInfo(Records records, boolean firstEntryIncomplete, List<AbortedTxn> abortedTransactions) {
+    public FetchDataInfo(
+            Records records, boolean firstEntryIncomplete, @Nullable List<AbortedTxn> abortedTransactions) {
         this(records, firstEntryIncomplete, abortedTransactions, Cut.NONE, null);
     }
 

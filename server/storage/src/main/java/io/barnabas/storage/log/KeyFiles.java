@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -139,6 +140,7 @@ public final class KeyFiles {
     }
 
     /** Unwraps the key in a partition's directory, which may have been copied from another log directory. Null if there is none. */
+    @Nullable
     TopicKey open(LogDir dir, String topic, Path directory) throws IOException {
         TopicKeyFile file = TopicKeyFile.read(directory).orElse(null);
         if (file == null) {

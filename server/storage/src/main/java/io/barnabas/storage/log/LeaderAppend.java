@@ -1,16 +1,19 @@
 package io.barnabas.storage.log;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.validation.ValidatedRecords;
+import org.jspecify.annotations.Nullable;
 
 /** One batch that is appended to a leader's log, and its result. Used by one thread at a time. */
 public final class LeaderAppend {
     private final MemoryRecords records;
     private final boolean needsAllReplicas;
     private AppendContext context;
-    private ValidatedRecords valid;
-    private LogAppendInfo info;
-    private RuntimeException failure;
+    private @Nullable ValidatedRecords valid;
+    private @Nullable LogAppendInfo info;
+    private @Nullable RuntimeException failure;
 
     /**
      * Creates an append that has no result yet.
@@ -58,7 +61,7 @@ public final class LeaderAppend {
     }
 
     /** The reason why the batch was refused, or null. */
-    public RuntimeException failure() {
+    public @Nullable RuntimeException failure() {
         return failure;
     }
 
@@ -71,7 +74,7 @@ public final class LeaderAppend {
         if (failure != null) {
             throw failure;
         }
-        return info;
+        return requireNonNull(info);
     }
 
     /** Whether the log has the records in another format or codec than the producer sent. */
@@ -84,7 +87,11 @@ public final class LeaderAppend {
         valid = batch;
     }
 
+    boolean isValidated() {
+        return valid != null;
+    }
+
     ValidatedRecords valid() {
-        return valid;
+        return requireNonNull(valid);
     }
 }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,9 +39,11 @@ final class LocalLog {
     private volatile Path directory;
     private volatile LogConfig config;
     /** The topic key of the log; null if the directory has no key file. */
-    private volatile TopicKey key;
+    private volatile @Nullable TopicKey key;
 
+    @SuppressWarnings("NullAway.Init") // set by the loader
     private volatile LogOffsetMetadata logEndOffset;
+
     private volatile long recoveryPoint;
     private volatile long lastFlushedTime;
 
@@ -122,15 +125,17 @@ final class LocalLog {
         return directoryLock;
     }
 
+    @Nullable
     TopicKey key() {
         return key;
     }
 
-    void useKey(TopicKey newKey) {
+    void useKey(@Nullable TopicKey newKey) {
         key = newKey;
     }
 
     /** The key for new segments; null if they are not encrypted. */
+    @Nullable
     TopicKey keyForNewSegments() {
         return config.encrypted() ? key : null;
     }

@@ -22,6 +22,7 @@ import io.barnabas.storage.validation.ValidationConfig;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Appends to a log. It validates the batch, checks it against the producer state, writes it, updates the producer state, and
@@ -38,7 +39,7 @@ final class LogAppender {
     private final ProducerState producers;
     private final LogFlush flush;
     private final LogValidator validator;
-    private volatile CachedValidation cached;
+    private volatile @Nullable CachedValidation cached;
 
     /** The validation settings with the configuration that they come from, so that they are not derived for every append. */
     private record CachedValidation(LogConfig config, ValidationConfig validation) {}
@@ -102,7 +103,7 @@ final class LogAppender {
         try {
             long nowMs = local.context().time().milliseconds();
             append.validated(
-                    append.valid() != null
+                    append.isValidated()
                             ? append.valid().appendedAt(nowMs)
                             : validator.validate(
                                     append.records(),
@@ -376,7 +377,7 @@ final class LogAppender {
                 config.compact());
     }
 
-    private static Compression compression(LogConfig config) {
+    private static @Nullable Compression compression(LogConfig config) {
         String name = config.compressionType();
         return switch (name) {
             case "producer" -> null;

@@ -5,6 +5,7 @@ import io.barnabas.storage.validation.SchemaFields;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The topic-level settings of a log, as typed values. Immutable; a change of configuration is a new object.
@@ -52,7 +53,7 @@ public final class LogConfig {
     private final SchemaFields schemaFields;
 
     /** The last result of {@link #withOverrides}. The partitions of a topic request it one after the other and share it. */
-    private volatile LogConfig latestDerived;
+    private volatile @Nullable LogConfig latestDerived;
 
     private LogConfig(Map<String, String> overrides, Map<String, String> defaults) {
         this.overrides = Map.copyOf(overrides);
@@ -129,11 +130,16 @@ public final class LogConfig {
 
     /** The value of any topic-level key, or {@code fallback} if neither topic nor broker sets it. */
     public String stringValue(String key, String fallback) {
+        String value = find(key);
+        return value == null ? fallback : value;
+    }
+
+    private @Nullable String find(String key) {
         String value = overrides.get(key);
         if (value == null) {
             value = defaults.get(key);
         }
-        return value == null ? fallback : value.trim();
+        return value == null ? null : value.trim();
     }
 
     /** {@code segment.bytes}: the size at which a segment is rolled. */
@@ -307,7 +313,7 @@ public final class LogConfig {
     }
 
     private int intValue(String key, int fallback) {
-        String value = stringValue(key, null);
+        String value = find(key);
         try {
             return value == null ? fallback : Integer.parseInt(value);
         } catch (NumberFormatException e) {
@@ -316,7 +322,7 @@ public final class LogConfig {
     }
 
     private long longValue(String key, long fallback) {
-        String value = stringValue(key, null);
+        String value = find(key);
         try {
             return value == null ? fallback : Long.parseLong(value);
         } catch (NumberFormatException e) {
@@ -325,7 +331,7 @@ public final class LogConfig {
     }
 
     private double doubleValue(String key, double fallback) {
-        String value = stringValue(key, null);
+        String value = find(key);
         try {
             return value == null ? fallback : Double.parseDouble(value);
         } catch (NumberFormatException e) {
@@ -334,7 +340,7 @@ public final class LogConfig {
     }
 
     private boolean booleanValue(String key, boolean fallback) {
-        String value = stringValue(key, null);
+        String value = find(key);
         return value == null ? fallback : Boolean.parseBoolean(value);
     }
 

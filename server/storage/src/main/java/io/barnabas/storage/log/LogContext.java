@@ -7,6 +7,7 @@ import io.barnabas.common.metrics.Timer;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The services and settings that a log needs.
@@ -26,7 +27,7 @@ public record LogContext(
         Time time,
         IntSupplier producerIdExpirationMs,
         Timer flushes,
-        Supplier<RemoteTier> tier) {
+        Supplier<@Nullable RemoteTier> tier) {
     private static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
 
     /** Whether coordinators keep their state here. */

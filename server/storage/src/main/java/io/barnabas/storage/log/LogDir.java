@@ -1,5 +1,7 @@
 package io.barnabas.storage.log;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -27,6 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,7 +76,7 @@ public final class LogDir implements AutoCloseable {
 
     private volatile Consumer<LogDir> onFailure = dir -> {};
     private volatile KeyFiles keys;
-    private volatile FileChannel lockChannel;
+    private volatile @Nullable FileChannel lockChannel;
     private volatile boolean stamped;
     private volatile boolean stampWithdrawn;
 
@@ -150,12 +153,12 @@ public final class LogDir implements AutoCloseable {
     }
 
     /** Creates the exception for an append or a new log that does not fit on the volume. */
-    public DiskFullException full(String what, IOException cause) {
+    public DiskFullException full(String what, @Nullable IOException cause) {
         return new DiskFullException(what + ": log directory " + path + " is full", cause);
     }
 
     /** Creates the exception for work that has to wait for file descriptors. */
-    public static DiskFullException withoutDescriptors(String what, IOException cause) {
+    public static DiskFullException withoutDescriptors(String what, @Nullable IOException cause) {
         return new DiskFullException(what + ": the broker has too few file descriptors", cause);
     }
 
@@ -239,10 +242,11 @@ public final class LogDir implements AutoCloseable {
     /** Reads and erases the {@link #stamp} of the last process. It is empty if there is none. */
     public String takeStamp() throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(MAX_STAMP_BYTES);
-        if (lockChannel.size() > STAMP_POSITION) {
+        FileChannel channel = requireNonNull(lockChannel);
+        if (channel.size() > STAMP_POSITION) {
             // Closing another channel of the file would release the lock.
-            lockChannel.read(bytes, STAMP_POSITION);
-            lockChannel.truncate(STAMP_POSITION);
+            channel.read(bytes, STAMP_POSITION);
+            channel.truncate(STAMP_POSITION);
         }
         String text = StandardCharsets.US_ASCII.decode(bytes.flip()).toString();
         return text.lines().findFirst().orElse("");
@@ -260,7 +264,7 @@ public final class LogDir implements AutoCloseable {
         // one.
         watch.begin();
         try {
-            lockChannel.write(StandardCharsets.US_ASCII.encode(line + "\n"), STAMP_POSITION);
+            requireNonNull(lockChannel).write(StandardCharsets.US_ASCII.encode(line + "\n"), STAMP_POSITION);
         } catch (IOException e) {
             LOG.debug("Could not write to the lock file of log directory {}", path, e);
         } finally {

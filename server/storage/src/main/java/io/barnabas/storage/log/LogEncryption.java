@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,7 +61,7 @@ public final class LogEncryption {
     }
 
     /** Replaces the log's key, unless that has changed meanwhile. The next key is on the device before its first use. */
-    private void replace(TopicKey key, TopicKey next) throws IOException {
+    private void replace(@Nullable TopicKey key, TopicKey next) throws IOException {
         // Not the log's lock, for which appends would have to wait during the fsync.
         synchronized (local.directoryLock()) {
             if (next != key && local.key() == key && !local.isClosed()) {
@@ -99,7 +100,7 @@ public final class LogEncryption {
     }
 
     /** The first segment that is not in the form which new ones get; null if there is none. */
-    public LogSegment firstOutdated() throws IOException {
+    public @Nullable LogSegment firstOutdated() throws IOException {
         lock.lock();
         try {
             local.throwIfClosed();

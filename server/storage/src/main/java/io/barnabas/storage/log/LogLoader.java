@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,7 +64,7 @@ public final class LogLoader {
     private LeaderEpochFileCache epochs;
     private ProducerState producers;
     private LogTopicId topicId;
-    private TopicKey key;
+    private @Nullable TopicKey key;
     private RollMarks marks;
     private LogRecovery recovery;
     private IntConsumer progress = remainingSegments -> {};
@@ -90,6 +91,7 @@ public final class LogLoader {
      *
      * @param cancelled asked now and then: whether to give up with {@link LoadCancelledException}
      */
+    @SuppressWarnings("NullAway.Init") // begin() sets the other fields
     public LogLoader(
             LogContext context, Path directory, LogConfig config, Checkpoint checkpoint, BooleanSupplier cancelled) {
         this.cancelled = cancelled;
@@ -338,7 +340,7 @@ public final class LogLoader {
     }
 
     /** Reads the key of a segment's file. Returns null if the file is not encrypted. */
-    private SegmentKey keyOf(Path file) throws IOException {
+    private @Nullable SegmentKey keyOf(Path file) throws IOException {
         SegmentKey found = context.logDir().keys().isMarked(context.logDir()) ? SegmentKey.read(file, key) : null;
         long baseOffset = LogFileNames.offset(file.getFileName().toString());
         boolean flushed = baseOffset >= 0 && baseOffset < checkpoint.recoveryPoint();

@@ -1,5 +1,7 @@
 package io.barnabas.storage.log;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.file.PlatformFiles;
@@ -116,18 +118,18 @@ final class LogOffsets {
     /** Moves the local start offset, up or down; the high watermark is never below it. */
     void moveLocalStartOffset(long offset) {
         remoteEnd = offset;
-        if (highWatermark.get().messageOffset() < offset) {
+        if (highWatermark() < offset) {
             updateHighWatermark(new LogOffsetMetadata(offset));
         }
     }
 
     long highWatermark() {
-        return highWatermark.get().messageOffset();
+        return requireNonNull(highWatermark.get()).messageOffset();
     }
 
     long lastStableOffset() {
         // The high watermark first. If it were read later, it could be above a transaction that has begun meanwhile.
-        long high = highWatermark.get().messageOffset();
+        long high = highWatermark();
         LogOffsetMetadata unstable = firstUnstableOffset.get();
         return unstable != null && unstable.messageOffset() < high ? unstable.messageOffset() : high;
     }
@@ -157,7 +159,7 @@ final class LogOffsets {
     /** Moves the start; the high watermark is never below it. */
     void moveLogStartOffset(long offset) {
         logStartOffset = offset;
-        if (highWatermark.get().messageOffset() < offset) {
+        if (highWatermark() < offset) {
             updateHighWatermark(new LogOffsetMetadata(offset));
         } else {
             updateFirstUnstableOffset();
@@ -207,7 +209,7 @@ final class LogOffsets {
 
     /** Forgets the positions of the read limits on disk, so that the next read looks them up again. */
     private void forgetPositions() {
-        highWatermark.set(new LogOffsetMetadata(highWatermark.get().messageOffset()));
+        highWatermark.set(new LogOffsetMetadata(highWatermark()));
         LogOffsetMetadata unstable = firstUnstableOffset.get();
         if (unstable != null) {
             firstUnstableOffset.set(new LogOffsetMetadata(unstable.messageOffset()));
@@ -224,7 +226,7 @@ final class LogOffsets {
         if (isolation == FetchIsolation.LOG_END) {
             return local.logEndOffsetMetadata();
         }
-        LogOffsetMetadata high = highWatermark.get();
+        LogOffsetMetadata high = requireNonNull(highWatermark.get());
         LogOffsetMetadata unstable = isolation == FetchIsolation.TXN_COMMITTED ? firstUnstableOffset.get() : null;
         return unstable != null && unstable.messageOffset() < high.messageOffset() ? unstable : high;
     }

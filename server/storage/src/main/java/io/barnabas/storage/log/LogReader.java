@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Searches a log's segments. It takes no lock. Segments may be added or deleted during a call, which may fail then. */
 final class LogReader {
@@ -152,6 +153,7 @@ final class LogReader {
     }
 
     /** The first record with at least this time stamp at {@code logStartOffset} or above; null if there is none. */
+    @Nullable
     TimestampAndOffset findByTimestamp(long timestamp, long logStartOffset) throws IOException {
         for (LogSegment segment : log.segments().all()) {
             if (segment.maxTimestampSoFar().timestamp() >= timestamp) {
@@ -165,6 +167,7 @@ final class LogReader {
     }
 
     /** The first record at {@code logStartOffset} or above that has the largest time stamp; null if there is none. */
+    @Nullable
     TimestampAndOffset findMaxTimestamp(long logStartOffset) throws IOException {
         TimestampAndOffset latest = null;
         List<LogSegment> segments = log.segments().all();

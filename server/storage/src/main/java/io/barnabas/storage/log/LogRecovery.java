@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +39,7 @@ final class LogRecovery {
     private final BooleanSupplier cancelled;
 
     /** The end of the part that recovery need not read; null if the segment with the recovery point has to be read from its start. */
-    private TrustedPart.End trusted;
+    private TrustedPart.@Nullable End trusted;
 
     private long unflushedBytes;
     private boolean hasErasedBatches;
@@ -198,7 +199,7 @@ final class LogRecovery {
         return endOf(segments.last());
     }
 
-    private int recoverSegment(LogSegment segment, TrustedPart.End from) throws IOException {
+    private int recoverSegment(LogSegment segment, TrustedPart.@Nullable End from) throws IOException {
         long start = from == null ? segment.baseOffset() : from.offset();
         try {
             producers.rebuild(segments, start);

@@ -1,5 +1,7 @@
 package io.barnabas.storage.log;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -212,7 +214,8 @@ final class LogRetention {
                 producers.snapshots().take(producers.manager(), false);
             }
             LogSegment last = deletable.get(deletable.size() - 1);
-            long newStart = local.segments().higher(last.baseOffset()).baseOffset();
+            long newStart =
+                    requireNonNull(local.segments().higher(last.baseOffset())).baseOffset();
             // Move the start offset first, so that no new read begins in the deleted files.
             if (newStart > offsets.logStartOffset()) {
                 offsets.raiseLogStartOffset(newStart);

@@ -228,7 +228,7 @@ public final class LogTier {
         int truncations = truncation.truncations();
         LogSegment segment = local.segments().floor(fromOffset);
         LogSegment next = segment == null ? null : local.segments().higher(segment.baseOffset());
-        if (next == null || next.baseOffset() > offsets.lastStableOffset() || local.isClosed()) {
+        if (segment == null || next == null || next.baseOffset() > offsets.lastStableOffset() || local.isClosed()) {
             return null;
         }
         if (segment.isEncrypted() || local.config().encrypted()) {

@@ -1,5 +1,7 @@
 package io.barnabas.storage.log;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The id of the topic a log belongs to, in memory and in {@code partition.metadata}.
@@ -19,7 +22,7 @@ import java.util.Set;
 final class LogTopicId {
     private final TopicPartition topicPartition;
     private final PartitionMetadataFile file;
-    private volatile Uuid id;
+    private volatile @Nullable Uuid id;
     private boolean unflushed;
     private boolean hasErasureMark;
 
@@ -57,7 +60,7 @@ final class LogTopicId {
 
     /** Writes the file again. */
     synchronized void restore() throws IOException {
-        write(id);
+        write(requireNonNull(id));
     }
 
     private void write(Uuid topicId) throws IOException {

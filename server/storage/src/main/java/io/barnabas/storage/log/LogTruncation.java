@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -131,7 +132,7 @@ public final class LogTruncation {
      *
      * @param tail takes the whole segments; null if they are deleted
      */
-    private void truncateTo(long offset, StrayTail tail) {
+    private void truncateTo(long offset, @Nullable StrayTail tail) {
         long targetOffset = local.gaps().truncationPoint(offset);
         lock.lock();
         try {
@@ -289,7 +290,7 @@ public final class LogTruncation {
     }
 
     /** Removes the segments above the offset, from the end backwards, so that a crash leaves no hole in the log. */
-    private void removeSegmentsAbove(long offset, StrayTail tail) throws ForceFailedException {
+    private void removeSegmentsAbove(long offset, @Nullable StrayTail tail) throws ForceFailedException {
         try {
             List<LogSegment> gone = local.removeSegmentsAbove(offset);
             if (tail == null) {

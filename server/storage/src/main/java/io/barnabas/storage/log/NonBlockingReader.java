@@ -1,5 +1,7 @@
 package io.barnabas.storage.log;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.CorruptRecordException;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a log for event loops, which must not wait for the disk or the log's lock. See {@link PartitionLog#tryRead}. Thread-safe.
@@ -87,7 +90,7 @@ final class NonBlockingReader {
     }
 
     /** Reads directly if that needs only memory and the warm tail. Returns null otherwise. */
-    private FetchDataInfo readTail(long offset, int maxBytes, FetchIsolation isolation, boolean minOneMessage)
+    private @Nullable FetchDataInfo readTail(long offset, int maxBytes, FetchIsolation isolation, boolean minOneMessage)
             throws IOException {
         LogOffsetMetadata limit = offsets.knownLimit(isolation);
         if (offset < limit.messageOffset()) {
@@ -112,7 +115,7 @@ final class NonBlockingReader {
     }
 
     /** Returns null if no preparation has the offset. */
-    private FetchDataInfo readPrepared(
+    private @Nullable FetchDataInfo readPrepared(
             long offset, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepareBytes)
             throws IOException {
         if (maxBytes <= 0 && !minOneMessage) {
@@ -192,7 +195,7 @@ final class NonBlockingReader {
                 : Stream.concat(
                                 first.abortedTransactions().stream()
                                         .filter(txn -> txn.lastOffset() < range.endOffset()),
-                                second.abortedTransactions().stream())
+                                requireNonNull(second.abortedTransactions()).stream())
                         .toList();
         int size = (int) (rest.position() - head.position()) + rest.sizeInBytes();
         return new FetchDataInfo(new FileRecords(head.channel(), head.position(), size), false, aborted);
@@ -210,7 +213,7 @@ final class NonBlockingReader {
     }
 
     /** The newest valid preparation that contains the offset, or null. */
-    private PreparedRead find(long offset, FetchIsolation isolation) {
+    private @Nullable PreparedRead find(long offset, FetchIsolation isolation) {
         long limit = offsets.knownLimit(isolation).messageOffset();
         long nowNs = nowNs();
         PreparedRead found = null;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The log of a partition. The partition's single writer appends and changes offsets. Any thread may read and never
@@ -225,5 +226,6 @@ public interface PartitionLog {
      * @return the guard that the append must pass after the coordinator has confirmed; null if the transaction is
      *     already open here
      */
+    @Nullable
     VerificationGuard startVerification(long producerId, short producerEpoch, int sequence);
 }

@@ -1,5 +1,7 @@
 package io.barnabas.storage.log;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.Failures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,10 +40,10 @@ final class PreparedRead {
     private int layout;
     private long limitOffset;
     private long doneNs;
-    private FetchDataInfo data;
-    private RuntimeException failure;
+    private @Nullable FetchDataInfo data;
+    private @Nullable RuntimeException failure;
     /** Null without records. */
-    private CachedRange range;
+    private @Nullable CachedRange range;
     /** Whether {@link EmptyBatches} has shaped the result, which is then right only for its own start offset. */
     private boolean hidesEmpty;
 
@@ -97,7 +100,8 @@ final class PreparedRead {
 
     /** Whether it is done, and has the result for a read from this offset. */
     boolean contains(long offset) {
-        return isDone && (isDivisible() ? startOffset <= offset && offset < range.endOffset() : offset == startOffset);
+        return isDone
+                && (isDivisible() ? startOffset <= offset && offset < range().endOffset() : offset == startOffset);
     }
 
     /** Whether it has records that can be served from any offset, and joined with those that follow. */
@@ -117,21 +121,22 @@ final class PreparedRead {
         if (failure != null) {
             return nowNs - doneNs < FAILURE_LIFETIME_NS;
         }
-        if (range == null || (data.cut() == FetchDataInfo.Cut.ONLY_EMPTY_BATCH && hasReachedLimit())) {
+        FetchDataInfo result = requireNonNull(data);
+        if (range == null || (result.cut() == FetchDataInfo.Cut.ONLY_EMPTY_BATCH && hasReachedLimit())) {
             return limitOffset == limitNow;
         }
         return Math.min(limitOffset, range.endOffset()) <= limitNow
-                && ((FileRecords) data.records()).channel().isOpen();
+                && ((FileRecords) result.records()).channel().isOpen();
     }
 
     /** The range of a read that {@link #isDivisible}. */
     CachedRange range() {
-        return range;
+        return requireNonNull(range);
     }
 
     /** Whether a read with records has all that were visible when it began. */
     boolean hasReachedLimit() {
-        return range.endOffset() >= limitOffset;
+        return range().endOffset() >= limitOffset;
     }
 
     /** An estimate of the memory of a read that is done. */
@@ -152,18 +157,19 @@ final class PreparedRead {
     /** Returns the records from an offset that it {@link #contains}. It reads only the page cache. */
     FetchDataInfo read(long offset, int limitBytes, boolean minOneMessage, EmptyBatches emptyBatches)
             throws IOException {
+        FetchDataInfo result = requireNonNull(data);
         if (range == null) {
-            return data;
+            return result;
         }
         SegmentSlice slice = range.read(offset, limitBytes, minOneMessage);
         if (offset == startOffset
-                && slice.records().sizeInBytes() == data.records().sizeInBytes()) {
-            return data;
+                && slice.records().sizeInBytes() == result.records().sizeInBytes()) {
+            return result;
         }
         // A transaction that has ended before the offset would make the consumer skip its producer's next one.
-        List<AbortedTxn> aborted = data.abortedTransactions() == null
+        List<AbortedTxn> aborted = result.abortedTransactions() == null
                 ? null
-                : data.abortedTransactions().stream()
+                : result.abortedTransactions().stream()
                         .filter(txn -> txn.lastOffset() >= offset)
                         .toList();
         FetchDataInfo part = new FetchDataInfo(slice.records(), slice.firstEntryIncomplete(), aborted);

@@ -1,5 +1,7 @@
 package io.barnabas.storage.log;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.compaction.LastRecord;
 import io.barnabas.storage.log.index.AbortedTxn;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A log's producers together with their snapshot files and the segments they can be rebuilt from. */
 final class ProducerState {
@@ -43,7 +46,7 @@ final class ProducerState {
 
     /** The producers at the start of a segment, apart from the log's own. Later snapshots stay. */
     static ProducerState before(LogSegment segment, LogSegments segments, LogContext context) throws IOException {
-        Path directory = segment.logFile().getParent();
+        Path directory = requireNonNull(segment.logFile().getParent());
         long base = segment.baseOffset();
         // The first segment's is the only trace of the producers whose records are all in tiered storage.
         List<Long> snapshots = Stream.of(segments.first().baseOffset(), base)
@@ -122,7 +125,7 @@ final class ProducerState {
      */
     int recover(
             LogSegment segment,
-            TrustedPart.End trusted,
+            TrustedPart.@Nullable End trusted,
             long flushedEnd,
             Consumer<RecordBatch> onBatch,
             Runnable onLoss)

@@ -1,5 +1,7 @@
 package io.barnabas.storage.log;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.FileBatchCursor;
 import io.barnabas.common.record.FileRecords;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,12 +37,15 @@ final class RecoveryFiles {
     private final Path directory;
     private final String ident;
     private final Keys keys;
+
+    @SuppressWarnings("NullAway.Init") // set by settle()
     private List<String> names;
 
     /** Reads the keys of segments. */
     @FunctionalInterface
     interface Keys {
         /** Reads the key of a segment's file. Returns null if the file is not encrypted. */
+        @Nullable
         SegmentKey of(Path file) throws IOException;
     }
 
@@ -105,7 +111,7 @@ final class RecoveryFiles {
             }
         }
         for (long base : new ArrayList<>(swaps.keySet())) {
-            long end = nextOffset(swaps.get(base), base);
+            long end = nextOffset(requireNonNull(swaps.get(base)), base);
             LOG.info(
                     "{} Found log file {} from interrupted swap operation, which covers offsets [{}, {})",
                     ident,

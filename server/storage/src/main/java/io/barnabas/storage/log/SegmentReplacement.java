@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One cleaning of a log. It writes new segments and replaces the old ones with them.
@@ -35,7 +36,7 @@ public final class SegmentReplacement implements AutoCloseable {
     private volatile boolean aborted;
 
     /** The segment that is being written; its files are in the log's directory, wherever that goes. */
-    private LogSegment inProgress;
+    private @Nullable LogSegment inProgress;
 
     SegmentReplacement(
             LogLock lock,

@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the log cleaner replace segments. A truncation, a closed log and a change of the cleanup policy do not wait for
@@ -13,7 +14,7 @@ public final class SegmentReplacements {
     private final LogOffsets offsets;
     private final SegmentDeleter deleter;
     private final LogAppender appender;
-    private volatile SegmentReplacement current;
+    private volatile @Nullable SegmentReplacement current;
     private volatile Runnable truncationListener = () -> {};
 
     SegmentReplacements(

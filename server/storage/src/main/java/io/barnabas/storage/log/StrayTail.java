@@ -1,5 +1,7 @@
 package io.barnabas.storage.log;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.Uuid;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.encryption.TopicKey;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** The stray directory for the records of a log from an offset on. The caller holds the log's lock. */
 final class StrayTail {
@@ -24,7 +27,7 @@ final class StrayTail {
     private final long offset;
     private final Path directory;
     /** The log's key when this object was created, or null. A rotation does not wait for the log's lock. */
-    private final TopicKey key;
+    private final @Nullable TopicKey key;
 
     /**
      * Chooses the directory without creating it. Its name follows from the records and their key, so that an attempt after a crash replaces
@@ -64,7 +67,7 @@ final class StrayTail {
             if (key != null && !Files.exists(directory.resolve(TopicKeyFile.NAME))) {
                 dir.keys().store(dir, directory, key);
             }
-            LogSegment segment = local.segments().floor(offset);
+            LogSegment segment = requireNonNull(local.segments().floor(offset));
             SegmentTail.copy(
                     segment,
                     offset,

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The log of a partition. It has segments, leader epochs, producer state, and these offsets:
@@ -258,9 +259,11 @@ public final class UnifiedLog implements PartitionLog, TieredLog, RewritableLog 
     }
 
     /** The header of the last batch; null if the log has no records. */
-    public RecordBatch lastBatch() {
-        RecordBatch last =
-                blocking.readFiles("reading from", () -> local.segments().lastBatchBelow(logEndOffset()));
+    public @Nullable RecordBatch lastBatch() {
+        RecordBatch last = blocking.readFiles(
+                        "reading from",
+                        () -> Optional.ofNullable(local.segments().lastBatchBelow(logEndOffset())))
+                .orElse(null);
         return last == null || last.lastOffset() < logStartOffset() ? null : last;
     }
 
@@ -470,7 +473,7 @@ public final class UnifiedLog implements PartitionLog, TieredLog, RewritableLog 
     }
 
     @Override
-    public VerificationGuard startVerification(long producerId, short producerEpoch, int sequence) {
+    public @Nullable VerificationGuard startVerification(long producerId, short producerEpoch, int sequence) {
         lock.lock();
         try {
             long nowMs = local.context().time().milliseconds();

@@ -9,4 +9,7 @@
  *
  * <p>The code does not use sockets, requests, replicas or ZooKeeper. The clock and the scheduler for periodic work are passed in.
  */
+@NullMarked
 package io.barnabas.storage.log;
+
+import org.jspecify.annotations.NullMarked;

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,7 +79,7 @@ final class DuplicateLogs {
     }
 
     /** Reads what the files show of a log. Returns null if its directory is offline. */
-    private static Copy read(LogDirLoader loader, TopicPartition tp) {
+    private static @Nullable Copy read(LogDirLoader loader, TopicPartition tp) {
         try {
             return loader.dir().isOffline() ? null : read(loader.dir().path().resolve(LogFileNames.directoryName(tp)));
         } catch (IOException e) {

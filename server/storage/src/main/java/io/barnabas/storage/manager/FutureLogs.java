@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +53,7 @@ final class FutureLogs {
     }
 
     /** The partition's future log; null if it has none. */
+    @Nullable
     UnifiedLog get(TopicPartition tp) {
         return logs.get(tp);
     }
@@ -66,6 +68,7 @@ final class FutureLogs {
     }
 
     /** Returns and removes the preferred directory of the partition; null for none. */
+    @Nullable
     LogDir takePreferred(TopicPartition tp) {
         return preferred.remove(tp);
     }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +49,7 @@ final class LoadJob {
 
     private boolean hasWork;
     private long unflushedBytes;
-    private LogLoader loader;
+    private @Nullable LogLoader loader;
     private boolean loaded;
 
     /** Whether any attempt has found records missing or damaged. The next one would not see that. */
@@ -93,7 +94,7 @@ final class LoadJob {
      * @param onLoaded receives the log; after a cancellation the log is either not loaded or has been delivered here
      * @return null if there is a second step
      */
-    synchronized UnifiedLog step(long longBytes, IntConsumer progress, Consumer<UnifiedLog> onLoaded)
+    synchronized @Nullable UnifiedLog step(long longBytes, IntConsumer progress, Consumer<UnifiedLog> onLoaded)
             throws IOException {
         try {
             throwIfCancelled();
@@ -106,7 +107,7 @@ final class LoadJob {
                     return null;
                 }
             }
-            UnifiedLog log = recover(progress);
+            UnifiedLog log = recover(loader, progress);
             if (!hasLostRecords) {
                 log.repair().onLoadedWithoutLoss();
             }
@@ -124,7 +125,7 @@ final class LoadJob {
         }
     }
 
-    private UnifiedLog recover(IntConsumer progress) throws IOException {
+    private UnifiedLog recover(LogLoader loader, IntConsumer progress) throws IOException {
         loader.setProgressListener(progress);
         try {
             return loader.finish();

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,6 +85,7 @@ final class LogCreator {
     }
 
     /** The directory in which the partition's log is being created; null if there is none. */
+    @Nullable
     LogDir dirOf(TopicPartition tp) {
         return inProgress.get(tp);
     }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,9 +39,9 @@ final class LogDirLoader {
     private boolean lacksLogs;
 
     private final Set<TopicPartition> unsettled = ConcurrentHashMap.newKeySet();
-    private String mount;
-    private String run;
-    private String killedRun;
+    private @Nullable String mount;
+    private @Nullable String run;
+    private @Nullable String killedRun;
     private volatile boolean hasLostRecords;
 
     LogDirLoader(LogDir dir, LogCheckpoints checkpoints) {

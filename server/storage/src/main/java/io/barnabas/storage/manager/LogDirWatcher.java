@@ -1,5 +1,7 @@
 package io.barnabas.storage.manager;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.DiskWatch;
@@ -109,7 +111,7 @@ public final class LogDirWatcher {
             // A failed disk is probed only while an operation or the stop waits for it.
             watch.onProgress();
         }
-        watch.tick(timeoutMs, probers.get(dir), dir::probe);
+        watch.tick(timeoutMs, requireNonNull(probers.get(dir)), dir::probe);
         DiskState state = watch.state();
         if (state == DiskState.HANGING && stopping) {
             givenUp.add(dir);

@@ -1,5 +1,7 @@
 package io.barnabas.storage.manager;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.metrics.MetricName;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -98,7 +101,7 @@ final class LogDirs {
     }
 
     LogCheckpoints checkpoints(LogDir dir) {
-        return dirs.get(dir);
+        return requireNonNull(dirs.get(dir));
     }
 
     Optional<LogDir> at(String path) {
@@ -221,7 +224,7 @@ final class LogDirs {
     }
 
     /** Counts a log that replaces another one. Either may be null. Thread-safe. */
-    void count(UnifiedLog added, UnifiedLog removed) {
+    void count(@Nullable UnifiedLog added, @Nullable UnifiedLog removed) {
         if (added != null) {
             logCounts.merge(added.logDir(), 1, Integer::sum);
         }
@@ -237,7 +240,7 @@ final class LogDirs {
      * @param preferred null for none
      * @throws ApiException KAFKA_STORAGE_ERROR if none is online
      */
-    LogDir forNewLog(LogDir preferred) {
+    LogDir forNewLog(@Nullable LogDir preferred) {
         if (preferred != null
                 && !preferred.isOffline()
                 && !preferred.watch().state().isStalled()) {

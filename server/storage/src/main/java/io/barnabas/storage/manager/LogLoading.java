@@ -1,5 +1,7 @@
 package io.barnabas.storage.manager;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
@@ -31,6 +33,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,7 +75,7 @@ public final class LogLoading {
         private final Queue<LoadJob> longOnes = new PriorityQueue<>(LoadJob.ORDER);
         private final AtomicInteger settled = new AtomicInteger();
 
-        synchronized LoadJob next() {
+        synchronized @Nullable LoadJob next() {
             return unseen.isEmpty() ? longOnes.poll() : unseen.poll();
         }
 
@@ -213,6 +216,7 @@ public final class LogLoading {
     }
 
     /** The directory of a log that is not loaded yet; null if there is none. */
+    @Nullable
     LogDir dirOf(TopicPartition tp) {
         LoadJob job = jobs.get(tp);
         return job == null ? null : job.directory().dir();
@@ -222,11 +226,12 @@ public final class LogLoading {
     public void prioritize(TopicPartition tp) {
         LoadJob job = jobs.get(tp);
         if (job != null) {
-            waiting.get(job.directory()).prioritize(job);
+            requireNonNull(waiting.get(job.directory())).prioritize(job);
         }
     }
 
     /** Cancels the loading of a log. Returns its directory when no thread uses it; null if the log is loaded. */
+    @Nullable
     LogDir cancel(TopicPartition tp) {
         LoadJob job = jobs.get(tp);
         Postponed later = postponed.get(tp);
@@ -304,7 +309,7 @@ public final class LogLoading {
     }
 
     private void work(LogDirLoader directory, IntConsumer progress) {
-        Waiting here = waiting.get(directory);
+        Waiting here = requireNonNull(waiting.get(directory));
         try {
             LoadJob job;
             while (!stopped && (job = here.next()) != null) {
@@ -339,7 +344,7 @@ public final class LogLoading {
         } catch (LoadCancelledException e) {
             LOG.debug("{}", e.getMessage());
         } catch (LoadPostponedException e) {
-            takeOffline(job, e.getMessage());
+            takeOffline(job, requireNonNull(e.getMessage()));
         } catch (IOException e) {
             LogDir dir = job.directory().dir();
             if (NoSpace.isIn(e)) {
@@ -442,7 +447,9 @@ public final class LogLoading {
             } catch (LoadCancelledException e) {
                 LOG.debug("{}", e.getMessage());
             } catch (IOException | RuntimeException e) {
-                postpone(later.job(), e instanceof LoadPostponedException ? e.getMessage() : e.toString());
+                postpone(
+                        later.job(),
+                        e instanceof LoadPostponedException ? requireNonNull(e.getMessage()) : e.toString());
             }
         }
         if (any) {

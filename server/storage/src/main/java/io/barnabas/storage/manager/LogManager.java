@@ -1,5 +1,7 @@
 package io.barnabas.storage.manager;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -32,6 +34,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,7 +78,7 @@ public final class LogManager implements AutoCloseable {
     private volatile Runnable freeSpaceListener = () -> {};
     private boolean isShutDown;
     private volatile LogCleaning cleaning = LogCleaning.NONE;
-    private volatile RemoteTier tier;
+    private volatile @Nullable RemoteTier tier;
 
     /**
      * A manager that has not touched the disk yet.
@@ -149,7 +152,7 @@ public final class LogManager implements AutoCloseable {
     }
 
     /** The way to the remote segments; null on a broker without tiered storage. */
-    public RemoteTier tier() {
+    public @Nullable RemoteTier tier() {
         return tier;
     }
 
@@ -522,7 +525,8 @@ public final class LogManager implements AutoCloseable {
      */
     public void advanceRecoveryPoints() {
         checkpointLogRecoveryOffsets();
-        dirs.online().forEach(dir -> flushers.get(dir).start(logsIn(dir), this::checkpointLogRecoveryOffsets));
+        dirs.online().forEach(dir -> requireNonNull(flushers.get(dir))
+                .start(logsIn(dir), this::checkpointLogRecoveryOffsets));
     }
 
     /** Writes {@code recovery-point-offset-checkpoint}. */
@@ -589,7 +593,7 @@ public final class LogManager implements AutoCloseable {
     }
 
     private void stopWork(LogDir dir) {
-        flushers.get(dir).stop();
+        requireNonNull(flushers.get(dir)).stop();
         dir.stopThreads();
         work.stop(dir);
     }

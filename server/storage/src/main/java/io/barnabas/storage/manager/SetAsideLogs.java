@@ -1,5 +1,7 @@
 package io.barnabas.storage.manager;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.storage.file.PlatformFiles;
@@ -122,7 +124,7 @@ public final class SetAsideLogs {
     }
 
     LogDir dirOf(StrayDir stray) {
-        return dirs.at(stray.path().getParent().toString()).orElseThrow();
+        return dirs.at(requireNonNull(stray.path().getParent()).toString()).orElseThrow();
     }
 
     static void change(LogDir dir, Path stray, PlatformFiles.Change change) throws IOException {

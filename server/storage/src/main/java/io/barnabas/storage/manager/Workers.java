@@ -1,5 +1,7 @@
 package io.barnabas.storage.manager;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -30,7 +32,9 @@ record Workers(LogEnvironment.Pools pools, String name) {
             throw e.getCause() instanceof IOException io
                     ? io
                     : new IOException(
-                            "A thread of " + name + " failed: " + e.getCause().getMessage(), e.getCause());
+                            "A thread of " + name + " failed: "
+                                    + requireNonNull(e.getCause()).getMessage(),
+                            e.getCause());
         } finally {
             pool.shutdownNow();
         }

@@ -3,4 +3,7 @@
  * creates, moves and deletes logs. Encryption and erasure reach what lies outside the open logs through two ports:
  * {@link io.barnabas.storage.manager.LogKeys} and {@link io.barnabas.storage.manager.LogCopies}.
  */
+@NullMarked
 package io.barnabas.storage.manager;
+
+import org.jspecify.annotations.NullMarked;

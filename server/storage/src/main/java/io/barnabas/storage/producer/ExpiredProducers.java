@@ -3,6 +3,7 @@ package io.barnabas.storage.producer;
 import io.barnabas.common.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The last sequence numbers of the producers that expired most recently. They prove that a batch has no predecessor that
@@ -12,7 +13,7 @@ final class ExpiredProducers {
     static final int CAPACITY = 128;
 
     /** A ring of pairs: a producer id, and its epoch with its next sequence number. Null while it is empty. */
-    private long[] ring;
+    private long @Nullable [] ring;
 
     private int next;
     private int size;
@@ -31,7 +32,7 @@ final class ExpiredProducers {
     /** Whether the batch directly follows the last one of an expired producer. */
     boolean isContinuedBy(RecordBatch batch) {
         long position = position(batch.producerEpoch(), batch.baseSequence());
-        for (int i = 0; i < size; i++) {
+        for (int i = 0; ring != null && i < size; i++) {
             if (ring[2 * i] == batch.producerId() && ring[2 * i + 1] == position) {
                 return true;
             }
@@ -45,7 +46,7 @@ final class ExpiredProducers {
      */
     List<ProducerStateEntry> entries() {
         List<ProducerStateEntry> entries = new ArrayList<>(size);
-        for (int age = size; age > 0; age--) {
+        for (int age = size; ring != null && age > 0; age--) {
             int i = Math.floorMod(next - age, CAPACITY);
             long position = ring[2 * i + 1];
             int lastSequence = ((int) position - 1) & Integer.MAX_VALUE;

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The known producers of a partition, sorted by id. A map would add 60 bytes to each entry, so they are in lists. Each list is short,
@@ -25,6 +26,7 @@ final class KnownProducers {
     }
 
     /** Returns the producer's entry, or null. Only {@link #update} may change its batches. */
+    @Nullable
     ProducerStateEntry get(long producerId) {
         List<ProducerStateEntry> run = runOf(producerId);
         int index = indexOf(run, producerId);

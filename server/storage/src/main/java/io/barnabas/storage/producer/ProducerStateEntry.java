@@ -5,6 +5,7 @@ import io.barnabas.common.record.Sequences;
 import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one producer in a partition: its epoch, its last five batches and its open transaction. A broker can have millions, so
@@ -143,6 +144,7 @@ public final class ProducerStateEntry {
     }
 
     /** The batch that was appended with exactly these sequence numbers, or null. */
+    @Nullable
     BatchMetadata findDuplicate(RecordBatch batch) {
         if (batch.producerEpoch() != producerEpoch) {
             return null;

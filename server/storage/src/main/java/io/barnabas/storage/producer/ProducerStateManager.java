@@ -68,7 +68,8 @@ public final class ProducerStateManager {
      * @return the guard that the append must pass after the coordinator has confirmed; null if the producer's
      *     transaction is open here, and no verification is necessary
      */
-    public VerificationGuard startVerification(long producerId, short producerEpoch, int sequence, long nowMs) {
+    public @Nullable VerificationGuard startVerification(
+            long producerId, short producerEpoch, int sequence, long nowMs) {
         ProducerStateEntry entry = producers.get(producerId);
         return isOpen(entry, producerEpoch) ? null : verifications.start(producerId, producerEpoch, sequence, nowMs);
     }
@@ -94,7 +95,7 @@ public final class ProducerStateManager {
      * @throws io.barnabas.common.record.InvalidRecordException when it is a control batch that does not parse
      */
     public void throwIfNotAppendable(
-            RecordBatch batch, long firstOffset, AppendOrigin origin, VerificationGuard guard) {
+            RecordBatch batch, long firstOffset, AppendOrigin origin, @Nullable VerificationGuard guard) {
         if (!batch.hasProducerId() || origin == AppendOrigin.REPLICATION) {
             return;
         }

@@ -6,4 +6,7 @@
  * {@code replay} updates the state. {@link io.barnabas.storage.producer.ProducerSnapshots} manages the files. This
  * package contains neither the log nor the transaction coordinator.
  */
+@NullMarked
 package io.barnabas.storage.producer;
+
+import org.jspecify.annotations.NullMarked;

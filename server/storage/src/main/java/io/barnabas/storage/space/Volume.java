@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** The volume of a directory. */
 public interface Volume {
@@ -16,7 +17,7 @@ public interface Volume {
     /** The volume of an existing directory. Each query is one system call. */
     static Volume of(Path directory) {
         return new Volume() {
-            private volatile FileStore store;
+            private volatile @Nullable FileStore store;
 
             @Override
             public long usableBytes() throws IOException {

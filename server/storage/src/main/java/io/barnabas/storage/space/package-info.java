@@ -4,4 +4,7 @@
  *
  * <p>{@code storage.log} decides how a log reacts to a full volume.
  */
+@NullMarked
 package io.barnabas.storage.space;
+
+import org.jspecify.annotations.NullMarked;

@@ -59,7 +59,7 @@ public final class LogValidator {
                 RecordChecks checks = new RecordChecks(topicPartition, batch, config, nowMs);
                 return validateInPlace(records, batch, checks, config, nowMs, false);
             }
-            return rewrite(batch, config, nowMs);
+            return rewrite(batch, target, config, nowMs);
         } catch (InvalidRecordException e) {
             throw new ApiException(Errors.INVALID_RECORD, e.getMessage() + " in topic partition " + topicPartition, e);
         } catch (CorruptRecordException e) {
@@ -176,15 +176,14 @@ public final class LogValidator {
         return stamped(only, batch, checks, config, nowMs, rewritten);
     }
 
-    private ValidatedRecords rewrite(RecordBatch batch, ValidationConfig config, long nowMs) {
+    private ValidatedRecords rewrite(RecordBatch batch, Compression target, ValidationConfig config, long nowMs) {
         RecordChecks checks = new RecordChecks(topicPartition, batch, config, nowMs);
-        try (BatchRewriter rewriter =
-                new BatchRewriter(batch, config.compression(), config.maxMessageSize(), buffers)) {
+        try (BatchRewriter rewriter = new BatchRewriter(batch, target, config.maxMessageSize(), buffers)) {
             checks.run(rewriter.cursor());
             MemoryRecords rewritten = rewriter.finish();
             return stamped(rewritten, rewritten.firstBatch(), checks, config, nowMs, true);
         } catch (BatchRewriter.BatchTooLargeException e) {
-            throw tooLargeOnceWritten(config.compression().type().toString(), config);
+            throw tooLargeOnceWritten(target.type().toString(), config);
         }
     }
 

@@ -8,6 +8,7 @@ import io.barnabas.common.record.RecordCursor;
 import io.barnabas.common.record.TimestampType;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The checks of the single records of one batch, in one loop that allocates nothing as long as records are good. */
 final class RecordChecks {
@@ -26,7 +27,7 @@ final class RecordChecks {
     private final long latest;
 
     private long maxTimestamp = RecordBatch.NO_TIMESTAMP;
-    private List<RecordError> errors;
+    private @Nullable List<RecordError> errors;
     private int errorCount;
     private boolean invalidTimestamp;
     private boolean stopsAtFirst;

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The schema ids in a producer's batch. Keys and values must begin with a {@link SchemaId}, unless a header has it. As in
@@ -104,7 +105,7 @@ public final class RecordSchemas {
         private final String headerName;
         private final ByteBuffer header;
         /** The first bytes of the field; null if it is missing or not validated. */
-        private ByteBuffer start;
+        private @Nullable ByteBuffer start;
 
         private boolean hasHeader;
 
@@ -114,7 +115,7 @@ public final class RecordSchemas {
             this.header = ByteBuffer.wrap(header.getBytes(StandardCharsets.UTF_8));
         }
 
-        void begin(ByteBuffer start) {
+        void begin(@Nullable ByteBuffer start) {
             this.start = start;
             hasHeader = false;
         }
@@ -137,7 +138,7 @@ public final class RecordSchemas {
         }
     }
 
-    private void check(String field, ByteBuffer start) {
+    private void check(String field, @Nullable ByteBuffer start) {
         SchemaId id = start == null ? null : SchemaId.read(start);
         if (id != null) {
             if (!schemaIds.isKnown(id)) {

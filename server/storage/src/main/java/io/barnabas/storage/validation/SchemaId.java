@@ -2,6 +2,7 @@ package io.barnabas.storage.validation;
 
 import java.nio.ByteBuffer;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The id or GUID by which a record names a schema. The clients' library for schemas has the same, but it is not on the broker's
@@ -10,7 +11,7 @@ import java.util.UUID;
  * @param id 0 if there is a GUID
  * @param guid null if there is an id
  */
-public record SchemaId(int id, UUID guid) {
+public record SchemaId(int id, @Nullable UUID guid) {
     /** The record header that names the key's schema in place of the key's first bytes. */
     public static final String KEY_HEADER = "__key_schema_id";
     /** The record header that names the value's schema in place of the value's first bytes. */
@@ -25,7 +26,7 @@ public record SchemaId(int id, UUID guid) {
      *
      * @return null if the bytes begin with neither
      */
-    public static SchemaId read(ByteBuffer bytes) {
+    public static @Nullable SchemaId read(ByteBuffer bytes) {
         if (bytes.limit() > Integer.BYTES && bytes.get(0) == 0) {
             return of(bytes.getInt(1));
         }

@@ -2,6 +2,7 @@ package io.barnabas.storage.validation;
 
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.TimestampType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of a topic that decide what it accepts.
@@ -15,7 +16,7 @@ import io.barnabas.common.record.TimestampType;
  */
 public record ValidationConfig(
         int maxMessageSize,
-        Compression compression,
+        @Nullable Compression compression,
         TimestampType timestampType,
         long timestampBeforeMaxMs,
         long timestampAfterMaxMs,

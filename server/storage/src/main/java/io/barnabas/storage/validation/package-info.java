@@ -3,4 +3,7 @@
  * deterministic: the caller passes the time. This package does not contain the log, files or producer state
  * ({@code io.barnabas.storage.producer}).
  */
+@NullMarked
 package io.barnabas.storage.validation;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 package io.barnabas.storage.log.checkpoint;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.storage.file.PlatformFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -9,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
 
 /** A small file that is only ever replaced as a whole. Only one writer runs at a time. Readers need no lock. */
 public final class AtomicFile {
@@ -28,7 +31,7 @@ public final class AtomicFile {
      * The content, or null if there is no file. A file of zeros, which is what a crash of the machine may leave of one
      * that was not forced to the device, reads as empty.
      */
-    public String read() throws IOException {
+    public @Nullable String read() throws IOException {
         // Most partitions that are opened are new, and an exception costs more than this check.
         if (!Files.exists(file)) {
             return null;
@@ -69,7 +72,7 @@ public final class AtomicFile {
         }
         PlatformFiles.rename(temporary, file);
         if (sync) {
-            PlatformFiles.flushDirectory(file.toAbsolutePath().getParent());
+            PlatformFiles.flushDirectory(requireNonNull(file.toAbsolutePath().getParent()));
         }
     }
 
@@ -80,6 +83,6 @@ public final class AtomicFile {
         } catch (NoSuchFileException e) {
             return;
         }
-        PlatformFiles.flushDirectory(file.toAbsolutePath().getParent());
+        PlatformFiles.flushDirectory(requireNonNull(file.toAbsolutePath().getParent()));
     }
 }

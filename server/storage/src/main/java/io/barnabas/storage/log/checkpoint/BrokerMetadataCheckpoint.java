@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A log directory's {@code meta.properties}, version 0. */
 public final class BrokerMetadataCheckpoint {
@@ -108,7 +109,7 @@ public final class BrokerMetadataCheckpoint {
         file.write(others + "\nversion=" + (encrypted ? ENCRYPTED : PLAIN) + "\n", true);
     }
 
-    private OptionalInt brokerId(String value) throws IOException {
+    private OptionalInt brokerId(@Nullable String value) throws IOException {
         if (value == null) {
             return OptionalInt.empty();
         }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The form all checkpoint files share: a version, the number of entries, then one entry per line. */
 final class CheckpointLines {
@@ -12,7 +13,7 @@ final class CheckpointLines {
     private CheckpointLines() {}
 
     /** The entries of {@code content}; none if it is null or empty, as after a crash before the first write. */
-    static List<String> parse(Path file, String content) throws IOException {
+    static List<String> parse(Path file, @Nullable String content) throws IOException {
         if (content == null || content.isEmpty()) {
             return List.of();
         }

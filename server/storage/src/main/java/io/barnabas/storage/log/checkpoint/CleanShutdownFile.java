@@ -1,5 +1,7 @@
 package io.barnabas.storage.log.checkpoint;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.storage.file.PlatformFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +46,8 @@ public final class CleanShutdownFile {
 
     public void delete() throws IOException {
         if (Files.deleteIfExists(file.file())) {
-            PlatformFiles.flushDirectory(file.file().toAbsolutePath().getParent());
+            PlatformFiles.flushDirectory(
+                    requireNonNull(file.file().toAbsolutePath().getParent()));
         }
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +38,7 @@ public final class LeaderEpochCheckpointFile implements LeaderEpochCheckpoint {
      *
      * @throws IOException if it is malformed
      */
-    public static List<Line> parse(Path path, String content) throws IOException {
+    public static List<Line> parse(Path path, @Nullable String content) throws IOException {
         List<Line> entries = new ArrayList<>();
         for (String line : CheckpointLines.parse(path, content)) {
             String[] parts = line.split("\\s+");

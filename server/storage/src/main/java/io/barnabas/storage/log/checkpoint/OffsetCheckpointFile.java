@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One offset per partition of a log directory: {@code recovery-point-offset-checkpoint},
@@ -20,7 +21,7 @@ public final class OffsetCheckpointFile {
     public static final String CLEANER = "cleaner-offset-checkpoint";
 
     private final AtomicFile file;
-    private Map<TopicPartition, Long> lastWritten;
+    private @Nullable Map<TopicPartition, Long> lastWritten;
 
     public OffsetCheckpointFile(Path directory, String name) {
         this.file = new AtomicFile(directory.resolve(name));

@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -132,7 +133,7 @@ final class CleanerManager {
         return room;
     }
 
-    private CleanableLog lookAt(RewritableLog log, long now) {
+    private @Nullable CleanableLog lookAt(RewritableLog log, long now) {
         try {
             return CleanableLog.of(log, firstDirtyOffset(log), now);
         } catch (NoSuchFileException e) {

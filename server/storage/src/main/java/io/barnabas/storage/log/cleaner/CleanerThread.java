@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,10 +28,10 @@ public final class CleanerThread {
     private final BooleanSupplier stopping;
     private final Time time;
     private final BufferSupplier buffers = new BufferSupplier(4);
-    private volatile Cleaning.Result lastResult;
+    private volatile Cleaning.@Nullable Result lastResult;
     private volatile boolean dead;
     /** The directory that the thread works in; null between two rounds. */
-    private volatile LogDir visited;
+    private volatile @Nullable LogDir visited;
 
     CleanerThread(
             int id,
@@ -48,7 +49,7 @@ public final class CleanerThread {
     }
 
     /** The last cleaning, null before the first. Thread-safe. */
-    Cleaning.Result lastResult() {
+    Cleaning.@Nullable Result lastResult() {
         return lastResult;
     }
 

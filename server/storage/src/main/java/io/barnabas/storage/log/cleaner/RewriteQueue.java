@@ -3,6 +3,7 @@ package io.barnabas.storage.log.cleaner;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The work of the rewriter's thread, oldest first. A running task gives way to those on logs of at most half its size: it runs them
@@ -15,7 +16,7 @@ final class RewriteQueue {
     private final Queue<Task> waiting = new ArrayDeque<>();
     private volatile Runnable urgentWork = () -> {};
     /** The rewriter's thread while it works, or null. Logs that are being loaded are erased on other threads. */
-    private volatile Thread worker;
+    private volatile @Nullable Thread worker;
 
     private boolean givesWay;
 
@@ -66,11 +67,11 @@ final class RewriteQueue {
         }
     }
 
-    private synchronized Task takeOldest() {
+    private synchronized @Nullable Task takeOldest() {
         return waiting.poll();
     }
 
-    private synchronized Task takeSmallest(long maxBytes) {
+    private synchronized @Nullable Task takeSmallest(long maxBytes) {
         Task smallest = waiting.stream()
                 .filter(task -> task.bytes() <= maxBytes)
                 .min(Comparator.comparingLong(Task::bytes))

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes single segments again: without the records of certain keys, or in another encryption. It swaps them as the log cleaner does,
@@ -44,7 +45,7 @@ public final class SegmentRewriter implements AutoCloseable {
      * @param movesEnd see {@link BatchEraser#movesEnd}
      * @param left see {@link BatchEraser#left}
      */
-    public record Erased(long readBytes, boolean movesEnd, BatchEraser.Left left) {}
+    public record Erased(long readBytes, boolean movesEnd, BatchEraser.@Nullable Left left) {}
 
     /**
      * The result of a search for keys in a part of a log.
@@ -120,7 +121,8 @@ public final class SegmentRewriter implements AutoCloseable {
      * Looks for keys in about {@code maxBytes} of a log. It changes nothing and is not throttled, like a consumer. It skips damage, which
      * must not keep the other records from being erased.
      */
-    public static Inspected inspect(RewritableLog log, KeyHashes keys, long fromOffset, int maxBytes) throws IOException {
+    public static Inspected inspect(RewritableLog log, KeyHashes keys, long fromOffset, int maxBytes)
+            throws IOException {
         BatchEraser eraser =
                 new BatchEraser(keys.newMatcher(), Long.MAX_VALUE, log.logEndOffset(), new BufferSupplier(4));
         long readBytes = 0;

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,9 +49,10 @@ abstract class IndexFile {
     private volatile int entries = -1;
 
     /** The newest entries. It has at least the last one, so that an append does not read the file. */
+    @SuppressWarnings("NullAway.Init") // set with the entries, when they are loaded
     private volatile Run tail;
 
-    private volatile Run recent;
+    private volatile @Nullable Run recent;
     /** Counts removals of entries. A concurrent reader must discard its result if this has changed. */
     private volatile int truncations;
     /** How many entries the file holds; touched by the writer only. */
@@ -235,7 +237,7 @@ abstract class IndexFile {
     }
 
     /** The result of {@link #floor} if it is an entry in memory, or else null. */
-    final Slot floorInMemory(long target) {
+    final @Nullable Slot floorInMemory(long target) {
         int count = entries;
         Run young = tail;
         if (count <= 0 || count <= young.firstEntry()) {
@@ -265,7 +267,7 @@ abstract class IndexFile {
     }
 
     /** The number of the last entry whose key is at most {@code target}, with its bytes; null if there is none. */
-    final Slot floor(long target) throws IOException {
+    final @Nullable Slot floor(long target) throws IOException {
         int count = entries();
         Run young = tail;
         if (count > young.firstEntry() && key(young.bytes(), 0) <= target) {
@@ -292,7 +294,7 @@ abstract class IndexFile {
     }
 
     /** Entry number {@code n}, or null if there are not so many. */
-    final Slot entry(int n) throws IOException {
+    final @Nullable Slot entry(int n) throws IOException {
         int count = entries();
         if (n < 0 || n >= count) {
             return null;
@@ -319,7 +321,7 @@ abstract class IndexFile {
                 && (target <= key(run.bytes(), last) || run.firstEntry() + run.count() >= inFile);
     }
 
-    private Slot search(Run run, int count, long target) {
+    private @Nullable Slot search(Run run, int count, long target) {
         int low = 0;
         int high = count - 1;
         while (low <= high) {

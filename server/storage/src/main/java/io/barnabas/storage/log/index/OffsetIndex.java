@@ -1,10 +1,13 @@
 package io.barnabas.storage.log.index;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code .index} of a segment. It maps offsets to positions in the {@code .log}.
@@ -72,14 +75,14 @@ public final class OffsetIndex extends IndexFile {
     }
 
     /** Returns the first entry at or after {@code position + size}, or null. A read of this size cannot pass its offset. */
-    public OffsetPosition fetchUpperBound(OffsetPosition from, int size) throws IOException {
+    public @Nullable OffsetPosition fetchUpperBound(OffsetPosition from, int size) throws IOException {
         Slot slot = floor(from.offset() - baseOffset());
         int low = slot == null ? 0 : slot.number();
         int high = entries() - 1;
         long wanted = (long) from.position() + size;
         while (low <= high) {
             int middle = (low + high) >>> 1;
-            if (parse(entry(middle)).position() < wanted) {
+            if (parse(requireNonNull(entry(middle))).position() < wanted) {
                 low = middle + 1;
             } else {
                 high = middle - 1;
@@ -109,7 +112,7 @@ public final class OffsetIndex extends IndexFile {
      * After a crash: keeps the entries below {@code offset} as far as they ascend and lie below {@code position}, and
      * returns the last one kept, or null.
      */
-    public synchronized OffsetPosition keepAscending(long offset, int position) throws IOException {
+    public synchronized @Nullable OffsetPosition keepAscending(long offset, int position) throws IOException {
         ByteBuffer all = entriesInFile();
         OffsetPosition last = null;
         int kept = 0;
@@ -129,7 +132,7 @@ public final class OffsetIndex extends IndexFile {
     }
 
     /** The youngest entry, or null. */
-    public OffsetPosition lastEntry() throws IOException {
+    public @Nullable OffsetPosition lastEntry() throws IOException {
         Slot slot = entry(entries() - 1);
         return slot == null ? null : parse(slot);
     }

@@ -1,5 +1,7 @@
 package io.barnabas.storage.log.index;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -68,7 +70,7 @@ public final class TimeIndex extends IndexFile {
         int high = entries() - 1;
         while (low <= high) {
             int middle = (low + high) >>> 1;
-            if (parse(entry(middle)).offset() < offset) {
+            if (parse(requireNonNull(entry(middle))).offset() < offset) {
                 low = middle + 1;
             } else {
                 high = middle - 1;

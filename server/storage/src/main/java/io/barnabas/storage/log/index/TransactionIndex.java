@@ -1,5 +1,7 @@
 package io.barnabas.storage.log.index;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.space.NoSpace;
 import java.io.Closeable;
@@ -12,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code .txnindex} of a segment: the aborted transactions whose ABORT marker lies in it, in the order of the
@@ -35,7 +38,7 @@ public final class TransactionIndex {
     private volatile Checksum checksum = Checksum.EMPTY;
 
     /** The newest entries, for readers at the log's end. Null unless the segment is being appended to. */
-    private volatile Recent recent;
+    private volatile @Nullable Recent recent;
 
     /** All transactions whose marker is at {@code fromOffset} or above. */
     private record Recent(long fromOffset, List<AbortedTxn> txns) {
@@ -221,9 +224,11 @@ public final class TransactionIndex {
         private final List<AbortedTxn> waiting = new ArrayList<>(unwritten);
         private final int count;
         /** The open file; null without written entries. */
-        private final FileChannel channel;
+        private final @Nullable FileChannel channel;
 
+        @SuppressWarnings("NullAway.Init") // set before the first entry is read
         private ByteBuffer block;
+
         private int read;
 
         Cursor() throws IOException {
@@ -232,6 +237,7 @@ public final class TransactionIndex {
         }
 
         /** Returns the next entry, or null at the end. */
+        @Nullable
         AbortedTxn next() throws IOException {
             if (read == count) {
                 return waiting.isEmpty() ? null : waiting.remove(0);
@@ -248,7 +254,7 @@ public final class TransactionIndex {
         private void readBlock() throws IOException {
             block = ByteBuffer.allocate(Math.min(BLOCK_ENTRIES, count - read) * AbortedTxn.SIZE);
             long position = (long) read * AbortedTxn.SIZE;
-            while (block.hasRemaining() && channel.read(block, position + block.position()) >= 0) {
+            while (block.hasRemaining() && requireNonNull(channel).read(block, position + block.position()) >= 0) {
                 // Read on: a short read is not the end.
             }
             if (block.hasRemaining()) {

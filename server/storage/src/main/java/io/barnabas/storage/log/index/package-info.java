@@ -5,4 +5,7 @@
  * <p>An index can always be rebuilt from its {@code .log} file. The code here reads no segments and does not decide
  * what is committed. No file descriptor stays open between two calls.
  */
+@NullMarked
 package io.barnabas.storage.log.index;
+
+import org.jspecify.annotations.NullMarked;

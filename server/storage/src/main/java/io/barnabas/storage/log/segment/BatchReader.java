@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads batches from a file whose content may be damaged. It verifies a batch's checksum before it allocates memory for the
@@ -30,6 +31,7 @@ final class BatchReader {
      * The batch at {@code position}, valid until the next call; null if there is no whole batch with a right
      * checksum.
      */
+    @Nullable
     RecordBatch readValid(int position) throws IOException {
         int left = log.size() - position;
         if (left < RecordBatch.HEADER_SIZE_UP_TO_MAGIC

@@ -8,6 +8,7 @@ import io.barnabas.storage.log.index.OffsetPosition;
 import io.barnabas.storage.log.index.TimeIndex;
 import io.barnabas.storage.log.index.TimeIndexEntry;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds batches in a segment by their offsets. No checksum covers the indexes, or a batch's offset and length. So a search checks
@@ -34,6 +35,7 @@ final class BatchSearch {
     }
 
     /** Finds the batch that holds the offset, or the first one after it; null if there is none. */
+    @Nullable
     FileBatchCursor find(long offset) throws IOException {
         // An entry below the offset, so that the wanted batch can be compared with the one before it.
         OffsetPosition entry = offsetIndex.lookup(offset - 1);
@@ -45,7 +47,7 @@ final class BatchSearch {
         }
     }
 
-    private FileBatchCursor find(long offset, int from) throws IOException {
+    private @Nullable FileBatchCursor find(long offset, int from) throws IOException {
         int size = log.size();
         FileBatchCursor cursor = batches(from);
         long next = offsetIndex.baseOffset();
@@ -71,7 +73,7 @@ final class BatchSearch {
      *
      * @param endOffset the first offset above the segment
      */
-    RecentBatches.Place findForRead(long offset, long endOffset) throws IOException {
+    RecentBatches.@Nullable Place findForRead(long offset, long endOffset) throws IOException {
         FileBatchCursor cursor = find(offset);
         if (cursor == null) {
             // A file that is cut between two batches still has its indexes.

@@ -1,5 +1,7 @@
 package io.barnabas.storage.log.segment;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.encryption.SegmentKey;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code .log} file of a segment, and its valid size.
@@ -27,11 +30,13 @@ import java.util.concurrent.locks.Lock;
  */
 final class LogFile {
     private volatile Path path;
+
+    @SuppressWarnings("NullAway.Init") // set with the channel
     private volatile FileChannel file;
     /** The file, or its plaintext. */
-    private volatile FileChannel channel;
+    private volatile @Nullable FileChannel channel;
     /** The key of the file; null if it is not encrypted. */
-    private volatile SegmentKey key;
+    private volatile @Nullable SegmentKey key;
 
     private volatile int size;
     private volatile int truncations;
@@ -68,7 +73,7 @@ final class LogFile {
      *
      * @param key from its header; null if it is not encrypted
      */
-    static LogFile existing(Path path, SegmentKey key) throws IOException {
+    static LogFile existing(Path path, @Nullable SegmentKey key) throws IOException {
         long size = Files.size(path) - (key == null ? 0 : SegmentKey.HEADER_BYTES);
         if (size > Integer.MAX_VALUE) {
             throw new IOException("The size of segment " + path + " (" + size + ") is larger than the maximum allowed "
@@ -79,18 +84,19 @@ final class LogFile {
         return existing;
     }
 
-    private void use(FileChannel open, SegmentKey newKey) {
+    private void use(FileChannel open, @Nullable SegmentKey newKey) {
         file = open;
         key = newKey;
         channel = newKey == null ? open : newKey.open(open);
     }
 
+    @Nullable
     SegmentKey key() {
         return key;
     }
 
     /** Whether the next append may go into this file. An empty one can always {@link #begin} again. */
-    boolean takesAppends(TopicKey topicKey) {
+    boolean takesAppends(@Nullable TopicKey topicKey) {
         SegmentKey current = key;
         return size == 0
                 || (current == null
@@ -99,7 +105,7 @@ final class LogFile {
     }
 
     /** Prepares an empty file for its first append: with a new key, or without encryption if {@code topicKey} is null. */
-    synchronized void begin(TopicKey topicKey) throws IOException {
+    synchronized void begin(@Nullable TopicKey topicKey) throws IOException {
         if (size > 0) {
             throw new IllegalStateException(path + " has records already");
         }
@@ -321,6 +327,6 @@ final class LogFile {
             }
             use(FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE), key);
         }
-        return channel;
+        return requireNonNull(channel);
     }
 }

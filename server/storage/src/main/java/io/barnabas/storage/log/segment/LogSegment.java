@@ -21,6 +21,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.Lock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A segment of a log: the batches from its base offset on in {@code .log}, and its index files.
@@ -45,10 +46,10 @@ public final class LogSegment {
     private long rollingBasedTimestamp = -2L;
 
     /** The positions of the newest batches; null while nothing is appended. */
-    private volatile RecentBatches recentBatches;
+    private volatile @Nullable RecentBatches recentBatches;
 
     /** The largest time stamp with its offset; null until it has been read from the time index. */
-    private volatile TimeIndexEntry maxTimestampSoFar;
+    private volatile @Nullable TimeIndexEntry maxTimestampSoFar;
 
     private LogSegment(Path directory, long baseOffset, SegmentConfig config, LogFile log, String mark) {
         this.log = log;
@@ -97,7 +98,7 @@ public final class LogSegment {
      *
      * @param key from the file's header; null if it is not encrypted
      */
-    public static LogSegment open(Path directory, long baseOffset, SegmentConfig config, SegmentKey key)
+    public static LogSegment open(Path directory, long baseOffset, SegmentConfig config, @Nullable SegmentKey key)
             throws IOException {
         LogFile log = LogFile.existing(LogFileNames.file(directory, baseOffset, LogFileNames.LOG), key);
         LogSegment segment = new LogSegment(directory, baseOffset, config, log, "");
@@ -121,7 +122,7 @@ public final class LogSegment {
     }
 
     /** The key of the segment; null if it is not encrypted. */
-    public SegmentKey key() {
+    public @Nullable SegmentKey key() {
         return log.key();
     }
 
@@ -129,7 +130,7 @@ public final class LogSegment {
      * Whether records may be appended under this key, or without encryption if it is null. An encrypted segment takes none after a restart
      * or a rotation, or after it was shortened.
      */
-    public boolean takesAppends(TopicKey topicKey) {
+    public boolean takesAppends(@Nullable TopicKey topicKey) {
         return log.takesAppends(topicKey);
     }
 
@@ -138,7 +139,7 @@ public final class LogSegment {
      *
      * @throws IllegalStateException if the segment has records
      */
-    public void begin(TopicKey topicKey) throws IOException {
+    public void begin(@Nullable TopicKey topicKey) throws IOException {
         log.begin(topicKey);
     }
 
@@ -332,7 +333,7 @@ public final class LogSegment {
      *
      * @throws CorruptRecordException if damage hides it
      */
-    public FileBatchCursor translateOffset(long offset) throws IOException {
+    public @Nullable FileBatchCursor translateOffset(long offset) throws IOException {
         return search.find(offset);
     }
 
@@ -357,8 +358,8 @@ public final class LogSegment {
      * @return null if all offsets of this segment are below {@code startOffset}
      * @throws CorruptRecordException if damage hides the first batch
      */
-    public SegmentSlice read(long startOffset, long endOffset, int maxSize, int maxPosition, boolean minOneMessage)
-            throws IOException {
+    public @Nullable SegmentSlice read(
+            long startOffset, long endOffset, int maxSize, int maxPosition, boolean minOneMessage) throws IOException {
         RecentBatches recent = recentBatches;
         RecentBatches.Place known = recent == null ? null : recent.find(startOffset);
         RecentBatches.Place first = known != null ? known : search.findForRead(startOffset, endOffset);

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The segments of a log, sorted by base offset. Readers see one consistent array and take no lock; writers, of which
@@ -72,14 +73,14 @@ public final class LogSegments {
     }
 
     /** The segment with the greatest base offset not above {@code offset}, or null. */
-    public LogSegment floor(long offset) {
+    public @Nullable LogSegment floor(long offset) {
         LogSegment[] now = segments;
         int at = floorIndex(now, offset);
         return at < 0 ? null : now[at];
     }
 
     /** The segment with the smallest base offset above {@code offset}, or null. */
-    public LogSegment higher(long offset) {
+    public @Nullable LogSegment higher(long offset) {
         LogSegment[] now = segments;
         int at = floorIndex(now, offset) + 1;
         return at == now.length ? null : now[at];
@@ -120,7 +121,7 @@ public final class LogSegments {
     }
 
     /** The last batch that ends below {@code offset}, of which only the header is read; null if there is none. */
-    public RecordBatch lastBatchBelow(long offset) throws IOException {
+    public @Nullable RecordBatch lastBatchBelow(long offset) throws IOException {
         for (LogSegment segment = floor(offset - 1); segment != null; segment = floor(segment.baseOffset() - 1)) {
             FileBatchCursor cursor =
                     segment.batches(segment.offsetIndex().lookup(offset - 1).position());

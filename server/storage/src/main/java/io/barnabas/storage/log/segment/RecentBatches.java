@@ -2,6 +2,7 @@ package io.barnabas.storage.log.segment;
 
 import io.barnabas.storage.file.PageCache;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The positions of a segment's newest batches. Followers and most consumers read at the end of the log and find their
@@ -14,9 +15,9 @@ final class RecentBatches {
     private int next;
 
     /** The two newest marks, which are at least half of the page cache's lifetime apart. Null before the first one. */
-    private volatile Mark older;
+    private volatile @Nullable Mark older;
 
-    private volatile Mark newer;
+    private volatile @Nullable Mark newer;
 
     /** The end of the file at a monotonic time. */
     private record Mark(int position, long timeNs) {}
@@ -50,11 +51,12 @@ final class RecentBatches {
         return isWarm(newer, position, nowNs) || isWarm(older, position, nowNs);
     }
 
-    private static boolean isWarm(Mark mark, int position, long nowNs) {
+    private static boolean isWarm(@Nullable Mark mark, int position, long nowNs) {
         return mark != null && position >= mark.position() && PageCache.stillHas(mark.timeNs(), nowNs);
     }
 
     /** The batch that starts with this offset, or null if it is not one of the youngest. */
+    @Nullable
     Place find(long offset) {
         for (int i = 0; i < CAPACITY; i++) {
             Place place = places.get(i);

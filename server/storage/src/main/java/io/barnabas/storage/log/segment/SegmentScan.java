@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Reads all batches of a segment, to recover it after an unclean shutdown or to find a record by its time stamp. */
 public final class SegmentScan {
@@ -44,7 +45,7 @@ public final class SegmentScan {
      * @param onBatch receives every kept batch in order; the batch is valid only during the call
      * @return the bytes cut off
      */
-    public int recover(TrustedPart.End trusted, Consumer<RecordBatch> onBatch) throws IOException {
+    public int recover(TrustedPart.@Nullable End trusted, Consumer<RecordBatch> onBatch) throws IOException {
         LogFile log = segment.log();
         BatchReader reader = new BatchReader(log);
         int validBytes = 0;
@@ -198,7 +199,7 @@ public final class SegmentScan {
     }
 
     /** The first record at {@code startingOffset} or above whose time stamp is at least {@code timestamp}; or null. */
-    public TimestampAndOffset findOffsetByTimestamp(long timestamp, long startingOffset) throws IOException {
+    public @Nullable TimestampAndOffset findOffsetByTimestamp(long timestamp, long startingOffset) throws IOException {
         TimeIndexEntry indexed = segment.timeIndex().lookup(timestamp);
         long from = Math.max(indexed.offset(), startingOffset);
         FileBatchCursor cursor = segment.translateOffset(from);
@@ -216,7 +217,7 @@ public final class SegmentScan {
     }
 
     /** The first record that has the largest time stamp of those from {@code startOffset} on; null if there is none. */
-    public TimestampAndOffset findMaxTimestamp(long startOffset) throws IOException {
+    public @Nullable TimestampAndOffset findMaxTimestamp(long startOffset) throws IOException {
         TimeIndexEntry max = segment.maxTimestampSoFar();
         if (max.timestamp() < 0) {
             return null;
@@ -228,7 +229,7 @@ public final class SegmentScan {
     }
 
     /** Searches the batches for the largest time stamp, because the indexed record may have been deleted or compacted. */
-    private TimestampAndOffset searchMaxTimestamp(long startOffset) throws IOException {
+    private @Nullable TimestampAndOffset searchMaxTimestamp(long startOffset) throws IOException {
         TimestampAndOffset max = null;
         FileBatchCursor cursor = segment.translateOffset(startOffset);
         while (cursor != null) {
@@ -242,7 +243,8 @@ public final class SegmentScan {
     }
 
     /** The first record with the largest time stamp, if that is larger than the known one, which can be null. */
-    private static TimestampAndOffset latest(RecordBatch batch, long startOffset, TimestampAndOffset known) {
+    private static @Nullable TimestampAndOffset latest(
+            RecordBatch batch, long startOffset, @Nullable TimestampAndOffset known) {
         TimestampAndOffset[] max = {known};
         firstMatch(batch, record -> {
             long largest = max[0] == null ? RecordBatch.NO_TIMESTAMP : max[0].timestamp();
@@ -255,7 +257,7 @@ public final class SegmentScan {
     }
 
     /** The first record of a batch with at least this time stamp and offset; null if there is none. */
-    public static TimestampAndOffset find(RecordBatch batch, long timestamp, long startingOffset) {
+    public static @Nullable TimestampAndOffset find(RecordBatch batch, long timestamp, long startingOffset) {
         return firstMatch(batch, record -> record.timestamp() >= timestamp && record.offset() >= startingOffset);
     }
 
@@ -263,7 +265,7 @@ public final class SegmentScan {
      * Returns the first record that passes the test, or null. It skips keys, values and headers, because they can unpack to more than the
      * heap holds.
      */
-    private static TimestampAndOffset firstMatch(RecordBatch batch, Predicate<TimestampAndOffset> test) {
+    private static @Nullable TimestampAndOffset firstMatch(RecordBatch batch, Predicate<TimestampAndOffset> test) {
         int epoch = batch.partitionLeaderEpoch();
         if (batch.magic() < RecordBatch.MAGIC_VALUE_V2) {
             for (Record record : batch) {

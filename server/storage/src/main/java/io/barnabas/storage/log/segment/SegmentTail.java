@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Saves the batches that a truncation removes from a segment in another directory. Indexes are left out, because a load rebuilds them. */
 public final class SegmentTail {
@@ -21,7 +22,8 @@ public final class SegmentTail {
      *
      * @param key encrypts the copy; null for none
      */
-    public static void copy(LogSegment segment, long offset, Path directory, TopicKey key) throws IOException {
+    public static void copy(LogSegment segment, long offset, Path directory, @Nullable TopicKey key)
+            throws IOException {
         FileBatchCursor first = segment.translateOffset(offset);
         if (first == null) {
             return;

@@ -6,6 +6,7 @@ import io.barnabas.storage.log.index.CorruptIndexException;
 import io.barnabas.storage.log.index.OffsetPosition;
 import io.barnabas.storage.log.index.TimeIndexEntry;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a segment below the recovery point, which need not be read again because it was flushed. Only the headers
@@ -20,7 +21,10 @@ public final class TrustedPart {
 
     private final LogSegment segment;
     private final long recoveryPoint;
+
+    @SuppressWarnings("NullAway.Init") // set by find()
     private TimeIndexEntry max;
+
     private int largestBatch;
 
     private TrustedPart(LogSegment segment, long recoveryPoint) {
@@ -41,7 +45,7 @@ public final class TrustedPart {
      *
      * @return null if the whole segment has to be read, because the recovery point is outside it or flushed data is missing
      */
-    public static End find(LogSegment segment, long recoveryPoint) throws IOException {
+    public static @Nullable End find(LogSegment segment, long recoveryPoint) throws IOException {
         boolean within = recoveryPoint > segment.baseOffset() && segment.size() > 0;
         if (!within || segment.offsetIndex().isMissing() || segment.timeIndex().isMissing()) {
             return null;
@@ -53,7 +57,7 @@ public final class TrustedPart {
         }
     }
 
-    private End find() throws IOException {
+    private @Nullable End find() throws IOException {
         segment.txnIndex().sanityCheck(segment.baseOffset());
         segment.txnIndex().truncateTo(recoveryPoint);
         OffsetPosition indexed = segment.offsetIndex().keepAscending(recoveryPoint, segment.size());
@@ -69,7 +73,7 @@ public final class TrustedPart {
         return end;
     }
 
-    private End walk(int from, OffsetPosition indexed) throws IOException {
+    private @Nullable End walk(int from, @Nullable OffsetPosition indexed) throws IOException {
         FileBatchCursor cursor = segment.batches(from);
         long next = segment.baseOffset();
         while (next != recoveryPoint) {
@@ -93,7 +97,7 @@ public final class TrustedPart {
     }
 
     /** Whether the index entry does not match the batch, or the time index has lost its entries. */
-    private boolean contradicts(RecordBatch first, OffsetPosition indexed) throws IOException {
+    private boolean contradicts(RecordBatch first, @Nullable OffsetPosition indexed) throws IOException {
         return indexed != null
                 && (first.lastOffset() > indexed.offset()
                         || first.maxTimestamp() >= 0 && segment.timeIndex().entries() == 0);

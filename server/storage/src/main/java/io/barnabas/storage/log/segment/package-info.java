@@ -4,4 +4,7 @@
  *
  * <p>The log decides which offsets may be read, who may append, and when a segment is rolled or deleted.
  */
+@NullMarked
 package io.barnabas.storage.log.segment;
+
+import org.jspecify.annotations.NullMarked;
