@@ -77,7 +77,7 @@ final class AdvertisedStep implements Step {
                 ? Finding.ok(text)
                 : Finding.warn(
                         text + ", but " + String.join("; ", lacking),
-                        "These features are on. Their groups stop when they need that broker. Replace it with"
+                        "These features are on, and a group that uses one stops when it needs that broker. Replace it with"
                                 + " Barnabas, or disable them as docs/mixed-clusters.md describes.");
     }
 

@@ -19,7 +19,7 @@ final class AuditStep implements Step {
                 ApiKeys.DESCRIBE_AUDIT_LOG, new DescribeAuditLogRequestData(), DescribeAuditLogResponseData::new);
         if (responses.received().values().stream()
                 .anyMatch(response -> response.errorCode() == Errors.CLUSTER_AUTHORIZATION_FAILED.code())) {
-            return Finding.skipped("not looked at: it needs the permission Describe on the cluster");
+            return Finding.skipped("not checked: it needs the permission Describe on the cluster");
         }
         AuditLogs logs = new AuditLogs();
         responses.received().forEach(logs::add);

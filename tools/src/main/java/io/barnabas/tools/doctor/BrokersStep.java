@@ -38,12 +38,12 @@ final class BrokersStep implements Step {
         SortedMap<Integer, DescribeProblemsResponseData> responses = all.received();
         if (responses.values().stream()
                 .anyMatch(response -> response.errorCode() == Errors.CLUSTER_AUTHORIZATION_FAILED.code())) {
-            return Finding.skipped("not looked at: it needs the permission Describe on the cluster");
+            return Finding.skipped("not checked: it needs the permission Describe on the cluster");
         }
         List<String> lines = new ArrayList<>();
         all.failed().forEach((id, failure) -> lines.add("Broker " + id + " has not answered: " + failure.getMessage()));
         if (responses.isEmpty() && lines.isEmpty()) {
-            return Finding.skipped("not looked at: Apache Kafka's brokers do not report their problems");
+            return Finding.skipped("not checked: Apache Kafka's brokers do not report their problems");
         }
         List<ReportedProblem> problems = ReportedProblem.of(responses);
         lines.addAll(lines(problems, examination, commandConfig));

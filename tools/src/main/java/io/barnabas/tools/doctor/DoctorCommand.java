@@ -233,7 +233,7 @@ public final class DoctorCommand extends Tool {
             Step step = steps.get(i);
             Finding finding = !blocked || step.standsAlone()
                     ? step.examine(examination)
-                    : Finding.skipped("not looked at: an earlier step failed");
+                    : Finding.skipped("not checked: an earlier step failed");
             show(padded((i + 1) + " " + step.name(), NAME_WIDTH + 2), finding);
             failed += finding.failed() ? 1 : 0;
             blocked |= finding.failed() && step.isPrerequisite();

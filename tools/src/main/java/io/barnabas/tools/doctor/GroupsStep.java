@@ -53,9 +53,9 @@ final class GroupsStep implements Step {
                     .findFirst()
                     .map(only -> judge(
                             Integer.parseInt(only.value()), cluster.brokers().size()))
-                    .orElse(Finding.skipped("not looked at: it needs the permission DescribeConfigs on the cluster"));
+                    .orElse(Finding.skipped("not checked: it needs the permission DescribeConfigs on the cluster"));
         } catch (IOException | SchemaException | ApiException | NumberFormatException e) {
-            return Finding.skipped("not looked at: broker " + broker.nodeId() + " did not report " + FACTOR);
+            return Finding.skipped("not checked: broker " + broker.nodeId() + " did not report " + FACTOR);
         }
     }
 
@@ -67,7 +67,7 @@ final class GroupsStep implements Step {
             return Finding.fail(
                     TOPIC + " has no leader for " + offline + " of "
                             + MetadataStep.counted(topic.partitions().size(), "partition"),
-                    "The groups of these partitions can neither join nor commit. The step metadata has the way out.");
+                    "Consumers whose group is stored in these partitions can neither join nor commit. The step 'metadata' above says what to do.");
         }
         if (ToleranceStep.isWeakened(topic)
                 && ToleranceStep.examine(examination, List.of(topic)).failed()) {
@@ -78,7 +78,7 @@ final class GroupsStep implements Step {
 
     private static Finding judge(int factor, int brokers) {
         return brokers >= factor
-                ? Finding.ok("enough brokers run to create " + TOPIC + " for the first group")
+                ? Finding.ok(TOPIC + " will be created for the first consumer group, and enough brokers run for that")
                 : Finding.warn(
                         "consumer groups cannot work: " + FACTOR + " is " + factor + ", but the cluster has "
                                 + MetadataStep.counted(brokers, "running broker"),

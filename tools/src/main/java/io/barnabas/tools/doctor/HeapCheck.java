@@ -134,7 +134,7 @@ final class HeapCheck {
         }
         if (isRunning && reportedProducers.size() < replicas.size()) {
             findings.add(Finding.warn(
-                    "The broker has not listed all its producers, so those of the active segments may be missing",
+                    "The broker has not listed all its producers, so the count may lack the most recent ones",
                     "Compare its metric ProducerIdCount with docs/sizing.md."));
         }
         long ownBytes = bytesByLeader.getOrDefault(brokerId, 0L);
@@ -166,8 +166,9 @@ final class HeapCheck {
             neededHeap += HEAP_STEP_BYTES;
         }
         String need = "-Xmx" + (neededHeap >> 20) + "M";
-        String state = Quantities.count(producers) + " producer entries, and " + Quantities.bytes(ownBytes)
-                + " of groups and transactions with " + Quantities.bytes(failoverBytes) + " more after a failover";
+        String state = Quantities.count(producers) + " producer ids (counted in each replica) and "
+                + Quantities.bytes(ownBytes) + " of groups and transactions, plus " + Quantities.bytes(failoverBytes)
+                + " if this broker takes over from a failed one";
         if (heapBytes.isEmpty()) {
             return Finding.ok("needs " + need + " for " + state);
         }
@@ -178,7 +179,7 @@ final class HeapCheck {
         String fix = "Give the brokers more heap: KAFKA_HEAP_OPTS=" + need + ". See docs/sizing.md.";
         return leastBytes >= limitBytes
                 ? Finding.fail("The heap is too small for " + state, fix)
-                : Finding.warn("The heap leaves little room beside " + state, fix);
+                : Finding.warn("The heap is barely enough for " + state, fix);
     }
 
     /** The serial collector keeps a thirtieth of the heap empty. */

@@ -84,7 +84,7 @@ final class LeadersStep implements Step {
                 silent++;
             }
         }
-        return count == 0 ? Finding.skipped("no partition to look at") : judge(count, leaderless, probe.failures());
+        return count == 0 ? Finding.skipped("no partition to check") : judge(count, leaderless, probe.failures());
     }
 
     /** Returns whether the leader has answered. */
@@ -109,7 +109,8 @@ final class LeadersStep implements Step {
         List<String> advice = new ArrayList<>();
         int unusable = leaderless.size();
         if (unusable > 0) {
-            advice.add("No leader for " + MetadataStep.listed(leaderless) + ". The step metadata has the way out.");
+            advice.add("No leader for " + MetadataStep.listed(leaderless)
+                    + ". The step 'metadata' above says what to do.");
         }
         for (LeaderProbe.Failure failure : failures) {
             unusable += failure.partitions().size();
@@ -118,7 +119,7 @@ final class LeadersStep implements Step {
         }
         String all = MetadataStep.counted(count, "partition");
         return unusable == 0
-                ? Finding.ok("asked the leaders of " + all + " for an offset")
+                ? Finding.ok("checked " + all + ": every leader responds")
                 : new Finding(Verdict.FAIL, unusable + " of " + all + " cannot be read or written", advice);
     }
 }

@@ -62,7 +62,7 @@ final class LogDirCheck {
         String user = System.getProperty("user.name");
         String owner = Files.getOwner(dir).getName();
         if (!owner.equals(user)) {
-            String text = dir + " belongs to " + owner + ", but this is " + user;
+            String text = dir + " belongs to " + owner + ", but this check runs as " + user;
             String fix = "Run this check and Barnabas as the user of the present broker.";
             findings.add(user.equals("root") ? Finding.fail(text, fix) : Finding.warn(text, fix));
         }

@@ -54,7 +54,7 @@ final class MetadataStep implements Step {
                                 + ", sasl.mechanism and sasl.jaas.config.");
             }
             return Finding.fail(
-                    server + " did not say what it knows of the cluster: " + e.getMessage(),
+                    server + " did not return the cluster's metadata: " + e.getMessage(),
                     "The broker may be starting or stopping, or hang: look into its log (logs/server.log).");
         }
         Finding finding = judge(examination.metadata());
@@ -76,7 +76,8 @@ final class MetadataStep implements Step {
         }
         List<String> advice = new ArrayList<>();
         if (cluster.controllerId() == NOBODY) {
-            advice.add("No broker is the controller: topics cannot be created, leaders not elected. Is ZooKeeper up?");
+            advice.add(
+                    "No broker is the controller, so no topic can be created and no leader elected. Is ZooKeeper up?");
         }
         Partitions partitions = new Partitions(cluster.topics());
         partitions.advise(advice);
@@ -152,8 +153,9 @@ final class MetadataStep implements Step {
 
         void advise(List<String> advice) {
             if (!leaderless.isEmpty()) {
-                advice.add(counted(leaderless.size(), "partition") + " without a leader (" + some(leaderless)
-                        + "): clients cannot read or write them. --topic chooses which are explained below.");
+                advice.add(
+                        counted(leaderless.size(), "partition") + " without a leader (" + some(leaderless)
+                                + "): clients cannot read or write them. Up to three are explained below; --topic selects a topic.");
             }
             if (!lagging.isEmpty()) {
                 advice.add(counted(lagging.size(), "partition") + " with fewer in-sync replicas than replicas ("

@@ -59,7 +59,7 @@ record PluginCheck(KafkaConfig config, List<Finding> findings) {
         String plugin = className + " of " + setting;
         if (!PluginAdapters.areAvailable()) {
             // The check of the settings or of the listeners says how to install them.
-            findings.add(Finding.skipped(plugin + " was not looked at: its jar or Apache Kafka's jars are missing"));
+            findings.add(Finding.skipped(plugin + " was not checked: its jar or Apache Kafka's jars are missing"));
             return;
         }
         try {

@@ -69,11 +69,7 @@ final class Preflight {
 
     List<Result> run(Path file, List<String> overrides, Map<String, String> environment) {
         java(environment.get(BROKER_COMMAND));
-        check(
-                "settings",
-                true,
-                "are valid, and need nothing that is missing",
-                found -> settings(file, overrides, found));
+        check("settings", true, "are valid, and Barnabas supports them", found -> settings(file, overrides, found));
         String usable = "can be read and written with these settings";
         check("zookeeper", config != null, usable, found -> {
             cluster = ClusterSnapshot.read(config.zooKeeper());
@@ -101,12 +97,16 @@ final class Preflight {
                 dirs != null,
                 "can be read and written, and have free space",
                 found -> dirs.directories(found));
-        check("limits", dirs != null, "allow enough open files. Logs need no memory maps", found -> dirs.limits(found));
+        check(
+                "limits",
+                dirs != null,
+                "allow enough open files. vm.max_map_count can stay as it is",
+                found -> dirs.limits(found));
         heap = known ? new HeapCheck(brokerId, config.logDirs(), cluster.partitions(), Time.SYSTEM) : null;
         check(
                 "protocol",
                 cluster != null && security != null,
-                "all brokers accept this one's requests",
+                "all running brokers accept requests from this broker",
                 found -> cluster.brokers().forEach(broker -> protocol(broker, found)));
         check("heap", known, "is enough", found -> heap.run(heapBytes, cluster.isLive(brokerId), found));
         check("cluster", known, "is healthy, and stays available without broker " + brokerId, found -> new ClusterCheck(
@@ -129,7 +129,7 @@ final class Preflight {
 
     private void check(String area, boolean possible, String success, Check check) {
         if (!possible) {
-            add(area, Finding.skipped("not looked at: it depends on a check that failed"));
+            add(area, Finding.skipped("not checked: it depends on a check that failed"));
             return;
         }
         List<Finding> findings = new ArrayList<>();

@@ -26,7 +26,7 @@ final class TcpStep implements Step {
             try (DirectConnection connection =
                     DirectConnection.open(server.at(each.getValue()), examination.timeoutMs(), Examination.CLIENT_ID)) {
                 examination.listens(server);
-                seen.add(server + " took a connection in " + (System.nanoTime() - startNs) / 1_000_000 + " ms");
+                seen.add(server + " accepted a connection in " + (System.nanoTime() - startNs) / 1_000_000 + " ms");
             } catch (IOException e) {
                 seen.add(server + " " + cause(e, examination.timeoutMs()));
                 advice.add(adviceOn(server, e));
@@ -52,7 +52,7 @@ final class TcpStep implements Step {
     private static String adviceOn(Server server, IOException failure) {
         if (failure instanceof ConnectException && !(failure instanceof SocketTimeoutException)) {
             return "Is the broker running (ps ax | grep ' kafka\\.Kafka ')? On which port (netstat -tlnp | grep java)?"
-                    + " It is the one of 'listeners' in server.properties, 9092 unless changed.";
+                    + " The port is set by 'listeners' in server.properties, and is 9092 by default.";
         }
         return "Is the host of " + server + " up, and does a firewall let this port through?";
     }

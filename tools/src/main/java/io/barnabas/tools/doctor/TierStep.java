@@ -69,7 +69,7 @@ final class TierStep implements Step {
         }
         if (responses.received().values().stream()
                 .anyMatch(response -> response.errorCode() == Errors.CLUSTER_AUTHORIZATION_FAILED.code())) {
-            return Finding.skipped("not looked at: it needs the permission Describe on the cluster");
+            return Finding.skipped("not checked: it needs the permission Describe on the cluster");
         }
         List<String> lines = new ArrayList<>();
         responses

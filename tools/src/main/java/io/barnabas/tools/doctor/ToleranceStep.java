@@ -58,7 +58,7 @@ final class ToleranceStep implements Step {
                 .filter(each -> topic == null || topic.equals(each.name()) || isWeakenedInternal(each))
                 .toList();
         if (topics.isEmpty()) {
-            return Finding.skipped("no topic to look at");
+            return Finding.skipped("no topic to check");
         }
         return examine(examination, topics);
     }
@@ -70,9 +70,10 @@ final class ToleranceStep implements Step {
             // Without the minimum, any missing replica may mean that writes fail.
             return new Finding(
                     topics.stream().anyMatch(ToleranceStep::isWeakened) ? Verdict.FAIL : Verdict.WARN,
-                    examination.speaking() + " did not tell the settings of the topics: " + e.getMessage(),
+                    examination.speaking() + " did not return the settings of the topics: " + e.getMessage(),
                     List.of("So it is unknown whether enough replicas are in sync for writes. The broker needs"
-                            + " ZooKeeper to answer. If it has that, try a longer --timeout-ms, or --topic."));
+                            + " ZooKeeper for this request. If ZooKeeper is up, raise --timeout-ms, or check a"
+                            + " single topic with --topic."));
         }
     }
 
@@ -129,11 +130,12 @@ final class ToleranceStep implements Step {
         groups.forEach((tolerance, names) -> lines.add(tolerance.text() + ": " + some(names)));
         boolean impaired = groups.keySet().stream().anyMatch(Tolerance::isImpaired);
         if (groups.keySet().stream().anyMatch(each -> each.isImpaired() && each.reads() >= 0)) {
-            lines.add("Writes wait for " + MIN_ISR + " in-sync replicas. Start the brokers that are down, or replace"
-                    + " them. Lowering that setting ends the wait too, but acknowledged records are less safe then.");
+            lines.add("Writes with acks=all need at least " + MIN_ISR + " replicas in sync. Start the brokers that are"
+                    + " down, or replace them. Lowering that setting also lets writes resume, but makes acknowledged"
+                    + " records less safe.");
         }
         return new Finding(
-                impaired ? Verdict.FAIL : Verdict.OK, "broker failures that each topic tolerates now", lines);
+                impaired ? Verdict.FAIL : Verdict.OK, "how many brokers each topic can lose right now", lines);
     }
 
     private static String some(List<String> names) {
@@ -175,13 +177,25 @@ final class ToleranceStep implements Step {
 
         String text() {
             if (reads < 0) {
-                return "a partition is offline already";
+                return "A partition is offline already";
             }
-            String data = reads + " for reads and acknowledged records, ";
+            String forReads = reads == 0
+                    ? "Cannot lose a broker, because a partition has only one in-sync replica"
+                    : "Can lose " + MetadataStep.counted(reads, "broker") + " and stay readable";
+            return forReads + forWrites();
+        }
+
+        private String forWrites() {
             if (writes == null) {
-                return data + "unknown for writes (no permission to read " + MIN_ISR + "?)";
+                return "; the limit for writes is unknown (no permission to read " + MIN_ISR + "?)";
+            } else if (writes < 0) {
+                return "; writes with acks=all fail already";
+            } else if (writes == reads) {
+                return reads == 0 ? "" : " and writable";
             }
-            return data + (writes < 0 ? "and writes with acks=all fail already" : writes + " for writes with acks=all");
+            return writes == 0
+                    ? ", but writes with acks=all can stop at the first failure"
+                    : ", or " + writes + " and still accept writes with acks=all";
         }
     }
 }

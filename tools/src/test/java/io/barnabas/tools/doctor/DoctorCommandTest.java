@@ -84,7 +84,7 @@ class DoctorCommandTest {
         assertEquals(1, run("--bootstrap-server", "localhot:9092"));
         assertSays("1 name       FAIL the name 'localhot' cannot be resolved");
         assertSays("Did you mean localhost?");
-        assertSays("2 tcp        -    not looked at");
+        assertSays("2 tcp        -    not checked");
     }
 
     @Test

@@ -69,8 +69,8 @@ class HeapCheckTest {
 
         // Then
         assertEquals(
-                List.of(Finding.ok("is enough for 7 producer entries, and 2 kB of groups and transactions with"
-                        + " 4 kB more after a failover")),
+                List.of(Finding.ok("is enough for 7 producer ids (counted in each replica) and 2 kB of groups and"
+                        + " transactions, plus 4 kB if this broker takes over from a failed one")),
                 findings);
     }
 

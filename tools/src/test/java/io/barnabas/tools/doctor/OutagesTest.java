@@ -245,7 +245,7 @@ class OutagesTest {
     @Test
     void shouldFailIfReplicasAreMissingAndTheMinimumCannotBeRead() {
         broker.serve(ApiKeys.DESCRIBE_CONFIGS, request -> null);
-        assertDoctor(0, "did not tell the settings");
+        assertDoctor(0, "did not return the settings");
 
         own.setReplicaNodes(List.of(1, 2));
         assertDoctor(1, "unknown whether enough replicas are in sync");

@@ -117,11 +117,11 @@ class StepsTest {
         assertEquals(Verdict.OK, finding.verdict());
         assertEquals(
                 List.of(
-                        "0 for reads and acknowledged records, 0 for writes with acks=all: single",
-                        "1 for reads and acknowledged records, 0 for writes with acks=all: lagging",
-                        "1 for reads and acknowledged records, 1 for writes with acks=all: stale",
-                        "2 for reads and acknowledged records, 1 for writes with acks=all: healthy",
-                        "2 for reads and acknowledged records, unknown for writes"
+                        "Cannot lose a broker, because a partition has only one in-sync replica: single",
+                        "Can lose 1 broker and stay readable, but writes with acks=all can stop at the first failure: lagging",
+                        "Can lose 1 broker and stay readable and writable: stale",
+                        "Can lose 2 brokers and stay readable, or 1 and still accept writes with acks=all: healthy",
+                        "Can lose 2 brokers and stay readable; the limit for writes is unknown"
                                 + " (no permission to read min.insync.replicas?): hidden"),
                 finding.advice());
     }
@@ -137,8 +137,8 @@ class StepsTest {
         assertEquals(Verdict.FAIL, finding.verdict());
         assertEquals(
                 List.of(
-                        "a partition is offline already: offline",
-                        "1 for reads and acknowledged records, and writes with acks=all fail already: strict"),
+                        "A partition is offline already: offline",
+                        "Can lose 1 broker and stay readable; writes with acks=all fail already: strict"),
                 finding.advice().subList(0, 2));
         assertTrue(finding.advice().get(2).contains("Start the brokers that are down"), finding::toString);
     }

@@ -265,7 +265,7 @@ class NewcomerMistakesIT {
 
     @Test
     void shouldTellThatTopicsOnOneBrokerTolerateNoFailure() {
-        String none = "0 for reads and acknowledged records, 0 for writes with acks=all: ";
+        String none = "Cannot lose a broker, because a partition has only one in-sync replica: ";
 
         RunningProcess all = succeed("", "kafka-doctor.sh", PATIENT);
         RunningProcess one = succeed("", "kafka-doctor.sh", PATIENT, "--topic", "orders");
