@@ -67,7 +67,7 @@ public final class DecodedJson {
         return strings;
     }
 
-    /** Whether the failure has a message here. */
+    /** Whether the failure is one of this class's errors about a value of the wrong type or a missing field. */
     public static boolean isMismatch(ToolException failure) {
         return failure.kafkaClass().equals(MAPPING);
     }

@@ -1,6 +1,6 @@
 package io.barnabas.tools;
 
-/** A failure as a log line shows it: the name and text that Apache's tools print, and no stack trace. */
+/** An exception for log lines. It has the name and text that Apache's tools print, and no stack trace. */
 public final class ShownFailure extends CommandFailure {
     private static final long serialVersionUID = 1L;
 

@@ -44,7 +44,7 @@ public final class AclCommand extends AdminTool {
     private static final Set<String> AUTHORIZERS =
             Set.of("kafka.security.authorizer.AclAuthorizer", "kafka.security.auth.SimpleAclAuthorizer");
 
-    /** Apache's command prints the resources in no certain order. */
+    /** The order of the output. Apache's command has no defined order. */
     private static final Comparator<ResourcePattern> ORDER = Comparator.comparing(ResourcePattern::resourceType)
             .thenComparing(ResourcePattern::patternType)
             .thenComparing(ResourcePattern::name);

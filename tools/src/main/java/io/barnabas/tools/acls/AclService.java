@@ -22,7 +22,7 @@ interface AclService extends AutoCloseable {
     @Override
     void close();
 
-    /** Asks the brokers. */
+    /** Returns a service that sends its requests to the brokers. */
     static AclService of(Admin admin) {
         return new AclService() {
             @Override
@@ -47,7 +47,7 @@ interface AclService extends AutoCloseable {
         };
     }
 
-    /** Waits for all of them, and fails if one has failed. */
+    /** Waits for all futures, and fails if one has failed. */
     static void await(Collection<? extends CompletableFuture<?>> futures)
             throws ExecutionException, InterruptedException {
         Futures.all(futures).get();

@@ -144,7 +144,7 @@ final class ConfigDescriber {
         return entries;
     }
 
-    /** Returns the source of a value that is set for just this entity; null if all values are. */
+    /** Returns the source of the values that are set for exactly this entity; null for loggers, which have no such source. */
     private static ConfigEntry.Source source(String type, String name) {
         return switch (type) {
             case ConfigCommandOptions.TOPICS -> ConfigEntry.Source.DYNAMIC_TOPIC_CONFIG;

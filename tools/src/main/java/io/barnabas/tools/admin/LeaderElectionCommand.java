@@ -130,7 +130,7 @@ public final class LeaderElectionCommand extends AdminTool {
         }
     }
 
-    /** Apache's line for a missing option differs from that of its other commands. */
+    /** Checks that an option is present. Apache's line for a missing option differs from that of its other commands. */
     private void require(String... options) {
         List<String> missing =
                 Stream.of(options).filter(option -> !given().has(option)).toList();
@@ -139,7 +139,7 @@ public final class LeaderElectionCommand extends AdminTool {
         }
     }
 
-    /** The partitions that are meant; null for all. */
+    /** The selected partitions; null for all. */
     private Collection<TopicPartition> partitions() {
         if (file != null) {
             try {

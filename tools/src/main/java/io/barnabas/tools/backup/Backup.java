@@ -23,7 +23,7 @@ import java.util.TreeMap;
  */
 record Backup(Header header, SortedMap<String, Znode> znodes) {
 
-    /** The backup of a rebuild, which has no znodes. */
+    /** The empty backup, which a rebuild starts from. */
     static final Backup NONE = new Backup(new Header("", 0, Set.of()), new TreeMap<>());
 
     private static final JsonLines<Header, Znode> FORMAT = new JsonLines<>("backup", Header.class, Znode.class);

@@ -6,8 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The sizes and ages of a topic's logs in the inventories, for one replica of each partition. A restore stores it in
- * ZooKeeper, because the confirmation sees no disk. Times are in milliseconds since 1970.
+ * The sizes and ages of a topic's logs in the inventories, for one replica of each partition. A restore stores it in ZooKeeper, because
+ * {@code --confirm} cannot read the disks. Times are in milliseconds since 1970.
  *
  * @param oldestMs the time of the oldest record on the disks; the largest long if there is none
  * @param steps the bytes by the time from which retention counts their age, the oldest first
@@ -24,8 +24,8 @@ record DiskSummary(
     record Step(long timeMs, long bytes) {}
 
     /**
-     * The most that the brokers have kept of a partition, although retention and the cleaner had time to delete it. The
-     * last settings of the topic must have allowed that.
+     * Lower bounds of a topic's former retention: the most that the brokers have kept of a partition, although retention and the cleaner
+     * had time to delete it.
      *
      * @param ms the age of the first segment
      * @param bytes the size without the first segment

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * All that is known about a cluster that has lost ZooKeeper's data. Its parts were checked against each other.
+ * The validated input of a restore or a rebuild: the backup, and the inventories of the brokers' disks.
  *
  * @param savedTopics the topics of the backup, by name
  * @param inventories by broker id; not empty

@@ -68,7 +68,7 @@ final class HeldTopic {
         return disks.oldestMs() == Long.MAX_VALUE ? "none" : Evidence.time(disks.oldestMs());
     }
 
-    /** Describes the most that a confirmation at this time deletes. Returns empty if it deletes nothing. */
+    /** Describes the most data that a confirmation at this time would delete. Returns empty if it deletes nothing. */
     Optional<String> loss(long nowMs) {
         List<String> parts = new ArrayList<>();
         long expired = disks.bytesBefore(nowMs - limit(RETENTION_MS)) + disks.bytesAbove(limit(RETENTION_BYTES));
@@ -145,7 +145,7 @@ final class HeldTopic {
                 .reduce(NO_LIMIT, Math::min);
     }
 
-    /** The variable of a config provider counts as 0, which deletes the most. */
+    /** Returns the setting's values as numbers. A variable of a config provider counts as 0, which deletes the most. */
     private Stream<Double> numbers(String setting) {
         return values(setting).map(value -> value.contains("${") ? 0 : Double.parseDouble(value));
     }

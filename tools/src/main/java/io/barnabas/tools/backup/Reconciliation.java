@@ -140,8 +140,8 @@ final class Reconciliation {
     }
 
     /**
-     * Returns the one leader epoch of all partitions. Running clients and lost brokers know higher epochs than the disks. A coordinator's
-     * epoch is also in the logs of other partitions, so it must rise even if its own log is gone.
+     * Returns the new leader epoch, which all partitions share. Running clients and lost brokers know higher epochs than the disks. A
+     * coordinator's epoch is also in the logs of other partitions, so it must rise even if its own log is gone.
      */
     private int leaderEpoch() {
         logs().filter(log -> log.end().highestEpoch() > MAX_EPOCH).findAny().ifPresent(log -> {

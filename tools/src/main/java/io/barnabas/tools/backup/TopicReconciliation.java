@@ -51,8 +51,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Adds one topic to a {@link Plan}. Every broker that has a log of a partition becomes its replica, so no broker has a reason to delete one.
- * No partition gets a leader: the controller elects the most complete log when those brokers have recovered theirs.
+ * Adds one topic to a {@link Plan}. Every broker that has a log of a partition becomes its replica, so no broker has a reason to
+ * delete one. No partition gets a leader: the controller elects the most complete log when those brokers have recovered theirs.
  */
 final class TopicReconciliation {
 
@@ -370,7 +370,7 @@ final class TopicReconciliation {
         return !overrides.equals(before);
     }
 
-    /** An erasure's receipt must say that the topic was tiered. The time is lost. */
+    /** Records that the topic was tiered, because the receipt of an erasure must say so. The time of the switch is unknown. */
     private void markFormerlyTiered(Uuid id) {
         String path = ExtraTopicConfigZNode.path(topic);
         Map<String, String> extras = new TreeMap<>();

@@ -42,7 +42,7 @@ import picocli.CommandLine.Mixin;
 public final class BalanceCommand extends AdminTool {
     private static final String CLIENT_ID = "kafka-balance";
 
-    /** The most that a broker sends. */
+    /** The most moves that a broker lists in a response. */
     private static final int MAX_MOVES = 100_000;
 
     @Mixin
@@ -210,7 +210,10 @@ public final class BalanceCommand extends AdminTool {
         }
     }
 
-    /** It does not use the metadata, which leaves out the topics that this client may not describe. */
+    /**
+     * Fails if the drained broker still has replicas. It does not use the metadata, which omits the topics that this client may not
+     * describe.
+     */
     private void checkEmpty(Admin admin, DescribeBalancerResponseData plan, int broker)
             throws ExecutionException, InterruptedException {
         if (!plan.drained().contains(broker)) {

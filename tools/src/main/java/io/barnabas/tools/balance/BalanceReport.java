@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 final class BalanceReport extends Report {
     static final int SHOWN_MOVES = 50;
 
-    /** A throttled copy pauses for some seconds at a time, which is not worth a remark. */
+    /** The time without progress after which a move is shown as stalled. A throttled copy normally pauses for some seconds. */
     private static final long STALLED_MS = 30_000;
 
     private record LogDir(int broker, BalancerLogDir load) {}

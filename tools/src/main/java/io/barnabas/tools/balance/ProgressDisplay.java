@@ -23,7 +23,10 @@ import java.util.concurrent.locks.LockSupport;
 final class ProgressDisplay {
     static final long POLL_MS = 1000;
 
-    /** Each takes a second, or up to the time-out. So the only Barnabas broker of a cluster has minutes for a restart. */
+    /**
+     * The number of failed polls in a row after which the command gives up. Each takes at least a second, so the balancer's broker has
+     * minutes for a restart.
+     */
     private static final int MAX_FAILED_POLLS = 300;
 
     /** The polls after which a handover without progress is given up. The controller needs up to two replica.lag.time.max.ms. */

@@ -111,7 +111,7 @@ public final class ConsoleConsumer extends ConsoleReader {
         consumer.wakeup();
     }
 
-    /** Records that were read but not printed are left for the next reader of this group. */
+    /** Seeks back to the records that were fetched but not printed, so that the group does not commit them. Then closes the consumer. */
     @Override
     void disconnect(List<ConsumerRecord<byte[], byte[]>> notShown) {
         Map<TopicPartition, Long> offsets = new HashMap<>();

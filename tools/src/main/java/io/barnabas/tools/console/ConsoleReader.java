@@ -51,7 +51,7 @@ abstract class ConsoleReader extends Tool {
     private final OutputStream records;
     private final CountDownLatch done = new CountDownLatch(1);
     private Iterator<ConsumerRecord<byte[], byte[]>> received = Collections.emptyIterator();
-    /** The record that the formatter could not work on, or null. */
+    /** The record that is not printed because the formatter was unavailable, or null. */
     private ConsumerRecord<byte[], byte[]> postponed;
     /** The main thread while its formatter waits, or null. At other times an interrupt would prevent the last commit. */
     private volatile Thread waiting;
@@ -110,7 +110,7 @@ abstract class ConsoleReader extends Tool {
         return MessageFormatters.named(format.formatter, format.settings(properties), this::notice);
     }
 
-    /** A formatter says that it waits or goes on. The records before that are shown first. */
+    /** Prints the formatter's notice that a wait begins or ends. It flushes the earlier records first. */
     private void notice(String line) {
         waiting = Thread.currentThread();
         flush();

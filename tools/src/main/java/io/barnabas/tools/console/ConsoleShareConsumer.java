@@ -131,7 +131,7 @@ public final class ConsoleShareConsumer extends ConsoleReader {
         consumer.wakeup();
     }
 
-    /** Closing releases all records that have not reached the output. */
+    /** Closes the consumer, which releases all records that have not reached the output. */
     @Override
     void disconnect(List<ConsumerRecord<byte[], byte[]>> notShown) {
         if (flush()) {

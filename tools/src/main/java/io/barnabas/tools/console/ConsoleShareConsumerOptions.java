@@ -32,7 +32,7 @@ final class ConsoleShareConsumerOptions {
             description = "The share group. A new one starts at the end of the topic. Default: " + DEFAULT_NAME + ".")
     String group;
 
-    /** Users of the console consumer try this option. They get advice. */
+    /** Not supported. It is declared so that users of the console consumer get advice instead of a syntax error. */
     @Option(names = "--from-beginning", hidden = true)
     boolean fromBeginning;
 

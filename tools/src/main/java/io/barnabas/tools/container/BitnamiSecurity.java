@@ -80,7 +80,10 @@ final class BitnamiSecurity {
                 .toList();
     }
 
-    /** Bitnami's image copies the files of the volume into its installation, so settings name them there. */
+    /**
+     * Maps a path in Bitnami's installation to the file on the volume. Bitnami's image copies the volume's files there, so settings name
+     * the copies.
+     */
     private String original(String value) {
         if (!value.startsWith(INSTALLED)) {
             return value;

@@ -52,7 +52,7 @@ final class BrokerSettings {
             + "|(default|offsets\\.topic|transaction\\.state\\.log)\\.replication\\.factor"
             + "|(delete\\.topic|auto\\.create\\.topics)\\.enable");
 
-    /** The settings behind the variables of bitnami/kafka whose names say something else. */
+    /** The real names of the settings whose variables in bitnami/kafka are named differently. */
     private static final Map<String, String> MISNAMED = Map.of(
             "logs.dirs", "log.dirs", "segment.bytes", "log.segment.bytes", "max.message.bytes", "message.max.bytes");
 
@@ -121,7 +121,7 @@ final class BrokerSettings {
         file.stringPropertyNames().forEach(name -> settings.put(name, Container.escaped(file.getProperty(name))));
     }
 
-    /** With a file of its own, bitnami/kafka ignores the variables for settings. */
+    /** Reads a mounted server.properties. As in bitnami/kafka, the variables for settings are then ignored. */
     private void readInsteadOfVariables(Path file) throws IOException {
         read(file);
         if (settings.getOrDefault(CONNECT, "").isBlank() && !settings.containsKey("process.roles")) {
@@ -182,7 +182,10 @@ final class BrokerSettings {
         }
     }
 
-    /** Bitnami's image has ignored these variables, so its volume can have records that they would delete. */
+    /**
+     * Refuses variables that would change the retention. Bitnami's image has ignored these variables, so its volume can have records that
+     * they would delete.
+     */
     private void throwIfRetentionWouldChange() {
         for (String name : List.of("LOG_RETENTION_MS", "LOG_RETENTION_MINUTES", "LOG_CLEANUP_POLICY")) {
             if (variables.has("KAFKA_" + name) && !variables.has("KAFKA_CFG_" + name)) {
@@ -192,7 +195,7 @@ final class BrokerSettings {
         }
     }
 
-    /** Bitnami's image passes this variable to the broker's command line. */
+    /** Applies the {@code --override} options in KAFKA_EXTRA_FLAGS, which Bitnami's image passes to the broker's command line. */
     private void addOverrides() {
         String[] overrides = variables.get("KAFKA_EXTRA_FLAGS", "").split("(^|\\s+)--override[=\\s]+", -1);
         for (int i = 0; i < overrides.length; i++) {
@@ -205,7 +208,7 @@ final class BrokerSettings {
         }
     }
 
-    /** A folder that only exists if the user has mounted it shows which image is replaced. */
+    /** Returns the default data directory. It depends on the replaced image, which the path of the mounted volume reveals. */
     private String dataFolder() {
         return container
                 .path(container.has("/bitnami") ? "/bitnami/kafka/data" : "/var/lib/kafka/data")
@@ -289,7 +292,10 @@ final class BrokerSettings {
         return roles.contains("broker");
     }
 
-    /** Nothing may be written there: older brokers do not start beside ZooKeeper's folder, which would close the way back. */
+    /**
+     * Refuses directories that KRaft has written, before anything is added to them. The old image would not start beside ZooKeeper's
+     * folder.
+     */
     private void throwIfKRaftHasData() throws IOException {
         String folders = settings.get("log.dirs") + "," + settings.getOrDefault("metadata.log.dir", "");
         for (String folder : folders.split(",", -1)) {

@@ -31,7 +31,7 @@ public final class ConfigureContainer {
 
     private static final Pattern NO_SETTING = Pattern.compile("(.*_)?OPTS|(JMX|LOG4J)_.*");
 
-    /** The variables of each role begin like this. */
+    /** The prefixes of each role's variables, as regular expressions. */
     private static final Map<String, String> PREFIXES = Map.of(
             "broker",
             "KAFKA|ALLOW_PLAINTEXT",

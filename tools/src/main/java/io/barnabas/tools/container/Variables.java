@@ -26,7 +26,7 @@ final class Variables {
     private static final Pattern PROTECTION = Pattern.compile(
             "SSL|TLS|SASL|JAAS|AUTH|ACL|USER|PASSWORD|SECUR|CREDENTIAL|(KEY|TRUST)STORE|FIPS|ZOOKEEPER_PROTOCOL");
 
-    /** These only grant rights, or tell the commands of the other images how to log in. */
+    /** Security variables that may be ignored: they only grant rights, or tell the commands of the other images how to log in. */
     private static final Pattern NO_PROTECTION = Pattern.compile(
             "KAFKA_CFG_SUPER_USERS|KAFKA_CLIENT_SASL_MECHANISM|ZOOKEEPER_SASL_ENABLED|ZOO_CLIENT_(USER|PASSWORD)");
 

@@ -55,7 +55,9 @@ final class ZooKeeperSettings {
                     + "|LOG_LEVEL|LOG_APPENDER|HEAP_SIZE|ENABLE_AUTH|(SERVER|CLIENT)_(USERS?|PASSWORDS?)|HC_TIMEOUT"
                     + "|(ENABLE_)?PROMETHEUS_METRICS.*|(TLS|QUORUM|ENABLE_QUORUM)_.*");
 
-    /** Protections whose properties follow from their names. ZooKeeper would ignore a property that is guessed wrongly. */
+    /**
+     * Security variables whose properties follow from their names. Others are not guessed, because ZooKeeper ignores unknown properties.
+     */
     private static final Pattern KNOWN_PROTECTION = Pattern.compile(PROVIDER + ".+|SECURE_CLIENT_PORT(_ADDRESS)?"
             + "|REQUIRE_CLIENT_AUTH_SCHEME|JAAS_LOGIN_RENEW|SSL_(QUORUM_)?((KEY|TRUST)STORE_(LOCATION|PASSWORD|TYPE)"
             + "|CLIENT_AUTH|PROTOCOL|ENABLED_PROTOCOLS|HOSTNAME_VERIFICATION|CRL|OCSP)");
@@ -110,7 +112,7 @@ final class ZooKeeperSettings {
         finish();
     }
 
-    /** The id of a server is not among its settings, so a new volume needs it from a variable. */
+    /** Copies the user's settings. They lack the server's id, so a new volume gets its {@code myid} from a variable. */
     private void copy(String text) throws IOException {
         container.write(FILE, text);
         Properties file = new Properties();
@@ -180,7 +182,7 @@ final class ZooKeeperSettings {
                         .collect(Collectors.joining());
     }
 
-    /** A folder that only exists if the user has mounted it shows which image is replaced. */
+    /** Sets the data directories. They depend on the replaced image, which the path of the mounted volume reveals. */
     private void addFolders() {
         String data = "/var/lib/zookeeper/data";
         String log = "/var/lib/zookeeper/log";

@@ -26,7 +26,7 @@ import javax.net.ssl.SSLException;
  * addresses after that. It also warns of a broker that lacks a feature that the cluster has enabled.
  */
 final class AdvertisedStep implements Step {
-    /** With this number of unreachable brokers, another one adds no information but costs a timeout. */
+    /** The number of unreachable brokers after which no more are tried. Each further one would only cost a timeout. */
     static final int ENOUGH_FAILURES = 3;
 
     @Override

@@ -62,7 +62,9 @@ record ClusterCheck(ClusterSnapshot cluster, int brokerId, int defaultMinIsr) {
         }
     }
 
-    /** A broker that is stopped already cannot be in sync. That is no reason to keep it stopped. */
+    /**
+     * Whether a replica is out of sync. The checked broker does not count if it is stopped, because that is no reason to keep it stopped.
+     */
     private boolean isUnderReplicated(Partition partition) {
         List<Integer> inSync = inSync(partition);
         return partition.assignment().originReplicas().stream()
@@ -76,7 +78,7 @@ record ClusterCheck(ClusterSnapshot cluster, int brokerId, int defaultMinIsr) {
         return new Redundancy(partition.assignment().replicas().size(), inSync(partition), minIsr).without(brokerId);
     }
 
-    /** The last in-sync replica stays in the list when its broker dies. */
+    /** Returns the live members of the ISR. The last member stays in the ISR when its broker dies. */
     private List<Integer> inSync(Partition partition) {
         return partition.isr().stream().filter(cluster::isLive).toList();
     }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The request of the user and the results of the steps so far. */
+/** The state that the doctor's steps share: the user's options, and the results so far. */
 final class Examination {
     static final String CLIENT_ID = "kafka-doctor";
 
@@ -124,7 +124,7 @@ final class Examination {
         listening.add(server);
     }
 
-    /** Those that take connections. */
+    /** The bootstrap servers that accept TCP connections. */
     List<Server> listening() {
         return listening;
     }
@@ -133,7 +133,7 @@ final class Examination {
         speaking = server;
     }
 
-    /** The broker that receives all other requests. */
+    /** The bootstrap server that has answered in Kafka's protocol. The later steps send their requests to it. */
     Server speaking() {
         return speaking;
     }

@@ -32,7 +32,7 @@ record Finding(Verdict verdict, String text, List<String> advice) {
         return new Finding(Verdict.OK, text, List.of());
     }
 
-    /** It works, but an operator should check it. */
+    /** Returns a warning: the step has passed, but an operator should check something. */
     static Finding warn(String text, String... advice) {
         return new Finding(Verdict.WARN, text, List.of(advice));
     }

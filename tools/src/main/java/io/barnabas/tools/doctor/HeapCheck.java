@@ -182,7 +182,7 @@ final class HeapCheck {
                 : Finding.warn("The heap is barely enough for " + state, fix);
     }
 
-    /** The serial collector keeps a thirtieth of the heap empty. */
+    /** Returns the heap that the state may use with this {@code -Xmx}. The serial collector keeps a thirtieth of the heap empty. */
     private static long limitOf(long heapBytes) {
         return HeapBudget.STATE.of(HeapBudget.sharedBytes(heapBytes - heapBytes / 30));
     }

@@ -17,8 +17,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Lets the JVM judge the broker's command line in a dry run. Options that open a port, write a file or take memory are left out,
- * because they would disturb the running broker. Only their files are checked.
+ * Validates the broker's JVM options in a dry run of the JVM. Options that open a port, write a file or take memory are left out, because
+ * they would disturb the running broker. Only their files are checked.
  *
  * @param command the java program, its options, the main class and one argument
  */

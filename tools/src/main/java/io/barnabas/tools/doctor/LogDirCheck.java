@@ -57,7 +57,10 @@ final class LogDirCheck {
         }
     }
 
-    /** Root passes every check of permissions. As a broker, it would leave files that the owner cannot write. */
+    /**
+     * Checks that the current user owns the directory. Root passes every permission check, but would create files that the owner cannot
+     * write.
+     */
     private static void owner(Path dir, List<Finding> findings) throws IOException {
         String user = System.getProperty("user.name");
         String owner = Files.getOwner(dir).getName();
@@ -68,7 +71,10 @@ final class LogDirCheck {
         }
     }
 
-    /** Counts partitions and segments on the way. Other folders, such as lost+found, are not the broker's. */
+    /**
+     * Returns the first file that cannot be read and written, or null. It also counts partitions and segments, and skips other folders,
+     * such as lost+found.
+     */
     private File firstDenied(File dir) {
         if (isDenied(dir)) {
             return dir;
@@ -92,7 +98,7 @@ final class LogDirCheck {
         return null;
     }
 
-    /** The running broker may delete a file at any time. */
+    /** Whether the file exists, but cannot be read and written. The running broker may delete a file at any time. */
     private static boolean isDenied(File file) {
         return !(file.canRead() && file.canWrite()) && file.exists();
     }

@@ -196,7 +196,7 @@ final class Preflight {
         }
     }
 
-    /** Connects as a follower does. The newest version of Fetch tells the releases apart well enough. */
+    /** Checks another broker's release by connecting as a follower does. Its newest version of Fetch identifies the release well enough. */
     private void protocol(BrokerRegistration broker, List<Finding> findings) {
         String listener = config.listeners().interBrokerListenerName();
         String name = "Broker " + broker.id();

@@ -5,7 +5,7 @@ interface Step {
     /** A short name for the step. */
     String name();
 
-    /** Whether it can be done though an earlier step failed. */
+    /** Whether it can run although an earlier step has failed. */
     default boolean standsAlone() {
         return false;
     }

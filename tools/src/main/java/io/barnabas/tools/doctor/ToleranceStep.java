@@ -77,7 +77,10 @@ final class ToleranceStep implements Step {
         }
     }
 
-    /** The clients of any topic need the internal ones, for their groups and transactions. */
+    /**
+     * Whether this is an internal topic with reduced fault tolerance. It affects the clients of all topics, through their groups and
+     * transactions.
+     */
     private static boolean isWeakenedInternal(MetadataResponseTopic topic) {
         return InternalTopics.contains(topic.name()) && isWeakened(topic);
     }

@@ -31,7 +31,7 @@ final class IndexDump {
         this.verifyOnly = verifyOnly;
     }
 
-    /** The sanity check needs the log to exist, but does not read it. So it needs no key. */
+    /** Opens the segment of an index. The sanity check does not read it, so it needs no key. */
     private SegmentFile log(SegmentFiles files) throws IOException {
         Path path = files.sibling(".log");
         return sanityOnly ? new SegmentFile(path, FileChannel.open(path)) : opener.open(path);

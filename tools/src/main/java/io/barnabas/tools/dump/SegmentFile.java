@@ -12,11 +12,11 @@ import java.util.zip.Checksum;
 
 /** Reads the batches of a log segment through a window, in file order and including damaged ones. */
 final class SegmentFile implements AutoCloseable {
-    /** Room for a header, for random reads. */
+    /** The buffer size for random reads of batch headers. */
     static final int HEADER_WINDOW = 64;
-    /** Room for small batches as well. */
+    /** The buffer size for reads of a header and a small batch. */
     static final int SMALL_WINDOW = 4 * 1024;
-    /** For reading it all. */
+    /** The buffer size for sequential reads of the whole file. */
     static final int LARGE_WINDOW = 256 * 1024;
 
     private final Path path;
@@ -78,12 +78,12 @@ final class SegmentFile implements AutoCloseable {
             this.windowSize = windowSize;
         }
 
-        /** How many bytes there are to walk over, from the start of the file. */
+        /** The file position at which the cursor stops. */
         int end() {
             return end;
         }
 
-        /** Where the current batch ends. */
+        /** The file position after the current batch. */
         int nextPosition() {
             return nextPosition;
         }
@@ -93,7 +93,7 @@ final class SegmentFile implements AutoCloseable {
         }
 
         /**
-         * Moves on.
+         * Advances to the next batch.
          *
          * @return false when no whole batch is left
          * @throws ToolException when the length there cannot be that of a batch

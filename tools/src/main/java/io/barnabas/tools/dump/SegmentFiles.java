@@ -21,7 +21,7 @@ record SegmentFiles(Path path) {
         return path.toFile().getName();
     }
 
-    /** What the name ends with, from the last dot on; empty when there is no dot. */
+    /** The file's extension with its dot; empty if it has none. */
     String suffix() {
         int dot = name().lastIndexOf('.');
         return dot < 0 ? "" : name().substring(dot);

@@ -25,7 +25,7 @@ final class StoredBatch {
     /** How many bytes of the header the file has. */
     private int present;
 
-    /** Takes the header over from a buffer. */
+    /** Copies the header from a buffer. */
     void set(ByteBuffer from, int at, int positionInFile) {
         position = positionInFile;
         present = Math.min(HEADER_SIZE, from.limit() - at);

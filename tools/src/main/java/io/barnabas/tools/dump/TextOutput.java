@@ -78,7 +78,7 @@ final class TextOutput {
         return true;
     }
 
-    /** Bytes that are meant as UTF-8; the buffer's position stays. */
+    /** Appends bytes as UTF-8 text. The buffer's position does not change. */
     TextOutput utf8(ByteBuffer bytes) {
         int size = bytes.remaining();
         if (size > CAPACITY || !isAscii(bytes)) {

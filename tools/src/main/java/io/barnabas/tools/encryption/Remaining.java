@@ -20,15 +20,18 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The differences between a survey and a goal, and whether it is worth waiting for them. */
+/** The work that remains until the brokers' encryption has reached a goal, and how long to wait for it. */
 final class Remaining {
-    /** In polls. A broker tries again every few seconds, so a problem may be out of date. */
+    /** The number of polls to wait for a reported problem to end. A broker retries every few seconds, so a problem may be out of date. */
     private static final int PROBLEM_PATIENCE = 10;
 
-    /** In polls, for what ends by itself. The slowest is the removal of a deleted topic's files, after a minute by default. */
+    /**
+     * The number of polls to wait for a delay that ends by itself. The longest is the removal of a deleted topic's files, a minute by
+     * default.
+     */
     private static final int DELAY_PATIENCE = 180;
 
-    /** In polls. A broker looks at its stray logs every five seconds. */
+    /** The number of polls to wait for stray logs, which a broker checks every five seconds. */
     private static final int STRAY_PATIENCE = 30;
 
     /** Each sentence with the partitions that it is about, if any. */
@@ -38,7 +41,7 @@ final class Remaining {
     private int workingReplicas;
     private long workingBytes;
 
-    /** Only what needs an operator. */
+    /** Returns only the problems that need an operator. */
     static Remaining problems(Survey survey, Predicate<String> encrypted) {
         Remaining remaining = new Remaining();
         boolean differ = survey.brokers(Kind.BARNABAS).stream()
@@ -202,7 +205,7 @@ final class Remaining {
         }
     }
 
-    /** A broker that restarts does not continue a rotation. */
+    /** Reports a replica that still needs an old master key. A broker that restarts does not continue a rotation. */
     private void addLeftOut(Replica replica, String masterKey) {
         String key = replica.log().masterKey();
         if (!key.isEmpty() && !key.equals(masterKey)) {
@@ -217,12 +220,12 @@ final class Remaining {
         }
     }
 
-    /** Also those without a replica that this client may see. */
+    /** Reports all unreachable brokers, including those without a replica that this client may see. */
     private void addUnreachable(Survey survey) {
         survey.brokers(Kind.UNREACHABLE).forEach(broker -> add(broker, null, " does not answer.", DELAY_PATIENCE));
     }
 
-    /** Returns whether the replica is in trouble. */
+    /** Reports what keeps a replica from reaching the goal, and returns whether there is such a problem. */
     private boolean addTrouble(Replica replica, boolean encrypted) {
         Broker broker = replica.broker();
         if (broker.kind() == Kind.ABSENT) {
@@ -259,7 +262,7 @@ final class Remaining {
         return workingReplicas > 0;
     }
 
-    /** For how many polls to wait when no replica is working. */
+    /** The number of polls to wait while no replica is working. */
     int patience() {
         return patience;
     }

@@ -86,7 +86,7 @@ public final class EraseCommand extends AdminTool {
         }
     }
 
-    /** Followers are asked too, because they then look for a leader that serves at once. */
+    /** Sends {@code --accept-restored} to the brokers of the topics. Followers get it too, because they may lead soon. */
     private int acceptRestored(Admin admin) throws ExecutionException, InterruptedException {
         Set<Integer> brokers = new TreeSet<>();
         describeTopics(admin, options.topics).stream()
@@ -234,7 +234,7 @@ public final class EraseCommand extends AdminTool {
         return erasure == null || isOpen(erasure) ? OPEN : erasure.state().equals("done") ? SUCCESS : FAILURE;
     }
 
-    /** A tombstone below the end offset of its partition would be erased too. Returns whether all are written. */
+    /** Writes the tombstones once the end offsets are fixed, because earlier ones would be erased too. Returns whether all are written. */
     private boolean write(Tombstones tombstones, DescribedErasure erasure) throws IOException, InterruptedException {
         if (erasure == null || !hasEndOffsets(erasure)) {
             err.println("No tombstone was written, because the end offset of a partition is not fixed yet.");
@@ -253,7 +253,9 @@ public final class EraseCommand extends AdminTool {
         }
     }
 
-    /** Polls until it is enough, the request has ended or is stuck, or the time is over. Returns the last answer, or null. */
+    /**
+     * Polls until the predicate holds, the request has ended or is stuck, or the deadline has passed. Returns the last response, or null.
+     */
     private DescribedErasure await(PrivateCalls calls, Uuid id, long deadlineNanos, Predicate<DescribedErasure> enough)
             throws ExecutionException, InterruptedException {
         DescribedErasure last = null;

@@ -102,7 +102,7 @@ final class EraseOptions {
     @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
     String commandConfig;
 
-    /** The usual message would print such a word, which is probably a key. */
+    /** Catches positional arguments. Picocli's error message would print such a word, which is probably a key. */
     @Parameters(hidden = true)
     List<String> strayWords;
 

@@ -26,7 +26,7 @@ import java.util.function.ToLongFunction;
 
 /** Prints previews, requests and receipts. */
 final class EraseReport extends Report {
-    /** With more replicas, the end of an erasure has a line per broker. */
+    /** The most replicas whose receipts are listed. With more, the report has one line per broker. */
     private static final int MAX_RECEIPTS = 50;
 
     EraseReport(PrintStream out) {
@@ -97,7 +97,7 @@ final class EraseReport extends Report {
         verdict(erasure);
     }
 
-    /** Programs read it, so its names stay. */
+    /** Prints the erasure as JSON. Programs read it, so the field names must not change. */
     void export(DescribedErasure erasure) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("id", erasure.id());

@@ -112,7 +112,7 @@ final class Preview {
                 problems.isEmpty() ? null : String.join(" ", problems));
     }
 
-    /** Only the first replica tells how the log ends, because the others may lag. */
+    /** Merges the responses of a partition's replicas. Only the first replica determines the log's end, because the others may lag. */
     private static PreviewErasureResponseData combine(List<PreviewErasureResponseData> sums) {
         return sums.isEmpty()
                 ? new PreviewErasureResponseData()

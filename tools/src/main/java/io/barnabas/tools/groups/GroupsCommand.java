@@ -77,7 +77,7 @@ public final class GroupsCommand extends GroupTool {
                 && (protocol == null || protocol.equals(group.protocol()));
     }
 
-    /** Brokers that send no type have only classic groups. */
+    /** Returns a group's type. Brokers that send none have only classic groups. */
     private static GroupType typeOf(ConsumerGroupListing group) {
         return group.type().orElse(GroupType.CLASSIC);
     }

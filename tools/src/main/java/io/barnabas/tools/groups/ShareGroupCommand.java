@@ -123,7 +123,7 @@ public final class ShareGroupCommand extends GroupTool {
         out.println(options.target.export ? ResetPlanFile.write(plans, true) : GroupTables.ofPlans(plans));
     }
 
-    /** A group of another type is reported like an unknown one, and a dry run must refuse it too. */
+    /** Refuses a group id that a consumer group uses, also in a dry run. Brokers report such a group like an unknown share group. */
     private void checkNewGroup(Cluster cluster, String group) throws InterruptedException {
         var other = ShareGroups.get(cluster.requestDescriptions(List.of(group)).get(group), Cluster.DESCRIBE_CALL);
         if (other.state() != ConsumerGroupState.DEAD) {

@@ -88,7 +88,10 @@ public final class StreamsResetter extends AdminTool {
         return complete ? SUCCESS : FAILURE;
     }
 
-    /** Apache's command removes the members even in a dry run. */
+    /**
+     * Removes the group's members with {@code --force}, and otherwise fails if there are any. Like Apache's command, it does so even in a
+     * dry run.
+     */
     private void removeMembers(Cluster cluster, String group) throws InterruptedException, ExecutionException {
         ConsumerGroupDescription description =
                 Cluster.get(cluster.requestDescriptions(List.of(group)).get(group), Cluster.DESCRIBE_CALL);

@@ -232,7 +232,10 @@ final class MetadataExport {
         return acls.bindings().size();
     }
 
-    /** Only the command on a broker's machine sees whether its disks still have the logs. */
+    /**
+     * Requires that each broker's directories were checked. Only the command on a broker's machine sees whether its disks still have the
+     * logs.
+     */
     private void requireChecks() {
         Set<Integer> checked = fence.checkedBrokers();
         brokers.stream()

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds the work in progress that KRaft would not finish, and the replicas that it must not trust. */
+/**
+ * Checks the preconditions of an export: no running broker, no work in progress that KRaft would not finish, and replicas that it can
+ * trust.
+ */
 final class Obstacles {
 
     private Obstacles() {}

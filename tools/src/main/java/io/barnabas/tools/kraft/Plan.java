@@ -12,10 +12,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The findings of one step of the export. Findings with the same sentence are printed together. No value of a secret may get here. */
+/**
+ * The report of one step of the export: its changes, losses and refusals. Findings with the same sentence are printed together. It must not
+ * contain secrets.
+ */
 final class Plan extends Report {
 
-    /** The first words of the cure for what only a running cluster can repair. */
+    /** The start of the advice for a problem that only a running cluster can repair. */
     private final String toStart;
 
     private final boolean verbose;

@@ -3,7 +3,7 @@ package io.barnabas.tools.load;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Limits a loop to an even rate of iterations (turns) per second. Turn {@code n} is due {@code n / rate} after the start. */
+/** A rate limiter for a loop. Iteration (turn) {@code n} is due {@code n / rate} after the start. */
 final class Throttle {
     private static final double NANOS = 1e9;
 

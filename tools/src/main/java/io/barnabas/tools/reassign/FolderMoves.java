@@ -142,7 +142,7 @@ final class FolderMoves {
         });
     }
 
-    /** A broker would not move a replica. */
+    /** A broker has refused to move a replica to another log directory. */
     static final class FolderRefusedException extends CommandFailure {
         private static final long serialVersionUID = 1L;
 
@@ -150,7 +150,7 @@ final class FolderMoves {
             super("Failed to alter dir for " + replica, hintFor(cause), cause);
         }
 
-        /** In the words of Apache's command. */
+        /** The failure in the words of Apache's command. */
         ToolException shown() {
             return new ToolException("org.apache.kafka.server.common.AdminCommandFailedException", getMessage());
         }

@@ -9,8 +9,8 @@ import io.barnabas.tools.TerseException;
 import java.util.List;
 
 /**
- * This process's hold on the stored roll. Every write replaces a known version, so none succeeds after another process has taken over,
- * however long this one was paused. Clocks decide only when a takeover is offered.
+ * The lease of this process on a rolling restart. Every write is a compare-and-set, so a process that has lost the lease is fenced, however
+ * long it was paused. Clocks only decide when another process may take over.
  */
 final class Lease {
     private static final long RENEWAL_MS = Roll.LEASE_MS / 6;

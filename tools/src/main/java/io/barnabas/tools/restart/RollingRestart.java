@@ -89,7 +89,10 @@ final class RollingRestart {
         }
     }
 
-    /** Takes the brokers that an earlier process has restarted as they are now. The operator has chosen to go on. */
+    /**
+     * Records the current epochs of the brokers that an earlier process has restarted. A stopped one is accepted, because the operator has
+     * resumed.
+     */
     private void acceptRestarted() throws InterruptedException {
         waits.retry(() -> before = ports.describe(List.of()));
         for (int id : lease.roll().done()) {
@@ -256,7 +259,7 @@ final class RollingRestart {
         }
     }
 
-    /** Says what the restarted broker still lacks. If nothing, it notes its epoch and returns null. */
+    /** Returns what the restarted broker still lacks. If it has caught up, this records its epoch and returns null. */
     private String lag(int id) throws InterruptedException {
         RestartReport report = describe(List.of(id));
         if (!report.isRegistered(id) || report.epoch(id) == lease.roll().epoch()) {

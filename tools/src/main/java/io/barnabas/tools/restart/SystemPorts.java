@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /** The real cluster, shell and clock. The admin client finds another broker when the one that it uses is restarted. */
 final class SystemPorts implements RollPorts {
-    /** Short enough to renew the lease in time after a request without a response. */
+    /** The timeout of a request. It is short enough to renew the lease in time after a request without a response. */
     private static final CallOptions CALL = new CallOptions(20_000);
 
     private static final long KILL_AFTER_S = 5;

@@ -7,7 +7,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The offsets that some segments have together. */
+/** The union of the offset ranges of some segments. */
 final class Coverage {
     /** From the first offset of each unbroken run to the offset after it. */
     private final NavigableMap<Long, Long> runs = new TreeMap<>();

@@ -17,8 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * {@code --orphans}: finds the objects that no topic uses. With lost metadata all of them look so, so a deletion needs a record or a named
- * topic id. The age of a day is only a further margin: with a wrong clock, too, no deletion takes a record that a consumer could read.
+ * {@code --orphans}: finds the objects that no topic uses. After a loss of metadata all objects look unused, so a deletion needs a deletion
+ * record or a topic id from the operator. The minimum age of a day is only a further margin: even with a wrong clock, no deletion removes a
+ * record that a consumer could read.
  */
 final class Orphans implements Survey.Action {
     private static final long MIN_AGE_MS = TimeUnit.DAYS.toMillis(1);
@@ -42,7 +43,7 @@ final class Orphans implements Survey.Action {
             this.text = text;
         }
 
-        /** Whether only the operator's word allows the deletion. */
+        /** Whether the object may be the last copy of its records, so that only the operator can allow its deletion. */
         boolean mayBeLastCopy() {
             return this == NAMED_TOPIC || this == NOT_TIERED || this == BELOW_LOG_START || this == OTHER_HISTORY;
         }
@@ -147,7 +148,10 @@ final class Orphans implements Survey.Action {
         return orphans;
     }
 
-    /** After an unclean election a segment can begin with records of the log, and Apache's brokers do not copy those again. */
+    /**
+     * Whether the segment is from a diverged log, and other segments have the records that it shares with this one. After an unclean
+     * election a segment can begin with such records, and Apache's brokers do not copy them again.
+     */
     private static boolean isOfOtherHistory(Log log, RemoteSegment segment, Coverage replacements) {
         return segment.endOffset() >= log.start()
                 && !log.contains(segment)

@@ -90,7 +90,10 @@ final class Rebuild implements Survey.Action {
         LostRange.report(report, partition, intact);
     }
 
-    /** Retention stops at offsets without a segment, so a rebuild can let it delete much at once. */
+    /**
+     * Reports the records that retention will delete after the rebuild. Retention stops at offsets without a segment, so closing a gap can
+     * delete much at once.
+     */
     private void addExpiry(SurveyedPartition partition, List<RemoteSegment> restored) {
         List<RemoteSegment> all = Stream.concat(partition.finished(), restored.stream())
                 .sorted(Comparator.comparingLong(RemoteSegment::startOffset))
@@ -174,7 +177,10 @@ final class Rebuild implements Survey.Action {
         return usable;
     }
 
-    /** Apache's brokers would not look beyond a segment that lies within another, and would count its size twice. */
+    /**
+     * Drops the segments that others cover. Apache's brokers would not look beyond a segment that lies within another, and would count its
+     * size twice.
+     */
     private List<RemoteSegment> withoutDuplicates(
             SurveyedPartition partition, List<RemoteSegment> usable, List<RemoteSegment> finished) {
         Coverage recorded = new Coverage(finished.stream());
@@ -216,7 +222,7 @@ final class Rebuild implements Survey.Action {
         return records;
     }
 
-    /** It has the present time, because brokers take an old unfinished copy for a failed one. */
+    /** Returns the record of a state change. It has the current time, because brokers treat an old unfinished copy as failed. */
     private MetadataRecord step(RemoteSegment segment, State state) {
         return MetadataRecord.of(segment.with(state, segment.customMetadata(), segment.brokerId(), nowMs));
     }

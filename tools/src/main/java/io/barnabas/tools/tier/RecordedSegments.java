@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** One partition of {@code __remote_log_metadata}: what the brokers make of it, and the deletions that they forget. */
+/** The replayed state of one partition of {@code __remote_log_metadata}. Unlike a broker, it also remembers deleted segments. */
 final class RecordedSegments {
     final MetadataReplay replay = new MetadataReplay();
 

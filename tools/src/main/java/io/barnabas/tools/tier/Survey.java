@@ -25,8 +25,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Joins the listing of a store with the metadata and the leaders' logs. It lists first: a copy is recorded before it writes, so an object
- * that the metadata lacks afterwards is not new. The heap holds the listing, and one partition of the metadata at a time.
+ * Joins the listing of a store with the metadata and the leaders' logs. It lists the store first. A copy is recorded before its objects are
+ * written, so a listed object that the metadata lacks is not from a running copy. The heap holds the listing, and one partition of the
+ * metadata at a time.
  */
 final class Survey {
     /** The work of the command for one partition. */

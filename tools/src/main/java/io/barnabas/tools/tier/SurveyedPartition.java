@@ -50,7 +50,9 @@ record SurveyedPartition(
             return start >= localStart && !tiering.get().isOn();
         }
 
-        /** Whether a segment was given up with the tier. It may have records that were compacted away or erased since. */
+        /**
+         * Whether the topic has abandoned a segment by switching tiering off. It may have records that were compacted away or erased since.
+         */
         boolean hasGivenUp(RemoteSegment segment) {
             return isLocal() || precedesSwitch(segment);
         }

@@ -162,7 +162,7 @@ public final class TierCommand extends AdminTool {
                 : new Rebuild(store, report, cluster, options.checksums, options.execute, nowMs);
     }
 
-    /** Apache's brokers create the topic with their defaults if a client names it. */
+    /** Reports a metadata topic whose retention is limited. Apache's brokers create it with their defaults if a client names it. */
     private static void checkRetention(Admin admin, NewTopic expected, TierReport report) {
         ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, expected.name());
         unless(
@@ -180,7 +180,10 @@ public final class TierCommand extends AdminTool {
                 });
     }
 
-    /** A backup of the store has the cluster's marker too. Apache's brokers do not show the settings of their store. */
+    /**
+     * Refuses a store that the brokers do not use. The marker is no proof, because a backup has it too. Apache's brokers do not show their
+     * store.
+     */
     private void requireStoreOfBrokers(Admin admin, ClusterDescription cluster, StoreSettings location) {
         List<ConfigResource> brokers = cluster.nodes().stream()
                 .map(node -> new ConfigResource(ConfigResource.Type.BROKER, node.idString()))
@@ -195,7 +198,9 @@ public final class TierCommand extends AdminTool {
         }
     }
 
-    /** The garbage of a clone is the data of its original. */
+    /**
+     * Refuses to delete while the brokers have suspended their deletions. In a cloned cluster, unused objects may be the original's data.
+     */
     private static void requireDeletionsOfBrokers(Admin admin) {
         await(admin.privateCalls().describeTier(List.of(), ClientCluster.PER_BROKER)).received().values().stream()
                 .flatMap(response -> response.problems().stream())

@@ -295,7 +295,7 @@ public final class TopicCommand extends Tool {
         }
     }
 
-    /** The topics that the user means, sorted. */
+    /** The topics that the command line selects, sorted. */
     private List<String> topics(Admin admin) throws ExecutionException, InterruptedException {
         boolean excludeInternal = options.excludeInternal;
         CompletableFuture<Map<String, TopicListing>> listed = admin.listTopics(!excludeInternal);
