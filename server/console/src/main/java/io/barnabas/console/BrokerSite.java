@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The pages of a broker by their path. It refuses requests that are meant for another server, or come from its pages. */
+/** Routes a broker's HTTP requests by their path. It refuses requests for another host, and cross-origin requests. */
 final class BrokerSite implements Site {
     private static final Map<String, String> ALLOW_READ = Map.of("Allow", "GET, HEAD");
     private static final Map<String, String> ALLOW_POST = Map.of("Allow", "POST");
-    /** Load balancers ask under any name, and the answers contain no secrets. */
+    /** The paths that are served for any Host header. Load balancers use any name, and the responses contain no secrets. */
     private static final Set<String> FOR_ANY_NAME = Set.of("/health", "/ready", "/caught-up");
 
     private final HostNames names;
@@ -62,8 +62,8 @@ final class BrokerSite implements Site {
     }
 
     /**
-     * Previews ask the controller and displace other previews. Downloads take a place, and are logged with the user's name. A plan
-     * measures all partitions.
+     * Whether a GET request has side effects or is expensive. Previews ask the controller and evict other previews. Downloads are limited
+     * in number, and are logged with the user's name. A plan measures all partitions.
      */
     private static boolean startsWork(Request request) {
         return request.path().startsWith("/actions/") || request.isTrue("download") || request.isTrue("plan");

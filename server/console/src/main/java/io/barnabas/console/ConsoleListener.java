@@ -70,7 +70,7 @@ public final class ConsoleListener implements HttpListener {
 
     private final List<AutoCloseable> parts = new ArrayList<>();
     private final Map<String, Site> sites = new HashMap<>(Assets.sites());
-    /** They change the cluster, and take POST requests only. */
+    /** The pages that change the cluster, by path. They accept only POST. */
     private final Map<String, Site> changes = new HashMap<>();
 
     private PathPrefix prefix;

@@ -61,7 +61,7 @@ public final class Access {
     }
 
     /**
-     * Lets a client in that may describe the cluster. Does not block.
+     * Checks that the client may describe the cluster. Does not block.
      *
      * @param allowed called for it, on any thread
      * @param refused takes the response for any other client

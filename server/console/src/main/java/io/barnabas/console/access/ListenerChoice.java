@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Chooses the Kafka listener whose users and certificates the HTTP listener uses. The console must not give more access than the
- * listeners for clients. So if in doubt, there is no choice, and the operator has to name a listener. Thread-safe.
+ * Chooses the Kafka listener whose users and certificates the HTTP listener uses. The console must not give more access than the listeners
+ * for clients. So if the choice is ambiguous, the operator has to name a listener. Thread-safe.
  */
 public final class ListenerChoice {
     private final HttpListenerConfig http;
@@ -21,7 +21,7 @@ public final class ListenerChoice {
     private final Supplier<Map<String, ListenerSecurity>> listeners;
     private final String name;
     private final ListenerSecurity security;
-    /** Null if there is no doubt. */
+    /** The reason why the choice is ambiguous; null if it is not. */
     private final String doubt;
 
     /** @param listeners the present ones by their names. They can change while the broker runs */
@@ -47,7 +47,7 @@ public final class ListenerChoice {
         }
     }
 
-    /** Returns an empty name if in doubt. */
+    /** Returns the listener's name, or an empty one if the choice is ambiguous. */
     private String choose(Map<String, ListenerSecurity> present) {
         if (!http.securedLike().isEmpty()) {
             return http.securedLike();

@@ -54,7 +54,7 @@ public final class PasswordLogins implements AutoCloseable {
     private final Auditor auditor;
     private final Time time;
     private final LoginQueue<Login> waiting = new LoginQueue<>();
-    /** One task checks all logins that wait, so a second waiting task is not needed. */
+    /** The thread that checks logins. One task drains the queue, so at most one more task has to wait. */
     private final ThreadPoolExecutor thread = DaemonThreads.pool("http-logins", 1, 1, IDLE_THREAD_S);
 
     private record Login(
@@ -81,7 +81,10 @@ public final class PasswordLogins implements AutoCloseable {
                 .toList();
     }
 
-    /** Calls one of the two, later and on another thread unless the request has no password. */
+    /**
+     * Authenticates a request, and calls one of the two callbacks. That happens later and on another thread, unless the request has no
+     * password.
+     */
     void check(Request request, Consumer<KafkaPrincipal> accepted, Consumer<Response> refused) {
         String header = request.header("Authorization");
         if (header == null || !header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
@@ -189,7 +192,7 @@ public final class PasswordLogins implements AutoCloseable {
         return security.newLogin(Runnable::run, time);
     }
 
-    /** Plays the client's side of the exchange, because HTTP has only its result. */
+    /** Runs a SASL exchange with a local client, because HTTP Basic provides only the name and the password. */
     private KafkaPrincipal login(Peer peer, Set<String> claimed, SaslClient client) {
         SaslServerAuthenticator login = newLogin();
         login.setPeer(peer);

@@ -31,12 +31,12 @@ public final class User implements AuthorizableRequest {
         this.apiKey = apiKey;
     }
 
-    /** The same user, whose next refusals are logged as refusals of this API. */
+    /** Returns a copy of this user whose denials are logged under this API. */
     public User calling(ApiKeys api) {
         return new User(principal, clientAddress, origin, api);
     }
 
-    /** Whether a page may show the resource. A refusal is not logged as one. */
+    /** Whether a page may show the resource. A denial is not logged. */
     public boolean maySee(AclOperation operation, ResourceType type, String name) {
         return origin.authorizer().call(asked -> asked.authorize(this, operation, type, name, Audit.HIDDEN));
     }
@@ -51,7 +51,7 @@ public final class User implements AuthorizableRequest {
         return maySee(AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }
 
-    /** Whether the user may do what it asks for. */
+    /** Whether the user is authorized for the operation. */
     public boolean may(AclOperation operation, ResourceType type, String name) {
         return origin.authorizer().call(asked -> asked.authorize(this, operation, type, name, Audit.ONCE));
     }
@@ -64,7 +64,7 @@ public final class User implements AuthorizableRequest {
                 + (type == ResourceType.CLUSTER ? option : option + " " + quoted(name));
     }
 
-    /** For a shell. Clients choose the names of groups, and administrators copy this command. */
+    /** Quotes a text for a shell. Clients choose the names of groups, and administrators copy this command. */
     private static String quoted(String text) {
         return "'" + text.replace("'", "'\\''") + "'";
     }

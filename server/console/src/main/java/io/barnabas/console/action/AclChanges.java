@@ -109,7 +109,10 @@ final class AclChanges {
         return value;
     }
 
-    /** In the form, {@code shop.*} is a prefix. Kafka would take the asterisk as an ordinary character, and match nothing. */
+    /**
+     * Converts the form's resource to a pattern. {@code shop.*} becomes a prefix, because Kafka would treat the asterisk as an ordinary
+     * character.
+     */
     private static ResourcePattern pattern(ResourceType type, String name) {
         int asterisk = name.indexOf('*');
         if (asterisk >= 0 && asterisk < name.length() - 1) {
@@ -120,7 +123,7 @@ final class AclChanges {
                 : ResourcePattern.literal(type, name);
     }
 
-    /** Brokers compare the text with that of the client's address, so it must have Java's form. */
+    /** Normalizes a host to Java's form of an address, because brokers compare it as text. */
     private static String host(String text) {
         if (text.isEmpty() || text.equals(AccessControlEntry.ANY_HOST)) {
             return AccessControlEntry.ANY_HOST;

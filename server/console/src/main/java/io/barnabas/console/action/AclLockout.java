@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class AclLockout {
     /** Stands for the rest of a name that no other ACL matches. */
     private static final String ANY_REST = "\u2026";
-    /** Brokers need no permissions on the other types. */
+    /** The resource types on which brokers need permissions. */
     private static final Set<ResourceType> OF_BROKERS =
             Set.of(ResourceType.CLUSTER, ResourceType.TOPIC, ResourceType.GROUP);
 
@@ -38,7 +38,7 @@ final class AclLockout {
     private final List<AclBinding> changed;
     private final Acls before;
     private final Acls after;
-    /** One resource for each combination of ACLs that the change is part of. */
+    /** One sample resource for each combination of ACLs that the change affects. */
     private final Set<Resource> affected = new LinkedHashSet<>();
 
     private record Resource(ResourceType type, String name) {

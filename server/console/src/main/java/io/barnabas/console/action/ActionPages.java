@@ -191,7 +191,7 @@ public final class ActionPages {
                 user);
     }
 
-    /** Clients choose the names of groups, and could forge lines of the log with them. */
+    /** Sanitizes a text for the log. Clients choose the names of groups, and could forge log lines with them. */
     private static String oneLine(String text) {
         return CONTROL_CHARACTERS.matcher(text).replaceAll("?");
     }

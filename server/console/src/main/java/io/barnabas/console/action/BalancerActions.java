@@ -120,7 +120,10 @@ final class BalancerActions {
                         + ", whose version of Barnabas has no demotions. Upgrade that broker first."));
     }
 
-    /** It copies nothing and can be undone at once, so it holds whatever has changed since the preview. */
+    /**
+     * Plans a handover of leaderships. It copies nothing and can be undone at once, so it stays valid if the cluster changes after the
+     * preview.
+     */
     private Plan planHandover(
             String title,
             String warning,
@@ -149,7 +152,7 @@ final class BalancerActions {
         return plan("Resume the balancer", null, List.of("The balancer may start moves again."), change, plan, user);
     }
 
-    /** A pause may be urgent. So it waits for no plan, and holds whatever has changed since the preview. */
+    /** Plans a pause. It may be urgent, so it needs no dry run, and stays valid if the cluster changes after the preview. */
     Plan planPause(Request request, User user) {
         requirePermission(user);
         DescribeBalancerResponseData status = checked(balancer.status());

@@ -15,10 +15,13 @@ import java.util.regex.Pattern;
 
 /** The checks that actions share. Each one throws an {@link ActionException} if it fails. */
 public final class Checks {
-    /** For requests. Less than the broker client waits, so that a broker that works answers in any case. */
+    /** The timeout that requests carry. It is shorter than the client's, so that a working broker always responds in time. */
     static final int TIMEOUT_MS = 4_000;
 
-    /** Apache's controller builds the whole assignment even for a preview, and runs out of memory for a number with a typo. */
+    /**
+     * The most partitions that the console gives a topic. Apache's controller builds the whole assignment even for a preview, and runs out
+     * of memory for a number with a typo.
+     */
     static final int MAX_PARTITIONS = 10_000;
 
     /** The default topics of the schema registry and of Kafka Connect. Kafka's own begin with two underscores. */

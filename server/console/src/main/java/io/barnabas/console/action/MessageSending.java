@@ -116,7 +116,7 @@ final class MessageSending {
         });
     }
 
-    /** The first producer of a new topic can have registered a schema since the preview. */
+    /** Checks again that the topic has no schema. Its first producer can have registered one since the preview. */
     private void requireNoSchema(TopicImage topic, Map<Part, String> texts, User user) {
         if (!texts.isEmpty()) {
             TopicSchemas schemas = new TopicSchemas(topic, search, encoders, user);
@@ -138,7 +138,7 @@ final class MessageSending {
         return new Header(name, line.substring(separator + 1).getBytes(UTF_8));
     }
 
-    /** The plan does not keep the message, because it can have megabytes. */
+    /** Plans to send a copy of a stored message. The plan does not keep the message, because it can have megabytes. */
     Plan planCopy(Request request, User user) {
         String from = request.parameter("topic");
         TopicImage topic = Checks.topic(

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Lets a group without members continue at other messages. */
+/** Resets the offsets of a group without members. */
 final class OffsetReset implements Action {
     static final int MAX_PARTITIONS = 10_000;
 
@@ -52,7 +52,7 @@ final class OffsetReset implements Action {
             return within(wanted);
         }
 
-        /** Offsets outside of the log have no messages to skip or to read again. */
+        /** Describes how many messages the group skips or reads again. Offsets outside the log do not count. */
         String effect(long committed) {
             long distance = offset() - within(committed);
             String effect = distance < 0
@@ -243,7 +243,7 @@ final class OffsetReset implements Action {
         return problems;
     }
 
-    /** The coordinator accepts commits without a member only while there are none. */
+    /** Explains a failed commit. The coordinator accepts a commit from outside a group only while the group is empty. */
     private static String reason(Errors error) {
         return error == Errors.UNKNOWN_MEMBER_ID ? "The group has members again. Stop them first." : error.message();
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class PendingPlans {
     static final long MAX_AGE_MS = TimeUnit.MINUTES.toMillis(10);
-    /** A plan can have some MB. The oldest one leaves for a new one. */
+    /** The most plans that are kept, because each can take some MB. A new plan evicts the oldest one. */
     static final int MAX_PLANS = 20;
 
     private final Time time;

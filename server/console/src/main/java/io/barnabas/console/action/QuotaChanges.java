@@ -231,7 +231,7 @@ final class QuotaChanges {
         return levels;
     }
 
-    /** The name, the default, and no such part. */
+    /** The three ways in which an entity can match a part: by its name, by the default, or by omitting the part. */
     private static List<Map<String, String>> choices(String type, String name) {
         return List.of(Map.of(type, name), Collections.singletonMap(type, null), Map.of());
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * What the change of a topic's setting does to its messages.
+ * The effect of a changed topic setting on the topic's messages.
  *
  * @param warning what is lost, or can be lost or exposed afterwards; null if nothing is
  */

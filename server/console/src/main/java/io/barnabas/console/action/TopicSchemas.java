@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  */
 final class TopicSchemas {
     private static final int EXAMPLES = 20;
-    /** Enough for a GUID and Protobuf's message indexes. */
+    /** The bytes to read of a sample message: enough for a GUID and Protobuf's message indexes. */
     private static final int EXAMPLE_BYTES = 64;
 
     private static final int MAX_PROBLEM_CHARS = 1_000;
@@ -33,7 +33,7 @@ final class TopicSchemas {
     private final String topic;
     private final Supplier<SchemaEncoder> encoders;
     private final MessageSearch.Result newest;
-    /** Errors and decoded values quote the schema and the first bytes of a stored message. Both need Read. */
+    /** Whether the user has Read on the topic. Errors and decoded values need it, because they quote the schema and a stored message. */
     private final boolean showsDetails;
 
     /** The parts of a message that can have a schema. */

@@ -14,7 +14,7 @@ import java.util.Map;
  * @param software its name, such as {@code apache-kafka-java}
  */
 public record ClientConnections(String software, String version, long connections) {
-    /** Clients choose the names, so that there can be any number of them. */
+    /** The most rows. Clients choose their software names, so there can be any number of them. */
     private static final int MAX_ROWS = 50;
 
     /** Whether the clients have told their software. */

@@ -21,12 +21,12 @@ public record Move(
         return bytes == 0 ? 0 : Math.min(PERCENT, PERCENT * copiedBytes / bytes);
     }
 
-    /** The brokers that get it, for readers. */
+    /** The target brokers, as text. */
     public String to() {
         return text(adding);
     }
 
-    /** The brokers that lose it, for readers. */
+    /** The source brokers, as text. */
     public String from() {
         return text(removing);
     }

@@ -57,7 +57,7 @@ public record RequestTimes(String api, double perSecond, double medianMs, double
         return times.subList(0, Math.min(times.size(), MAX_ROWS));
     }
 
-    /** Milliseconds for readers: {@code 0.25 ms}, {@code 120 ms}. */
+    /** Formats milliseconds: {@code 0.25 ms}, {@code 120 ms}. */
     public static String text(double ms) {
         return String.format(Locale.ROOT, ms < 10 ? "%.2f ms" : "%,.0f ms", ms);
     }

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Checks for all brokers whether they may be stopped. That reads every partition from ZooKeeper, so all pages share a check, and the next
- * one waits the longer the more time it took. Thread-safe.
+ * Checks for all brokers whether they may be stopped. A check reads every partition from ZooKeeper, so all pages share its result, and a
+ * slow check is repeated less often. Thread-safe.
  */
 public final class RestartChecks implements AutoCloseable {
     /** The limit of one check. */

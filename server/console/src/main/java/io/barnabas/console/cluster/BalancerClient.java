@@ -16,7 +16,7 @@ import java.util.function.IntFunction;
  * an answer, the response has an error, a sentence for the user, and empty lists. Thread-safe.
  */
 public final class BalancerClient implements AutoCloseable {
-    /** Shorter pauses are normal for a throttled copy. */
+    /** The time without progress after which a move counts as stalled. Shorter pauses are normal for a throttled copy. */
     private static final long STALLED_MS = 60_000;
     /** The balancer answers within 20 s. */
     private static final int PLAN_TIMEOUT_MS = 25_000;
@@ -26,7 +26,7 @@ public final class BalancerClient implements AutoCloseable {
     private final BrokerClient forPlans;
     private final BrokerClient forChanges;
     private final int self;
-    /** Leaves threads for the other pages while the balancer is slow. */
+    /** Limits the concurrent plans, so that other pages still get threads while the balancer is slow. */
     private final Semaphore plans = new Semaphore(2);
 
     /**

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /** Counts the partitions of the cluster by their state, in one pass over its metadata. */
 public final class PartitionSurvey {
-    /** Partitions of each kind that are named. There can be a hundred thousand. */
+    /** The most partitions of each kind that are listed by name. There can be a hundred thousand. */
     public static final int MAX_NAMED = 1_000;
 
     private final MetadataImage metadata;
@@ -46,7 +46,7 @@ public final class PartitionSurvey {
         }
     }
 
-    /** What a broker has to do. */
+    /** The numbers of a broker's replicas, by their role and state. */
     public static final class Load {
         private int replicas;
         private int leaders;
@@ -63,7 +63,7 @@ public final class PartitionSurvey {
             return leaders;
         }
 
-        /** Replicas that are not complete. */
+        /** Replicas that are not in the ISR. */
         public int outOfSync() {
             return outOfSync;
         }
@@ -145,22 +145,22 @@ public final class PartitionSurvey {
         return partitions;
     }
 
-    /** Partitions that nobody can use. */
+    /** The offline partitions. */
     public Kind withoutLeader() {
         return withoutLeader;
     }
 
-    /** Partitions that are led, and have a replica that is not in sync. */
+    /** The under-replicated partitions that have a leader. */
     public Kind incomplete() {
         return incomplete;
     }
 
-    /** Those of them that have such a replica on a live broker and a working disk. */
+    /** The under-replicated partitions with an out-of-sync replica on a live broker and a working disk. */
     public Kind catchingUp() {
         return catchingUp;
     }
 
-    /** Partitions that are not led by their first replica, although it could. */
+    /** The partitions whose preferred replica could lead, but does not. */
     public int ledByOthers() {
         return ledByOthers;
     }

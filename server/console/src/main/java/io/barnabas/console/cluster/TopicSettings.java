@@ -52,7 +52,7 @@ public final class TopicSettings {
             return source == ConfigSource.DYNAMIC_TOPIC_CONFIG.id();
         }
 
-        /** The source for people. */
+        /** The source of the value, in words. */
         public String setFor() {
             if (isOfTopic()) {
                 return "this topic";

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 /** The erasures whose topics the user may all describe: the open ones first, and then the newest ones. */
 public final class ErasuresPage implements Page {
     private static final String PATH = Section.ERASURES.path();
-    /** Each one takes a request that reads the receipts of all brokers. */
+    /** The most open erasures whose details are shown. Each takes a request that reads the receipts of all brokers. */
     private static final int MAX_EXPLAINED = 5;
 
     private final BrokerClient brokers;
@@ -123,7 +123,7 @@ public final class ErasuresPage implements Page {
         return erasure.state().equals("open");
     }
 
-    /** Replicas that only work are the last ones, because they need no operator. */
+    /** Lists the replicas without a receipt. Those that are still working come last, because they need no operator. */
     private static List<ReplicaNote> unsigned(DescribedErasure erasure) {
         return erasure.replicas().stream()
                 .filter(replica -> !replica.state().equals("signed"))

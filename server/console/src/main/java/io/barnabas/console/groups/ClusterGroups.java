@@ -48,23 +48,26 @@ public final class ClusterGroups {
     /** The coordinator of a group that has none now. */
     public static final int NO_BROKER = -1;
 
-    /** About 20 MB of memory for one call. */
+    /** The most offsets that one call returns. They take about 20 MB of memory. */
     static final int MAX_OFFSETS = 200_000;
 
-    /** A link fails if more than 1,000 requests wait, and all pages share it. */
+    /** The most requests in flight. All pages share a link, which fails if more than 1,000 requests wait. */
     private static final int MAX_WAITING = 100;
 
-    /** With the states and types of groups. */
+    /** The version of ListGroups that has the states and types of groups. */
     private static final int LIST_VERSION = 5;
-    /** With static members. */
+    /** The version of DescribeGroups that has static members. */
     private static final int DESCRIBE_VERSION = 4;
-    /** For one group. Apache's brokers before 3.0 do not know the next version, which is for several. */
+    /** The last version of OffsetFetch for a single group. Apache's brokers before 3.0 know no later one. */
     private static final int FETCH_VERSION = 7;
 
     /** Of ConsumerGroupDescribe, ShareGroupDescribe and DescribeShareGroupOffsets. */
     private static final int KAFKA_4_VERSION = 1;
 
-    /** A group that only has committed offsets has no protocol. Workers of Kafka Connect have another one. */
+    /**
+     * The protocol types of the groups that are shown. A group that only commits offsets has an empty one. Kafka Connect's groups are left
+     * out.
+     */
     private static final Set<String> PROTOCOLS = Set.of("", "consumer", "share");
 
     private final BrokerClient brokers;
@@ -253,7 +256,7 @@ public final class ClusterGroups {
         });
     }
 
-    /** A share group has no committed offsets, and other groups have no start offsets. */
+    /** Adds the start offsets of share groups. Only groups without committed offsets can be share groups. */
     private void addShareGroups(Map<String, List<GroupOffset>> committed, AtomicInteger left) {
         List<DescribeShareGroupOffsetsResponseData> responses = sendRequest(
                 committed.keySet().stream()

@@ -22,11 +22,11 @@ import org.slf4j.LoggerFactory;
 
 /** Reads all groups that this broker coordinates. Those that are not available are left out. */
 public final class CoordinatedGroups implements Supplier<List<ConsumerGroup>> {
-    /** About 20 MB of memory, and 30 MB of text in each scrape. */
+    /** The most offsets that are read. They take about 20 MB of memory, and 30 MB of text in each scrape. */
     static final int MAX_OFFSETS = 200_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatedGroups.class);
-    /** Groups that are asked at the same time. More would keep requests of consumers waiting. */
+    /** The number of groups that are read concurrently. More would delay the requests of consumers. */
     private static final int BATCH = 50;
 
     /** For all groups together. */

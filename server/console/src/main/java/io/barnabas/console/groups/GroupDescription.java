@@ -40,7 +40,7 @@ public record GroupDescription(String id, String type, String state, List<Member
         return type.equals(SHARE);
     }
 
-    /** As in ConsumerGroupDescribe and ShareGroupDescribe, one hidden topic hides all members. */
+    /** Whether the user may see the members. As in ConsumerGroupDescribe and ShareGroupDescribe, one hidden topic hides all members. */
     public boolean showsMembers(Predicate<TopicPartition> visible) {
         return type.equals(CLASSIC)
                 || members.stream()

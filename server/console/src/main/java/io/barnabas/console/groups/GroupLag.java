@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
 public final class GroupLag implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupLag.class);
     private static final long INTERVAL_MS = 10_000;
-    /** A leader that does not answer must not make the scrape fail. Prometheus waits 10 s by default. */
+    /** The longest wait for the first result. A silent leader must not make the scrape fail, and Prometheus waits 10 s by default. */
     private static final long FIRST_READ_TIMEOUT_MS = 3_000;
-    /** More than the longest usual pause between two scrapes. */
+    /** The time without readers after which the thread ends. It is longer than the usual intervals between scrapes. */
     private static final long READER_GONE_NS = TimeUnit.MINUTES.toNanos(5);
 
     private final Supplier<List<ConsumerGroup>> groups;

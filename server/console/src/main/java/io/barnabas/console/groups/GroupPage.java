@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** One group of any type: its members, and how far it is in each partition. */
+/** The page of one group of any type: its members, and its offset and lag in each partition. */
 public final class GroupPage implements Page {
     public static final String PATH = "/group";
 
@@ -73,7 +73,7 @@ public final class GroupPage implements Page {
     public record MemberRow(String clientId, String host, String id, String partitions, String target, Lag lag) {}
 
     /**
-     * How far the group is in a partition. Numbers that are not known are null.
+     * The group's offset and lag in a partition. Numbers that are not known are null.
      *
      * @param exists whether the topic still has the partition
      * @param reader the client id of the member that consumes the partition; not shown for a share group
@@ -170,7 +170,7 @@ public final class GroupPage implements Page {
     private record Member(GroupDescription.Member data, List<TopicPartition> partitions) {}
 
     /**
-     * How far the group is in a partition.
+     * The group's offset in a partition, with the bounds of the log.
      *
      * @param offset the committed one can be unknown
      * @param start the oldest message that exists; null if it is unknown

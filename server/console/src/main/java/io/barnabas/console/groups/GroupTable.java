@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /** Makes the rows of a table of consumer groups, with their members and lag. */
 public final class GroupTable {
-    /** No request finds the groups of a topic, so each group is asked. */
+    /** The most groups that are examined for a topic's consumers. No request finds the groups of a topic, so each group is asked. */
     static final int MAX_REQUESTED = 500;
 
     /** The most groups whose members and offsets one page reads, in order to sort them. */

@@ -43,7 +43,7 @@ public final class MemberAssignment {
         }
     }
 
-    /** Writes partitions for people: {@code orders 0-3, 7; payments 1}. A long text is cut. */
+    /** Formats partitions: {@code orders 0-3, 7; payments 1}. A long text is cut. */
     public static String describe(List<TopicPartition> partitions) {
         Map<String, List<Integer>> byTopic = new TreeMap<>();
         partitions.stream().sorted().forEach(tp -> byTopic.computeIfAbsent(tp.topic(), topic -> new ArrayList<>())

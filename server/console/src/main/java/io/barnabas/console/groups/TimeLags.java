@@ -31,7 +31,7 @@ final class TimeLags {
     static final int MAX_FETCHES = 500;
     static final int MAX_BYTES = 8 << 20;
     private static final long MAX_NS = TimeUnit.SECONDS.toNanos(1);
-    /** Room for some markers of transactions. A broker sends the first batch even if it is larger. */
+    /** The size of a fetch, with room for some transaction markers. A broker sends the first batch even if it is larger. */
     private static final int FETCH_BYTES = 4 << 10;
     /** The last version that addresses topics by name. */
     private static final int MAX_VERSION = 12;
@@ -89,7 +89,7 @@ final class TimeLags {
         return lagsMs;
     }
 
-    /** The largest lag of each group, then the second largest, and so on. One group must not use the budget of all. */
+    /** Orders the lags round-robin: the largest of each group, then the second largest, and so on. One group must not use up the budget. */
     private static List<GroupOffset> inTurns(Collection<List<GroupOffset>> groups) {
         List<List<GroupOffset>> sorted = groups.stream()
                 .map(group -> group.stream()

@@ -18,7 +18,7 @@ final class BrokerTraffic {
     private final Supplier<BrokerResponses<DescribeClientsResponseData>> request;
     private final Time time;
     private final long startMs;
-    /** A reading stays while its broker is away, because the broker may return with the same counters. */
+    /** The last counters of each broker. They are kept while it is unreachable, because it may return without a restart. */
     private final Map<Integer, Reading> readings = new HashMap<>();
 
     private long lastMs;

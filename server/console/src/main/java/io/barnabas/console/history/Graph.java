@@ -33,12 +33,12 @@ public record Graph(Measure measure, List<String> names, List<Point> points) {
             return new Point(timeMs, values);
         }
 
-        /** For scripts. */
+        /** The time in ISO 8601, for the page's scripts. */
         public String iso() {
             return Instant.ofEpochMilli(timeMs).truncatedTo(ChronoUnit.SECONDS).toString();
         }
 
-        /** For readers, in UTC. */
+        /** The time to the minute, in UTC. */
         public String minute() {
             return Graph.minute(timeMs);
         }

@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
 
 /** Reads how many messages consumer groups are behind. One thread uses it. */
 final class GroupLags {
-    /** Read at a time. The others keep their last value until it is their turn. */
+    /** The most groups that one update reads. The others keep their last value until it is their turn. */
     static final int MAX_GROUPS = 500;
 
     private final Supplier<Collection<String>> ids;

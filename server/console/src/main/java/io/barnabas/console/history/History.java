@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /** Samples of the cluster, one per minute of the last twelve hours. They take about 1 MB at most. Thread-safe. */
 public final class History {
     static final int SAMPLES = 12 * 60;
-    /** More would not be seen. */
+    /** The most points of a graph. More would not be visible. */
     private static final int MAX_POINTS = 120;
 
     private static final long MINUTE_MS = 60_000;

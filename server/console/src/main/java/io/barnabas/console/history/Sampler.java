@@ -28,11 +28,11 @@ import org.slf4j.LoggerFactory;
 public final class Sampler implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sampler.class);
     private static final long INTERVAL_MS = 60_000;
-    /** The first readings follow each other faster, so that a new user sees a graph soon. */
+    /** The interval of the first samples. It is shorter, so that a new user sees a graph soon. */
     private static final long QUICK_INTERVAL_MS = 10_000;
 
     private static final int QUICK_READINGS = 30;
-    /** A larger cluster is read fast only until it has the first rates. */
+    /** With more partitions, the short interval ends as soon as the first rates are known. */
     private static final int MAX_QUICK_PARTITIONS = 2_000;
 
     private static final double SLOWEST_PERCENT = 0.99;

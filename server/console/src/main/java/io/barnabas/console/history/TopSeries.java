@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * The values of the names with the largest values. It has memory for twice as many as are shown, so that a name does not lose its
- * past when it is idle for a while.
+ * The time series of the names with the largest values (top N). It keeps twice as many as are shown, so that a name does not lose its
+ * history when it is idle for a while.
  */
 final class TopSeries {
     /** Names that are shown. */
@@ -21,7 +21,7 @@ final class TopSeries {
 
     static final int KEPT = 2 * SHOWN;
 
-    /** Names whose newest value is kept. They are many, because a user may not be allowed to see the first ones. */
+    /** The number of names whose newest value is kept. It is large, because a user may not be allowed to see the top ones. */
     private static final int RANKED = 1_000;
 
     private final int samples;

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * less than one request of a consumer. One thread uses it.
  */
 final class TopicRates {
-    /** Read at a time. Larger clusters have a value of each topic every few minutes only. */
+    /** The most partitions that one update reads. In a larger cluster, each topic gets a value only every few minutes. */
     static final int MAX_PARTITIONS = 20_000;
 
     private static final long UNKNOWN = -1;

@@ -13,7 +13,7 @@ public final class SchemaDecoder {
     public static final SchemaDecoder NONE = new SchemaDecoder(null, Time.SYSTEM);
 
     private static final String CONVERTER = "io.barnabas.schema.serde.RecordJson";
-    /** A page has many messages. They must not wait one after the other for a registry that does not answer. */
+    /** The time for which the registry is skipped after a failure. Otherwise each message of a page would wait for its own timeout. */
     private static final long BACKOFF_MS = 10_000;
 
     private final BiFunction<byte[], Boolean, String> converter;

@@ -105,7 +105,7 @@ public final class SchemaLibraries {
         return loader;
     }
 
-    /** A plugin on the broker's class path can bring another release of Guava or Protobuf. */
+    /** A child-first class loader, because a plugin on the broker's class path can bring another release of Guava or Protobuf. */
     static final class OwnJarsFirst extends URLClassLoader {
         OwnJarsFirst(URL[] jars, ClassLoader parent) {
             super(jars, parent);

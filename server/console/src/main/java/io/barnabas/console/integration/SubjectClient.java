@@ -32,7 +32,7 @@ public final class SubjectClient {
      * @param type AVRO, JSON or PROTOBUF
      */
     public record Version(String number, String id, String type, String schema, List<Reference> references) {
-        /** The schema for people. The registry stores JSON without line breaks. */
+        /** The schema, formatted for display. The registry stores JSON without line breaks. */
         public String text() {
             return Objects.requireNonNullElse(JsonText.format(schema), schema);
         }

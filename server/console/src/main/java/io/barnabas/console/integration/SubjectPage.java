@@ -20,7 +20,10 @@ public final class SubjectPage implements Page {
     public static final String PATH = "/schema";
     private static final String SUBJECT = "subject";
     private static final String VERSION = "version";
-    /** Only names that a topic can have: with a context, such as {@code :.:}, the registry has other names for a subject. */
+    /**
+     * Matches the subjects of a topic. It accepts only valid topic names, because a context such as {@code :.:} gives a subject further
+     * names.
+     */
     private static final Pattern OF_TOPIC = Pattern.compile("([a-zA-Z0-9._-]+)-(key|value)");
 
     private final JsonSource registry;

@@ -19,7 +19,7 @@ import java.util.Map;
 /** The subjects of the schema registry that the user may see. */
 public final class SubjectsPage implements Page {
     private static final String SEARCH = "search";
-    /** The registry tells versions only together with their texts. A longer list has only names. */
+    /** The most subjects whose versions are shown. The registry returns a version only with its text, so a longer list has only names. */
     private static final int MAX_DESCRIBED = 1_000;
 
     private final JsonSource registry;

@@ -11,7 +11,7 @@ import java.util.List;
  * @param problem the reason why subjects are missing; empty if none are
  */
 public record TopicSubjects(List<Latest> subjects, String problem) {
-    /** Each one takes a request, and a topic can have a subject for each type of its records. */
+    /** The most subjects that are shown. Each takes a request, and a topic can have a subject for each type of its records. */
     static final int MAX_SUBJECTS = 10;
 
     /** The latest version of a subject. */

@@ -6,18 +6,18 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Searches a partition from an offset back to its start. Brokers read only forwards, so each part begins some offsets before
- * the last one. It counts if the answer reaches the last one. Otherwise a smaller part is next.
+ * Searches a partition from an offset back to its start. Brokers read only forwards, so each fetch (a part) begins some offsets before the
+ * previous one. Its messages count only if the response reaches the previous part. Otherwise a smaller part is fetched.
  */
 final class BackwardScan extends PartitionScan {
-    /** The share of an answer that the next part should take. The rest was searched before. */
+    /** The fraction of a response that the next part should fill. The rest of the response was searched before. */
     private static final double FILL = 0.8;
 
     private static final double MAX_GROWTH = 8;
 
     private final long start;
     private final int maxPartBytes;
-    /** The search has come down to this offset. */
+    /** The lowest offset that has been searched. */
     private long end;
 
     /** The number of offsets in the next part. */
@@ -92,7 +92,7 @@ final class BackwardScan extends PartitionScan {
         select();
     }
 
-    /** A smaller step saves nothing, because the first batch comes whole even if it is larger than an answer. */
+    /** Returns the smallest step that is worth a fetch. The first batch always comes whole, even if it exceeds the size limit. */
     private long usefulStep(RecordBatch first) {
         if (first == null || first.headerOffset() >= end) {
             // Compaction has left nothing in this part.

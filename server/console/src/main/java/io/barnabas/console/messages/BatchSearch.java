@@ -90,7 +90,7 @@ final class BatchSearch {
         return next;
     }
 
-    /** Logs of old brokers have older formats. Their compressed messages are unpacked at once, so their size is checked first. */
+    /** Up-converts a batch of an old message format. Its compressed messages are decompressed at once, so their size is checked first. */
     private RecordBatch inNewestFormat(RecordBatch batch) {
         if (batch.magic() == RecordBatch.CURRENT_MAGIC_VALUE) {
             return batch;
@@ -118,7 +118,7 @@ final class BatchSearch {
                 partition, reader.offset(), reader.timestamp(), key, value, headers, note.toString(), isWhole);
     }
 
-    /** Brokers accept names that are not UTF-8. Decoding has replaced their bytes. */
+    /** Whether the header is exactly as stored. Brokers accept names that are not UTF-8, and decoding has replaced such bytes. */
     private static boolean isWhole(MessageHeader header) {
         return !header.value().isCut()
                 && header.name().length() <= MAX_HEADER_NAME

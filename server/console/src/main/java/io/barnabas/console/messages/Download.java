@@ -22,13 +22,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Messages as JSON lines, one partition after the other, up to the ends that the partitions had at the start. A thread makes the
- * next part when the client has taken the last one. A line with the member {@code problem} says that messages are missing.
+ * Streams messages as JSON lines, one partition after the other, up to the end offsets at the start of the download. A thread produces the
+ * next part when the client has received the last one. A line with the member {@code problem} says that messages are missing.
  */
 final class Download implements Body {
     /** For the fetched batches and the written lines together. */
     static final long MAX_BYTES = 512_000_000;
-    /** The HTTP server ends a response after a minute, and the last line must arrive before that. */
+    /** The time limit. The HTTP server ends a response after a minute, and the last line must arrive before that. */
     static final long MAX_MS = 45_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(Download.class);

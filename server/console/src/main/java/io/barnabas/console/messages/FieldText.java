@@ -14,7 +14,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 
 /**
- * A key, value or header for people.
+ * The display form of a key, value or header.
  *
  * @param line the beginning, on one line
  * @param text everything that the page shows: text, formatted JSON, or a hex dump. It is empty if the line has it all

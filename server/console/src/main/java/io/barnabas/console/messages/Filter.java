@@ -11,7 +11,7 @@ import java.util.Arrays;
 
 /** Selects records by their content. Not thread-safe. */
 public final class Filter {
-    /** The time to search a field can grow with its size times that of the text. */
+    /** The longest search text. The time to search a field can grow with the product of both sizes. */
     private static final int MAX_TEXT_BYTES = 500;
 
     private final byte[] key;

@@ -31,7 +31,7 @@ public final class MessageSearch {
     private static final int MAX_VERSION = 12;
 
     private static final int CONSUMER = -1;
-    /** A broker sends more only if one batch is larger. */
+    /** The size of a fetch. A broker sends more only if one batch is larger. */
     private static final int MAX_FETCH_BYTES = 1 << 20;
 
     private final BrokerClient brokers;

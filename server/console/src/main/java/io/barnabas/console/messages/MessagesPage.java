@@ -57,7 +57,7 @@ public final class MessagesPage implements Page {
 
     private static final String DOWNLOAD = "download";
 
-    /** The page shows decoded messages, so users would expect to find everything that they see. */
+    /** A note for users, who see decoded messages and would expect to find everything that they see. */
     private static final String STORED_BYTES =
             "The search compares stored bytes with the key and the text. In Avro and Protobuf, use a filter to find"
                     + " numbers, or a key with a schema.";
@@ -65,12 +65,12 @@ public final class MessagesPage implements Page {
     private static final int MESSAGES = 50;
     private static final int FIELD_BYTES = 8 << 10;
     private static final int SINGLE_FIELD_BYTES = 256 << 10;
-    /** The positions of more would not fit into an address. */
+    /** The most partitions in one step. The positions of more would not fit into a URL. */
     private static final int MAX_PARTITIONS = 200;
 
-    /** Half of the long responses that the HTTP server allows, so that metrics still get through. */
+    /** The most concurrent downloads: half of the streamed responses that the HTTP server allows, so that metrics still get through. */
     private static final int MAX_DOWNLOADS = 2;
-    /** Half of the threads that make pages. A search keeps one busy, step after step. */
+    /** The most concurrent searches: half of the page threads, because a search keeps one busy step after step. */
     static final int MAX_SEARCHES = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(MessagesPage.class);

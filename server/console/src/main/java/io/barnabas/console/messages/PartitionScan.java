@@ -4,7 +4,7 @@ import io.barnabas.common.record.MemoryRecords;
 
 /** Searches one partition, forwards or backwards, one fetched part after the other. */
 abstract class PartitionScan {
-    /** Most batches fit into it. */
+    /** The smallest size of a fetch. Most batches fit into it. */
     static final int MIN_PART_BYTES = 64 << 10;
 
     final int partition;

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Offsets of partitions as a parameter of an address: {@code 0-1234.1-987}. */
+/** Encodes the offsets of partitions as a URL parameter: {@code 0-1234.1-987}. */
 final class Positions {
     private Positions() {}
 

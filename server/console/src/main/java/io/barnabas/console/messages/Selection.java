@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.LongConsumer;
 
-/** The first messages of all partitions together, by time. It keeps no more than a page shows. */
+/** A bounded priority queue of the first messages of all partitions, by time. It keeps no more than a page shows. */
 final class Selection {
     private static final Comparator<Entry> BY_TIME = Comparator.comparingLong(Entry::rank)
             .thenComparingLong(entry -> entry.message().offset())
             .thenComparingInt(entry -> entry.message().partition());
 
     private final int max;
-    /** Its head is the message to give up next. */
+    /** The head is the message that is evicted next. */
     private final PriorityQueue<Entry> entries;
 
     private record Entry(Message message, long rank, LongConsumer onRemoved) {}
@@ -33,7 +33,7 @@ final class Selection {
     }
 
     /**
-     * Adds a message. If there are too many, the last one goes.
+     * Adds a message, and evicts the last one if there are too many.
      *
      * @param rank the time by which the message is sorted. It must not contradict the order of the offsets of a partition
      * @param onRemoved takes the offset of the message if it goes. The search in its partition should stop there

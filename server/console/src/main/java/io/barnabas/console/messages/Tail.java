@@ -12,9 +12,9 @@ import java.util.concurrent.Semaphore;
  * nothing in the broker between its steps. Thread-safe.
  */
 final class Tail {
-    /** Ten minutes. */
+    /** The most steps of a tail, which take ten minutes. */
     static final int MAX_STEPS = 600;
-    /** Half of the threads that make pages. */
+    /** Half of the page threads. */
     static final int MAX_CONCURRENT_STEPS = 2;
 
     private static final long STEP_BYTES = 8_000_000;

@@ -6,7 +6,7 @@ import java.util.function.BiConsumer;
 import java.util.function.DoubleSupplier;
 
 /**
- * All samples of one name.
+ * A metric family of Prometheus: all samples with one name.
  *
  * @param help one line without a backslash
  * @param items what has samples

@@ -63,7 +63,7 @@ final class GroupFamilies {
         });
     }
 
-    /** A sum without the unknown values would look like progress, so there is none then. */
+    /** Returns a family with one sum per group and topic. It omits a sum with an unknown part, which would look like progress. */
     private Family<OfTopic> sum(String name, String help, ToLongFunction<GroupOffset> value) {
         return new Family<>(PREFIX + name, Type.GAUGE, help, topics, (each, out) -> {
             if (each.offsets().stream().mapToLong(value).noneMatch(offset -> offset == GroupOffset.UNKNOWN)) {

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 /** The pages about the cluster as a whole, and the history that they show. */
 public final class ClusterPages implements AutoCloseable {
     private final BalancerClient balancer;
-    /** Its requests wait for ZooKeeper. They must not delay those of the other pages. */
+    /** A separate client for erasures. Their requests wait for ZooKeeper, and must not delay those of the other pages. */
     private final BrokerClient forErasures;
 
     private final RestartChecks restarts;

@@ -14,7 +14,10 @@ import java.util.concurrent.TimeUnit;
 /** Asks all leaders whether they serve their partitions. Thread-safe. */
 final class LeaderHealthCheck {
     private static final int MAX_VERSION = 7;
-    /** The page refreshes itself. So the answers for 200,000 partitions are used for 20 s, unless the metadata changes. */
+    /**
+     * Scales the time for which results are cached, because the page refreshes itself: 20 s for 200,000 partitions, unless the metadata
+     * changes.
+     */
     private static final int PARTITIONS_PER_MS = 10;
 
     private final BrokerClient brokers;

@@ -133,7 +133,7 @@ public record Overview(
                 new Fact("Lag", lag == null ? UNKNOWN : Format.count(Math.round(lag)), "messages to read", false));
     }
 
-    /** Bytes per second for people, or a dash for null. */
+    /** Formats bytes per second. Null becomes a dash. */
     public static String byteRate(Double perSecond) {
         return perSecond == null ? UNKNOWN : Format.bytes(Math.round(perSecond)) + "/s";
     }

@@ -20,7 +20,10 @@ final class PartitionProblems {
     private static final int MAX_NAMES = 5;
     /** Topics whose settings are read. */
     private static final int MAX_TOPICS = 20;
-    /** The controller tolerates as many, too (leader.imbalance.per.broker.percentage). */
+    /**
+     * The fraction of leaders that may be on other replicas than the preferred ones. It is the default of
+     * leader.imbalance.per.broker.percentage.
+     */
     private static final double TOLERATED_IMBALANCE = 0.1;
 
     private final MetadataImage metadata;
@@ -181,7 +184,9 @@ final class PartitionProblems {
         }
     }
 
-    /** An internal topic keeps the replication factor of its creation, which often was on the first broker. */
+    /**
+     * Reports internal topics with one replica. They keep the replication factor of their creation, when the cluster often had one broker.
+     */
     private void addSingleCopies() {
         List<String> topics = Stream.of(
                         InternalTopics.GROUP_METADATA,

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLEncoder;
 
-/** Makes the addresses of pages with parameters. */
+/** Builds the URLs of pages with their query parameters. */
 public final class Address {
     private Address() {}
 

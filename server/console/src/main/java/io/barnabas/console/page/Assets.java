@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** The style sheets and scripts of the pages. They have no secrets, so they need no login. */
 public final class Assets {
-    /** A part of the files' addresses, so that browsers load them again after an upgrade. */
+    /** A cache buster in the files' URLs, so that browsers load them again after an upgrade. */
     public static final String VERSION = AppInfo.barnabasCommit();
 
     private static final String FOLDER = "/io/barnabas/console/assets/";

@@ -10,7 +10,7 @@ import java.io.IOException;
 /** Indents JSON with one member per line. It changes only white space, so that numbers and escapes stay as they were sent. */
 public final class JsonText {
     private static final int MAX_DEPTH = 32;
-    /** Deep nesting would turn a short text into a very long one. */
+    /** The factor by which the text may grow. Deep nesting would turn a short text into a very long one. */
     private static final int MAX_GROWTH = 10;
 
     private static final JsonFactory PARSERS = JsonFactory.builder()

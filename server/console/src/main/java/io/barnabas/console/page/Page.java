@@ -4,7 +4,7 @@ import io.barnabas.console.access.User;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 
-/** Makes a page for a user. It runs on a thread of the console and may block for some seconds. */
+/** Renders a page for a user. It runs on a thread of the console and may block for some seconds. */
 @FunctionalInterface
 public interface Page {
     /** Shows only what the user may see. */

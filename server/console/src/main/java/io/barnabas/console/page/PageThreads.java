@@ -12,7 +12,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes pages on a few threads, which exist only while somebody looks at the console. */
+/** The thread pool that renders pages. Its threads end while the console is not in use. */
 public final class PageThreads implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PageThreads.class);
     private static final int THREADS = 4;

@@ -18,7 +18,10 @@ public record PathPrefix(String path) {
     /** The console is at the root. */
     public static final PathPrefix NONE = new PathPrefix("");
 
-    /** Templates escape {@code <} in all values, and quotes in attributes. So a message that looks like a link is left alone. */
+    /**
+     * Matches an HTML start tag. Templates escape {@code <} in all values, and quotes in attributes, so a message that looks like a link is
+     * left alone.
+     */
     private static final Pattern TAG = Pattern.compile("<[a-z](?:[^\">]++|\"[^\"]*+\")*+>");
 
     private static final Pattern ADDRESS = Pattern.compile(

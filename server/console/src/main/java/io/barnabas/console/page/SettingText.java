@@ -8,7 +8,7 @@ import java.util.StringJoiner;
 /** Writes the values of topic settings in words. Unlike {@link Format}, it never rounds, so different values look different. */
 public final class SettingText {
     private static final int UNLIMITED = -1;
-    /** The local retention of tiered storage is then the retention of the topic. */
+    /** The value of a local retention setting that means the retention of the whole topic. */
     private static final int INHERITED = -2;
 
     private static final String UNCONFIRMED = "no limit until confirmed";

@@ -5,7 +5,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * The part of a long list that fits on a page.
+ * One page of a long list (pagination).
  *
  * @param range for example {@code 101 to 200 of 1,234}
  * @param previous address of the part before; null if this is the first one

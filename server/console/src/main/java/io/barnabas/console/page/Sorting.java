@@ -60,7 +60,7 @@ public final class Sorting<T> {
         return this;
     }
 
-    /** Gets each value once, because it may be costly. */
+    /** Sorts the rows. It computes each sort key once, because that may be costly. */
     private static <T, V> List<T> sorted(List<T> rows, Function<T, V> value, Comparator<V> order) {
         record Keyed<T, V>(T row, V key) {}
         List<Keyed<T, V>> keyed = new ArrayList<>(rows.size());

@@ -11,9 +11,7 @@ import java.util.Set;
 
 /** Renders the templates in {@code src/main/jte}, which were compiled with this module. They escape all values. */
 public final class Templates {
-    /**
-     * Browsers load nothing from elsewhere, run no script in a page, and show the console in no foreign page.
-     */
+    /** The security headers of every page. The CSP forbids resources from other origins, inline scripts and framing. */
     private static final Map<String, String> HEADERS = Map.of(
             "Content-Security-Policy",
             "default-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self';" + " frame-ancestors 'none'",

@@ -36,12 +36,12 @@ public final class FaultTolerance {
         return metadata.brokers().containsKey(broker);
     }
 
-    /** So many brokers can fail, and producers with {@code acks=all} can still write to all partitions. */
+    /** The number of brokers that can fail while producers with {@code acks=all} can still write to all partitions. */
     public int forWriting() {
         return Math.max(0, inSync - minInSync);
     }
 
-    /** So many brokers can fail, and consumers can still read all partitions. */
+    /** The number of brokers that can fail while consumers can still read all partitions. */
     public int forReading() {
         return Math.max(0, inSync - 1);
     }

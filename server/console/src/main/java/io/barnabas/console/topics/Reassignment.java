@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 
 /** Writes the file that {@code kafka-reassign-partitions.sh} applies. */
 final class Reassignment {
-    /** More would make the text too long for a page. */
+    /** The most partitions in the file. More would make it too long for a page. */
     static final int MAX_PARTITIONS = 50;
-    /** As many as most clusters use. */
+    /** The target replication factor, which most clusters use. */
     private static final int REPLICAS = 3;
 
     private Reassignment() {}

@@ -98,7 +98,7 @@ public final class TopicsPage implements Page {
                 new Topics(query.address(from), query, found.size(), troubled.size(), by, rows));
     }
 
-    /** In the order of their names, which equal rows keep. */
+    /** Returns the matching topics by name. Later sorts are stable, so equal rows keep this order. */
     private static List<TopicImage> find(MetadataImage image, String search, User user) {
         String wanted = search.toLowerCase(Locale.ROOT);
         List<TopicImage> found = new ArrayList<>();
