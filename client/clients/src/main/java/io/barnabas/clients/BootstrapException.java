@@ -11,13 +11,13 @@ public final class BootstrapException extends ApiException {
 
     /** The kind of failure at a server. */
     public enum Cause {
-        /** The machine answered that nothing listens on the port. */
+        /** The connection was refused: nothing listens on the port. */
         REFUSED,
-        /** Nothing came back at all. */
+        /** The server has not responded. */
         NO_RESPONSE,
         /** A connection was made, but the other side closed it before it sent anything. */
         CLOSED,
-        /** What came back is not Kafka's protocol. */
+        /** The response is not in Kafka's protocol. */
         NOT_KAFKA,
         /** The host's name has no address. */
         UNKNOWN_HOST

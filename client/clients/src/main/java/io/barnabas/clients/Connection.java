@@ -222,7 +222,7 @@ final class Connection {
         return inFlight.peekFirst();
     }
 
-    /** The oldest request in flight is answered. */
+    /** Removes the oldest in-flight request, whose response has arrived. */
     void onResponded() {
         served |= !inFlight.removeFirst().isInternal();
     }

@@ -68,7 +68,7 @@ final class ConnectionSetup implements Logins.Connector, AutoCloseable {
         connection.send(FrameWriter.frame(header, request), new InFlight(null, header, Long.MAX_VALUE));
     }
 
-    /** Takes the answer to a request of this class. */
+    /** Handles the response to an ApiVersions or SASL request. */
     void onResponse(Connection connection, RequestHeader header, ByteBuffer frame) throws IOException {
         if (header.api() != ApiKeys.API_VERSIONS) {
             ApiMessage response = ResponseReader.read(frame, header, ApiMessages.newResponse(header.api()));

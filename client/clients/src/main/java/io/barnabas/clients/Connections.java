@@ -18,7 +18,7 @@ import javax.net.ssl.SSLEngine;
 final class Connections {
     private static final String LOGGER = "org.apache.kafka.clients.NetworkClient";
 
-    /** The wait for a connection before another node is tried in parallel. RFC 8305 advises this for addresses. */
+    /** The wait for a connection before another node is tried in parallel, as in Happy Eyeballs (RFC 8305). */
     private static final long PATIENCE_MS = 250;
 
     /** The shortest wait for bootstrap servers that do not respond, because they may only be busy. */
@@ -188,7 +188,7 @@ final class Connections {
         return delayMs(nodeId, nowMs) == 0 ? null : histories.get(nodeId).refusal;
     }
 
-    /** Why no node can be asked, if one of them refused the login; otherwise null. */
+    /** Returns a node's authentication failure if no other node is available; otherwise null. */
     ApiException refusal(ClusterMetadata cluster, long nowMs) {
         ApiException refusal = null;
         for (Node node : candidates(cluster)) {

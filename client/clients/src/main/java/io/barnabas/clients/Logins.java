@@ -14,7 +14,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 import javax.security.sasl.SaslException;
 
-/** Logs connections in with SASL, and again before their sessions end (KIP-368). On the client's thread. */
+/** Authenticates connections with SASL, and re-authenticates them before their sessions end (KIP-368). It runs on the client's thread. */
 final class Logins implements AutoCloseable {
     /** Share of a session's life after which the client re-authenticates. Jitter spreads the clients. */
     private static final double RENEWAL_FACTOR = 0.85;

@@ -106,7 +106,7 @@ public final class Metadata {
         allTopics = true;
     }
 
-    /** Asks again as soon as the backoff allows. Returns a mark for {@link #awaitUpdate}. */
+    /** Requests an update as soon as the backoff allows. Returns the current number of updates, for {@link #awaitUpdate}. */
     public synchronized int requestUpdate() {
         updateRequested = true;
         return updates;
@@ -283,7 +283,9 @@ public final class Metadata {
         return topics;
     }
 
-    /** A broker that lags behind must not make the client forget a newer leader (KIP-320). */
+    /**
+     * Returns the new metadata, but keeps the partitions whose known leader epoch is higher. A broker may have stale metadata (KIP-320).
+     */
     private ClusterMetadata keepingNewerEpochs(ClusterMetadata next) {
         Map<String, TopicMetadata> merged = null;
         for (TopicMetadata topic : next.topics().values()) {

@@ -187,7 +187,7 @@ public final class NetworkClient implements AutoCloseable {
         }
     }
 
-    /** Requests without a response are complete when they are written. */
+    /** Completes the written requests that expect no response (acks=0). */
     private void completeWritten(Connection connection) {
         for (InFlight sent = connection.nextWritten(); sent != null; sent = connection.nextWritten()) {
             RequestHeader header = sent.header();
@@ -301,7 +301,7 @@ public final class NetworkClient implements AutoCloseable {
                 request, new ClientResponse(request.nodeId(), body, header.apiVersion(), header.correlationId(), null));
     }
 
-    /** Requests for the node fail, because another attempt soon would have the same result. */
+    /** Handles a failed authentication. The node's requests fail, because an early retry would have the same result. */
     private void refused(Connection connection, ApiException failure) {
         log.error(
                 LOGGER,
@@ -312,7 +312,7 @@ public final class NetworkClient implements AutoCloseable {
         failInFlight(connection, Errors.NETWORK_EXCEPTION);
     }
 
-    /** The connection was closed, so its requests fail. */
+    /** Handles a closed connection, and fails its in-flight requests. */
     private void lost(Connection connection, Errors error) {
         boolean rejected = connection.wasRejected() && error == Errors.NETWORK_EXCEPTION;
         boolean first = connections.onLost(connection, nowMs());

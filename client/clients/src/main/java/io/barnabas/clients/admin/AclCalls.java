@@ -63,7 +63,7 @@ final class AclCalls {
         return future;
     }
 
-    /** Version 0 has literal patterns only, so ANY means the same as LITERAL there. */
+    /** Returns the code of the filter's pattern type. Version 0 has only literal patterns, so ANY becomes LITERAL there. */
     private static byte patternType(AclBindingFilter filter, int version) {
         PatternType type = filter.pattern().patternType();
         return (version == 0 && type == PatternType.ANY ? PatternType.LITERAL : type).code();

@@ -252,7 +252,7 @@ final class CoordinatorCalls {
         }
     }
 
-    /** Whether the error is temporary: this coordinator or another one will answer later. */
+    /** Whether the error is retriable: this coordinator or another one will answer later. */
     static boolean isPassing(Errors error) {
         return switch (error) {
             case COORDINATOR_LOAD_IN_PROGRESS,

@@ -169,7 +169,7 @@ final class DescribeCalls {
         return nodes;
     }
 
-    /** A broker that is down keeps its id and has no address. */
+    /** Returns the node of a broker. One that is down has only its id, and no address. */
     private static Node node(ClusterMetadata cluster, int id) {
         Node node = cluster.nodes().get(id);
         return node == null ? new Node(id, "", -1) : node;

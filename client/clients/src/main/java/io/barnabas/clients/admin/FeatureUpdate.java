@@ -10,9 +10,9 @@ public record FeatureUpdate(short level, Type type) {
     /** What an update may do, in the order of its numbers in the protocol, which begin with 1. */
     public enum Type {
         UPGRADE,
-        /** Only if no metadata is lost. */
+        /** A downgrade that is allowed only if no metadata is lost. */
         SAFE_DOWNGRADE,
-        /** Even if metadata is lost. */
+        /** A downgrade that is allowed even if metadata is lost. */
         UNSAFE_DOWNGRADE;
 
         byte id() {

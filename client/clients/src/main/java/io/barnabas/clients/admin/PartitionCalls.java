@@ -95,7 +95,7 @@ final class PartitionCalls {
                 .setTopics(topics);
     }
 
-    /** Newer versions added special offsets. A broker that does not support one is not asked for it. */
+    /** Returns the versions of ListOffsets that support all these specs. Newer versions have added special offsets. */
     private static VersionRange offsetsVersions(Map<TopicPartition, OffsetSpec> specs) {
         VersionRange all = VersionRange.of(ApiKeys.LIST_OFFSETS);
         int oldest = all.min();

@@ -1,6 +1,6 @@
 package io.barnabas.clients.admin;
 
-/** A partition's copy at one broker. */
+/** The replica of a partition on one broker. */
 public record TopicPartitionReplica(String topic, int partition, int brokerId) {
     /** As Apache Kafka prints it: {@code orders-0-2}, the broker last. */
     @Override

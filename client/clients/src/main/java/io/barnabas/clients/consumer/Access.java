@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Lets one thread at a time use the consumer. A second application thread gets an exception. A lock keeps the heartbeat thread
- * out during a call, except while the call runs the application's code.
+ * Guards the consumer against concurrent use. A second application thread gets an exception. A lock keeps the heartbeat thread out during a
+ * call, except while the call runs the application's code.
  */
 final class Access {
     private static final long NOBODY = -1;

@@ -244,7 +244,7 @@ final class ConsumerCoordinator implements GroupProtocol {
         return true;
     }
 
-    /** The next owner starts at the committed offset, so commit the position that this member has reached. */
+    /** Auto-commits before a rebalance, because the next owner starts at the committed offset. Returns whether the join may go on. */
     private boolean isCommittedBeforeJoin(Generation generation) {
         if (!autoCommit.isEnabled()
                 || !generation.isMember()

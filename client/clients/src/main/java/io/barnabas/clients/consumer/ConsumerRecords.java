@@ -16,7 +16,7 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
         this.records = records;
     }
 
-    /** Nothing. */
+    /** Returns an instance without records. */
     public static <K, V> ConsumerRecords<K, V> empty() {
         return new ConsumerRecords<>(Map.of());
     }

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** The commit calls that wait for their answer. */
+/** The consumer's blocking calls that commit offsets or fetch committed ones. */
 final class GroupCommits {
     private final ConsumerCoordinator coordinator;
     private final Waiter waiter;

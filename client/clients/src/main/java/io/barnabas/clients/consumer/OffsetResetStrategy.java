@@ -1,6 +1,6 @@
 package io.barnabas.clients.consumer;
 
-/** The start offset when there is no position or when the position no longer exists. */
+/** The values of {@code auto.offset.reset}: where to start without a position, or when it is out of range. */
 public enum OffsetResetStrategy {
     LATEST(-1),
     EARLIEST(-2),

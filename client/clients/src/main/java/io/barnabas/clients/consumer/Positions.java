@@ -94,7 +94,7 @@ final class Positions {
         progress.reset = strategy;
     }
 
-    /** Sets a requested position unless it is no longer needed. */
+    /** Sets the position that an offset reset has found, unless that reset is no longer needed. */
     void found(TopicPartition partition, OffsetResetStrategy strategy, long offset) {
         Progress progress = byPartition.get(partition);
         if (progress != null && progress.reset == strategy) {
@@ -115,12 +115,12 @@ final class Positions {
         }
     }
 
-    /** A request for the start position is in flight. */
+    /** Records that a request for the position is in flight. */
     void requested(TopicPartition partition) {
         progress(partition).requestInFlight = true;
     }
 
-    /** The response did not contain the position. */
+    /** Records that a request has not returned the position, and when it may be retried. */
     void requestFailed(TopicPartition partition, long allowedMs) {
         Progress progress = byPartition.get(partition);
         if (progress != null) {

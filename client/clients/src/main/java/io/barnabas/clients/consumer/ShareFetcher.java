@@ -140,7 +140,7 @@ final class ShareFetcher<K, V> {
         }
     }
 
-    /** A fatal error is thrown by the next fetch, because other partitions may have acquired records. */
+    /** Handles a fetch error. A fatal one is thrown by the next fetch, because other partitions may have acquired records. */
     private void onError(String source, ApiException error) {
         metadata.requestUpdate();
         backoffUntilMs = client.nowMs() + config.retryBackoff().initialMs();

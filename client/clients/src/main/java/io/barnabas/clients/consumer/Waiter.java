@@ -45,7 +45,7 @@ final class Waiter {
         this.roundMs = Math.max(1, roundMs);
     }
 
-    /** Keeps this member alive too. */
+    /** Sends this member's heartbeats during all later waits. */
     void keepAlive(ConsumerCoordinator member) {
         coordinator = member;
     }

@@ -107,7 +107,7 @@ final class BufferMemory {
         }
     }
 
-    /** Cached arrays are not counted, so they must fit into the unused memory. */
+    /** Drops pooled buffers until they fit into the unused memory, because they are not counted as used. */
     private void trim() {
         while (freeBytes() > available) {
             free.pollLast();

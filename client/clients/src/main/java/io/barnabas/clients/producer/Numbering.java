@@ -75,12 +75,12 @@ final class Numbering {
         accepted = oldest && batch.producerId() == producerId && batch.producerEpoch() == producerEpoch;
     }
 
-    /** A batch will be sent again. */
+    /** Records that a batch will be retried. */
     void onFailure() {
         accepted = false;
     }
 
-    /** A sequence number is lost. No new batch is sent until the numbering restarts. */
+    /** Records a gap in the sequence numbers. No new batch is sent until the numbering restarts. */
     void restart() {
         restart = true;
     }

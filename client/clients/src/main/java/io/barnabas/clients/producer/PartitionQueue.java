@@ -131,7 +131,7 @@ final class PartitionQueue {
         }
     }
 
-    /** The batch has been written. */
+    /** Records that the leader has acknowledged the batch. */
     void onWritten(ProducerBatch batch) {
         boolean oldest = isOldest(batch);
         withoutOutcome.remove(batch);

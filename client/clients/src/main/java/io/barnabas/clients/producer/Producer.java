@@ -259,7 +259,7 @@ public final class Producer<K, V> implements AutoCloseable {
                 maxBlockMs);
     }
 
-    /** The error comes from the producer, not from a broker: nothing was sent. */
+    /** Returns the producer's own error for a record that is too large. Nothing was sent. */
     private ApiException tooLarge(int bytes) {
         String start = "The message is " + bytes + " bytes when serialized which is larger than ";
         return Errors.MESSAGE_TOO_LARGE.exception(

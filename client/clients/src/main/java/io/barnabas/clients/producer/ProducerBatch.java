@@ -292,12 +292,12 @@ final class ProducerBatch {
         return mayBeWritten;
     }
 
-    /** It was sent, and no response shows whether it was written. */
+    /** Records that the batch was sent, and that no response shows whether it was written. */
     void leftInDoubt() {
         mayBeWritten = isNumbered();
     }
 
-    /** The broker has reported that it does not have it. */
+    /** Records that the broker has reported that it does not have the batch. */
     void provedUnwritten() {
         mayBeWritten = false;
     }

@@ -25,10 +25,10 @@ interface ProducerIdentityProvider {
     /** How long to wait for an identity before asking again, in ms. */
     long retryDelayMs();
 
-    /** An identity with which the numbering can restart; null while there is none. */
+    /** Returns a new epoch or producer id to replace one with lost sequence numbers; null while there is none. */
     ProducerIdentity insteadOf(ProducerIdentity lost);
 
-    /** The producer cannot continue. */
+    /** Handles an error after which the producer cannot continue. */
     void onFatal(ApiException failure);
 
     /** Starts to abort an open transaction, because the producer is closing. Returns whether a transaction is still open. */

@@ -125,7 +125,7 @@ final class RecordAccumulator {
         }
     }
 
-    /** Returns whether the batch that took the record is full now. */
+    /** Counts an appended record for the sticky partitioner. Returns whether its batch is full now. */
     private static boolean count(PartitionQueue queue, Outgoing record, ClusterMetadata cluster) {
         TopicQueues topic = queue.topic();
         boolean full = queue.last().isFull(topic.ratio().estimate());

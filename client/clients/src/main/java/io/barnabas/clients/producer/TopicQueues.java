@@ -45,7 +45,7 @@ final class TopicQueues {
         return byPartition;
     }
 
-    /** A batch begins. */
+    /** Records the time at which a new batch was started. */
     void onUsed(long nowMs) {
         lastUseMs = nowMs;
     }

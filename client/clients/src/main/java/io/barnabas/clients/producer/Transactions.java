@@ -64,7 +64,7 @@ final class Transactions implements ProducerIdentityProvider {
         return manager.identity();
     }
 
-    /** Fails all records and calls, because the producer cannot continue. */
+    /** Returns the fatal error with which all records and calls fail, or null. */
     @Override
     public ApiException refusal() {
         return manager.fatalError() instanceof ApiException refusal ? refusal : null;

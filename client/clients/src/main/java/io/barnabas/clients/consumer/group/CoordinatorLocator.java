@@ -29,7 +29,10 @@ public final class CoordinatorLocator extends CoordinatorFinder {
         this.log = log;
     }
 
-    /** Starts no search until {@link #throwFailure} has reported the last error. Never throws. */
+    /**
+     * Returns the coordinator if it is ready, or null. It starts no lookup until {@link #throwFailure} has reported the last error. Never
+     * throws.
+     */
     @Override
     public Node ready() {
         return failure == null ? super.ready() : null;

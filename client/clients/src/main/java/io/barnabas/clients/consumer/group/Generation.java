@@ -1,7 +1,7 @@
 package io.barnabas.clients.consumer.group;
 
 /**
- * One generation of a group from its member's point of view.
+ * A member's view of one generation of its group.
  *
  * @param id counted by the coordinator, -1 for none
  * @param memberId given by the coordinator, empty for none

@@ -63,7 +63,7 @@ final class Heartbeats {
         lastResponseMs = nowMs;
     }
 
-    /** The coordinator has not responded for a session timeout, so it has removed this member. */
+    /** Whether the coordinator has not responded for a session timeout, so that it may have removed this member. */
     boolean sessionExpired(long nowMs) {
         return active && nowMs - lastResponseMs > settings.sessionTimeoutMs();
     }

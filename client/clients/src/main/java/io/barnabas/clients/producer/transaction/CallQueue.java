@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Queues calls by their turn. Calls of the same turn stay in the order in which they were added. */
+/** A priority queue of transactional requests. Those of equal priority stay in the order in which they were added. */
 final class CallQueue {
     private final List<TransactionCall> calls = new ArrayList<>();
 

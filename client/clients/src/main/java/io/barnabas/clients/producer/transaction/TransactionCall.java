@@ -18,7 +18,7 @@ abstract class TransactionCall {
         FIND_COORDINATOR
     }
 
-    /** The order in which calls are sent, regardless of when they were created. */
+    /** The priority of a call. Calls are sent in this order, regardless of when they were created. */
     enum Turn {
         INIT,
         ADD,
@@ -62,7 +62,7 @@ abstract class TransactionCall {
         // Most calls have no waiting caller.
     }
 
-    /** An attempt was answered. */
+    /** Records that an attempt has got a response. */
     final void onResponded() {
         inDoubt = false;
     }

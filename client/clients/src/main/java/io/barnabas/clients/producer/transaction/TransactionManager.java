@@ -236,14 +236,17 @@ public final class TransactionManager {
         return end;
     }
 
-    /** Whether the transaction's outstanding requests have become useless. */
+    /** Whether the transaction has failed or is being aborted, so that its outstanding requests are useless. */
     private boolean isSpoilt() {
         return state == TransactionState.ABORTABLE_ERROR
                 || state == TransactionState.FATAL_ERROR
                 || state == TransactionState.ABORTING_TRANSACTION;
     }
 
-    /** Calls that may have reached a coordinator are finished first, so that no response is outstanding. */
+    /**
+     * Drops the obsolete calls. Unless the error is fatal, it keeps those that may have reached a coordinator, so that no response is
+     * outstanding.
+     */
     private void giveUpCalls() {
         boolean aborting = state == TransactionState.ABORTING_TRANSACTION;
         boolean fatal = state == TransactionState.FATAL_ERROR;
@@ -380,7 +383,7 @@ public final class TransactionManager {
         return (ProducerFencedException) exception(Errors.PRODUCER_FENCED);
     }
 
-    /** Whether the coordinator of the transaction can raise an epoch when asked (KIP-360). */
+    /** Records whether the transaction coordinator supports epoch bumps (KIP-360). */
     synchronized void onCoordinator(boolean raisesEpochs) {
         freshEpochsToBeHad = raisesEpochs;
     }
@@ -409,7 +412,7 @@ public final class TransactionManager {
         calls.add(commit);
     }
 
-    /** The transaction is over, or there was none. */
+    /** Completes a commit or abort, or first requests an epoch bump if one is needed. It is also called if no transaction had started. */
     synchronized void onEnded(PendingOperation operation) {
         if (!isCompleting()) {
             return;
