@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * The list of classes that the JVM writes when there is no archive of classes yet. The next start makes the archive from it. A
- * command that ran no query does not know all classes, so its list is deleted.
+ * The class list for the JVM's class data sharing (CDS). The JVM writes it while there is no archive, and the next start creates the
+ * archive from it. A command that ran no query has not loaded all classes, so its list is deleted.
  */
 final class ClassList {
     /** The script sets it to a temporary file. */

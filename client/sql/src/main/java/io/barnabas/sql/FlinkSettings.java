@@ -34,7 +34,7 @@ import org.xerial.snappy.Snappy;
 
 /** Flink's settings for a session. */
 final class FlinkSettings {
-    /** Interim results are collected for this time, so that a row does not change with each record. */
+    /** The interval at which interim results are emitted, so that a row does not change with each record. */
     private static final Duration INTERIM_EVERY = Duration.ofMillis(300);
 
     private static final long INTERIM_RECORDS = 20_000;

@@ -113,7 +113,7 @@ final class SqlErrors {
         return cut("Line " + line + ", column " + column + ": " + message);
     }
 
-    /** Calcite adds hundreds of words that could follow. */
+    /** Shortens a syntax error. Calcite appends hundreds of tokens that it would have accepted. */
     private static String syntax(String message) {
         String problem = message.split("\\R", 2)[0].replaceAll(" at line \\d+, column \\d+\\.?$", "");
         if (problem.contains("keyword")) {

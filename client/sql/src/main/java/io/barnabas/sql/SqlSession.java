@@ -50,7 +50,10 @@ final class SqlSession implements AutoCloseable {
     private static final Pattern FIRST_WORD =
             Pattern.compile("(?:\\s|--[^\n]*\n|/\\*.*?\\*/|\\()*(\\w*)", Pattern.DOTALL);
 
-    /** Late records change interim results, but are missing in final ones. */
+    /**
+     * The idle timeout of an empty partition for interim results. It is short, because late records still change them, unlike final
+     * results.
+     */
     private static final Duration EMPTY_FOR_INTERIM = Duration.ofMillis(200);
 
     private static final Duration EMPTY_FOR_FINAL = Duration.ofSeconds(5);
@@ -208,7 +211,10 @@ final class SqlSession implements AutoCloseable {
         }
     }
 
-    /** The catalog cannot tell CREATE TABLE AS from a declaration, which it accepts for a topic with records. */
+    /**
+     * Refuses CREATE TABLE AS in a job, or for a topic with records. The catalog cannot tell it from a declaration, which it accepts for
+     * such a topic.
+     */
     private void refuseSecondCopy(String statement) {
         Matcher target = CREATE_AS.matcher(statement);
         if (!target.find()) {

@@ -160,7 +160,7 @@ final class StatementRunner {
         }
     }
 
-    /** Ends everything, because the process ends. Flink clusters would go on with a query. */
+    /** Stops all statements at the end of the process. A Flink cluster would otherwise keep running the query. */
     void stop() {
         finish();
         ClassList.finish(hasRun);

@@ -66,13 +66,13 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
         this.maxDelay = maxDelay;
     }
 
-    /** Looks at the topics again when they are next needed. */
+    /** Drops the cached topic names and formats. */
     public void refresh() {
         names = null;
         formats.clear();
     }
 
-    /** Sets how long, in the next statements, a partition without records holds back the time of the others. */
+    /** Sets the idle timeout for the next statements: how long an empty partition holds back the watermark. */
     public void setEmptyFor(Duration time) {
         settings = settings.withEmptyFor(time);
     }
@@ -106,7 +106,7 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
         this.targets = targets;
     }
 
-    /** Sets whether, in the next statement, each {@code ts} must be able to drive windows, even if it loses digits. */
+    /** Sets whether the next statement needs each {@code ts} as a time attribute for windows, even if that loses digits. */
     public void setForWindows(boolean forWindows) {
         this.forWindows = forWindows;
         cutTimes.clear();

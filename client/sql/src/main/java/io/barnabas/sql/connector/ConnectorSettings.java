@@ -42,7 +42,7 @@ public record ConnectorSettings(
         return new ConnectorSettings(client, registry, start, bounded, time, job);
     }
 
-    /** Settings may contain passwords. */
+    /** Omits the client settings, which may contain passwords. */
     @Override
     public String toString() {
         return "ConnectorSettings[start=" + start + ", bounded=" + bounded + ']';

@@ -57,7 +57,7 @@ record LiveSource(
         return kafka.getEnumeratorCheckpointSerializer();
     }
 
-    /** Settings may contain passwords. */
+    /** Omits the settings, which may contain passwords. */
     @Override
     public String toString() {
         return "LiveSource";

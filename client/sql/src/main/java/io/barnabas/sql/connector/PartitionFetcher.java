@@ -24,7 +24,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
  * Fetches the records of partitions, and reports between them whether a partition is read to its end. Flink's own reader does not
- * distinguish a quiet partition from a broker that is away.
+ * distinguish an idle partition from an unreachable broker.
  */
 final class PartitionFetcher implements SplitReader<ConsumerRecord<byte[], byte[]>, KafkaPartitionSplit> {
     private static final Duration POLL = Duration.ofMillis(100);

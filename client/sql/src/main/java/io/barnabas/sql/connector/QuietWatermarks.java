@@ -8,9 +8,9 @@ import org.apache.flink.api.common.eventtime.WatermarkOutput;
 import org.apache.flink.table.data.RowData;
 
 /**
- * The progress of time in one partition. While the broker confirms that all records are read, time goes on from the last record
- * at the speed of a clock, so that windows end without further records. A partition that has been empty for a while does not hold
- * back the others.
+ * Generates the watermarks of one partition. While the broker confirms that all records are read, the watermark advances from the last
+ * record with the wall clock, so that windows end without further records. A partition that has been empty for a while is idle, and does
+ * not hold back the others.
  */
 final class QuietWatermarks implements WatermarkOutput {
     /** A longer time between two reports is an outage: of the broker, of the registry or of this process. */

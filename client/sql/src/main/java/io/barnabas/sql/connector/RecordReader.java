@@ -20,8 +20,8 @@ import org.apache.flink.util.Collector;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Converts records to rows. Records of another form than the topic's are counted and skipped. A value that does not fit its column
- * and a failure of the registry end the statement instead. Deletions have no value and are no rows.
+ * Converts records to rows. Records in another format than the topic's are counted and skipped. A value that does not fit its column and a
+ * failure of the registry end the statement instead. Deletions have no value and are no rows.
  */
 final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
     private static final long serialVersionUID = 1;

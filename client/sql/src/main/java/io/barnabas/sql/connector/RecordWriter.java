@@ -16,7 +16,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 
-/** Converts rows to records. A changed row becomes a new record with the same key, and a withdrawn row a tombstone. */
+/** Converts rows to records. An updated row becomes a new record with the same key, and a retracted row a tombstone. */
 final class RecordWriter implements KafkaRecordSerializationSchema<RowData> {
     private static final long serialVersionUID = 1;
 

@@ -59,7 +59,7 @@ record StrictCommitter(Committer<KafkaCommittable> kafka, Path checkpoints) impl
             throw failed(failure.getMessage());
         }
 
-        /** Flink's producer cannot repeat a commit. */
+        /** Fails instead of retrying, because Flink's producer cannot repeat a commit. */
         @Override
         public void retryLater() {
             throw failed("The brokers do not respond");

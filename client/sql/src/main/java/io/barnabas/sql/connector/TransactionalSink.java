@@ -98,7 +98,7 @@ record TransactionalSink(KafkaSink<Either<RowData, String>> kafka, JobSettings j
             return text.getBytes(StandardCharsets.UTF_8);
         }
 
-        /** Flink looks for open transactions in these topics. */
+        /** Returns the topics in which Flink looks for open transactions. */
         @Override
         public Optional<KafkaDatasetFacet> getKafkaDatasetFacet() {
             return Optional.of(
@@ -112,7 +112,7 @@ record TransactionalSink(KafkaSink<Either<RowData, String>> kafka, JobSettings j
         return kafka.createWriter(context);
     }
 
-    /** The state lists the transactions that Flink would commit again. */
+    /** Creates a writer without the restored state, which lists the transactions that Flink would commit again. */
     @Override
     public PrecommittingStatefulSinkWriter<Either<RowData, String>, KafkaWriterState, KafkaCommittable> restoreWriter(
             WriterInitContext context, Collection<KafkaWriterState> state) throws IOException {

@@ -41,7 +41,10 @@ final class AvroDecoder {
         return value;
     }
 
-    /** Equal fields are not enough: a refund can have those of a payment. Like Avro, this ignores the namespace of a name. */
+    /**
+     * Whether the writer's schema is a version of the table's, by name or alias. Equal fields are not enough: a refund can have those of a
+     * payment. Like Avro, this ignores the namespace of a name.
+     */
     private static boolean isVersion(Schema writer, Schema table) {
         return writer.getType() == Schema.Type.RECORD
                 && (writer.getName().equals(table.getName())
@@ -66,7 +69,7 @@ final class AvroDecoder {
         };
     }
 
-    /** Avro allows a field to change between these two types. */
+    /** Reads a string or bytes. Avro's schema resolution promotes each of these types to the other. */
     private JsonNode textOrBytes(Schema writer, Schema table) {
         boolean isPromoted = table.getType() == Schema.Type.STRING || table.getType() == Schema.Type.BYTES;
         return (isPromoted ? table : writer).getType() == Schema.Type.STRING
@@ -74,7 +77,7 @@ final class AvroDecoder {
                 : logical(writer, table, JSON.binaryNode(input.readBytes(input.readZigZag())));
     }
 
-    /** The writer knows the unit or scale. If only one version has a logical type, the table's counts. */
+    /** Applies a logical type, with the writer's unit or scale. If only one schema has a logical type, the table's schema decides. */
     private static JsonNode logical(Schema writer, Schema table, JsonNode stored) {
         if (AvroLogicalType.of(table) == null) {
             return stored;

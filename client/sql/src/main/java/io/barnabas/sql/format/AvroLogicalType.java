@@ -82,7 +82,7 @@ enum AvroLogicalType {
                 : BY_NAME.get(schema.getLogicalType().getName());
     }
 
-    /** Text stands in for the types in which Flink would lose digits. */
+    /** Returns the SQL type. It is a string for the types in which Flink would lose digits. */
     LogicalType sqlType(Schema schema) {
         return switch (this) {
             case DATE -> new DateType();

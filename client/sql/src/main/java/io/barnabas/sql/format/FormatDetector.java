@@ -26,9 +26,9 @@ import java.util.stream.Collectors;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.types.logical.RowType;
 
-/** Finds the form of a topic's values: the one that most of a sample have. */
+/** Detects the format of a topic's values: the one that most values of a sample have. */
 public final class FormatDetector {
-    /** Binary data can look like a different id in each record. */
+    /** The number of unknown schema ids after which no more are looked up. Binary data can look like a different id in each record. */
     private static final int MAX_UNKNOWN_IDS = 20;
 
     private final Schemas schemas;
@@ -147,7 +147,9 @@ public final class FormatDetector {
         return MessageIndexes.read(new BinaryInput(value, SchemaPrefix.size(value)));
     }
 
-    /** The last record may be from a producer with an older version. GUIDs have no order, so the one that appeared last wins. */
+    /**
+     * Returns the value with the newest schema, which need not be the last one. GUIDs have no order, so the one that appeared last wins.
+     */
     private static byte[] withNewestSchema(List<byte[]> values) {
         Set<SchemaId> seen = new HashSet<>();
         byte[] newest = values.get(0);

@@ -26,7 +26,7 @@ import org.apache.flink.table.types.logical.RowType;
  */
 final class JsonSchemaTypes {
     private final UnaryOperator<JsonNode> references;
-    /** The schemas around the current one. */
+    /** The enclosing schemas, to detect recursion. */
     private final Set<JsonNode> open = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private int count;

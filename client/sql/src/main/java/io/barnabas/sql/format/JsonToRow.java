@@ -27,11 +27,11 @@ import org.apache.flink.table.types.logical.utils.LogicalTypeChecks;
 /** Converts JSON to Flink's internal data. It drops and cuts no value. Only FLOAT and DOUBLE round. */
 final class JsonToRow {
     private static final int MAX_SCALE = 1000;
-    /** A few bytes can hold a decimal with billions of zeros. */
+    /** The largest scale at which a decimal is written without an exponent. A few bytes can hold a decimal with billions of zeros. */
     private static final int MAX_PLAIN_SCALE = 100;
 
     private static final int MAX_SHOWN_CHARS = 50;
-    /** JSON has no such numbers, so they are written as text. */
+    /** The texts for the numbers that JSON cannot represent. */
     private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
 
     private JsonToRow() {}

@@ -26,7 +26,7 @@ final class JsonTypes {
     static final LogicalType TEXT = VarCharType.STRING_TYPE;
     static final LogicalType BYTES = new VarBinaryType(VarBinaryType.MAX_LENGTH);
 
-    /** A type that no value has contradicted yet. */
+    /** The type of a field that has had no value so far. It merges with any other type. */
     static final LogicalType UNKNOWN = new NullType();
     /** Numbers from the narrowest type to the widest. */
     private static final List<LogicalType> NUMBERS =
@@ -133,7 +133,7 @@ final class JsonTypes {
         return fields;
     }
 
-    /** A field that was always null or empty can hold anything, so it is text. */
+    /** Replaces unknown types by text. A field that was always null or empty can hold anything. */
     static LogicalType complete(LogicalType type) {
         if (type.equals(UNKNOWN)) {
             return TEXT;

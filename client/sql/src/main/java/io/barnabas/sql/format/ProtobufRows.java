@@ -133,7 +133,7 @@ final class ProtobufRows {
         return fields(table, ProtobufToJson.convert(table, written.get(0), input));
     }
 
-    /** Protobuf's JSON format has other names than the schema, and large numbers as text. */
+    /** Converts a message from Protobuf's JSON format, which has other field names than the schema, and large numbers as text. */
     private static JsonNode fields(Descriptor message, JsonNode json) {
         ObjectNode row = JSON.objectNode();
         for (FieldDescriptor field : message.getFields()) {

@@ -92,7 +92,7 @@ public final class Registry implements Serializable {
         return new SchemaRegistryClient(impatient);
     }
 
-    /** A refusal can be a single word, which does not say who refuses. */
+    /** Runs a request, and names the registry in its error, whose text can be a single word. */
     private static <T> T sendRequest(Supplier<T> request) {
         try {
             return request.get();

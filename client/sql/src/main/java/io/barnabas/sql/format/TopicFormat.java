@@ -22,7 +22,7 @@ import org.apache.flink.table.types.logical.utils.LogicalTypeChecks;
 import org.apache.flink.table.types.logical.utils.LogicalTypeDuplicator;
 
 /**
- * The form of a topic's values.
+ * The format of a topic's values.
  *
  * @param row the fields as the values have them
  * @param schema the schema from which the fields are, or null
@@ -145,7 +145,10 @@ public record TopicFormat(
         return new TopicFormat(kind, row, schema, message, time, WINDOW_DIGITS);
     }
 
-    /** Flink makes NULL of a decimal that is too large for its column. In the widest column it reaches the writer, which can refuse it. */
+    /**
+     * Returns this format with the highest precision for decimals. Flink turns an overflowing decimal into NULL, and this way the writer
+     * sees it and can refuse it.
+     */
     public TopicFormat withWideDecimals() {
         LogicalType wide = row.accept(new LogicalTypeDuplicator() {
             @Override

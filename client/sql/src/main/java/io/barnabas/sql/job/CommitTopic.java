@@ -26,7 +26,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 final class CommitTopic implements AutoCloseable {
     private static final Duration READ_LIMIT = Duration.ofMinutes(1);
     private static final Duration POLL = Duration.ofMillis(100);
-    /** Each start reads the active segment, which is not compacted. */
+    /** The topic's settings. Its segments are small, because each start reads the active one, which is not compacted. */
     private static final Map<String, String> CONFIG = Map.of("cleanup.policy", "compact", "segment.bytes", "1048576");
 
     private final JobSettings job;

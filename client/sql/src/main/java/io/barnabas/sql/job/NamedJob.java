@@ -178,7 +178,7 @@ public final class NamedJob {
         return checkpoint;
     }
 
-    /** Flink makes a folder for each run, and deletes checkpoints only in the current one. */
+    /** Deletes the checkpoint folders of earlier runs. Flink creates one for each run, and cleans up only the current one. */
     private static void deleteOtherRuns(Path checkpoints, Path needed) throws IOException {
         try (Stream<Path> files = Files.list(checkpoints)) {
             for (Path run : files.filter(Files::isDirectory).toList()) {

@@ -28,7 +28,7 @@ public abstract class ResultPrinter {
         }
     }
 
-    /** A filter can let the old row pass and not the new one. */
+    /** Deletes a retracted row that no new row has replaced. A filter can let the old row pass and not the new one. */
     private void removeReplaced() {
         if (replaced != null) {
             delete(replaced);
