@@ -149,6 +149,21 @@ final class AlterPartition {
         return broker == null || broker.epoch() != request.brokerEpoch();
     }
 
+    /**
+     * Validates a proposal. The first case that applies decides:
+     *
+     * <ol>
+     *   <li>The partition has no state, or its topic is being deleted: UNKNOWN_TOPIC_OR_PARTITION.
+     *   <li>Its leader epoch or partition epoch is newer than this controller's: NOT_CONTROLLER.
+     *   <li>Its leader epoch is older: FENCED_LEADER_EPOCH.
+     *   <li>It {@link #sameAlready equals the current state}: NONE, even with an older partition epoch.
+     *   <li>Its partition epoch is older: INVALID_UPDATE_VERSION.
+     *   <li>The sender is not the leader, or the ISR lacks the leader: INVALID_REQUEST.
+     *   <li>It says RECOVERING with more than one replica, or after the leader has recovered: INVALID_REQUEST.
+     *   <li>A member is no replica, is a follower that is not online, or has a wrong broker epoch: INELIGIBLE_REPLICA.
+     *   <li>Otherwise NONE.
+     * </ol>
+     */
     private Errors verdict(TopicPartition partition, Proposal proposal) {
         Optional<PartitionRegistration> registration = context.registration(partition);
         if (registration.isEmpty() || context.isQueuedForDeletion(partition.topic())) {

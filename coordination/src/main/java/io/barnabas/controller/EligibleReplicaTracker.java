@@ -118,7 +118,27 @@ public final class EligibleReplicaTracker {
     }
 
     /**
-     * Returns the change with the partition's eligible replicas, if it needs them.
+     * Returns the change with the partition's eligible replicas, if it needs them. The minimum is that of the next leader, or else of the
+     * last one. A partition that stays without a leader keeps its stored minimum. The first case that applies decides:
+     *
+     * <ol>
+     *   <li>The minimum is 1, the change leaves no leader and reassigns nothing, and the last leader's replica is present: a current leader
+     *       stays, with a new epoch. Without one, nothing is added.
+     *   <li>The minimum is 1, or the change leaves a leader and at least that many in-sync replicas: nothing is added.
+     *   <li>Otherwise the {@link #candidates} are classified as below. If there is a leader and both lists are empty, nothing is added.
+     * </ol>
+     *
+     * <p>The stored lists are <em>doubtful</em> if the replicas are reassigned, or if the current leader's minimum may have been lowered.
+     * Records may then have been committed without the replicas outside the current ISR.
+     *
+     * <ul>
+     *   <li>A candidate in the next ISR is listed only if there is no next leader and it may have lost records. It is then unverified.
+     *   <li>Another candidate is eligible if it runs Barnabas and cannot have lost records. With doubtful lists it must also be in the
+     *       current ISR. All others are unverified.
+     *   <li>An unverified replica is uncounted if it already was, if its log is gone, or if the lists are doubtful and it is outside the
+     *       current ISR. Otherwise it is marked as killed if kills are the only reason to doubt it.
+     *   <li>The last leader is awaited if there is no next one, it stays in the ISR, and it {@link #hasStoppedAhead has stopped ahead}.
+     * </ul>
      *
      * @param reassignedTo the replicas after the decision, or null if it leaves them alone
      */

@@ -97,7 +97,17 @@ final class LastResortElections {
                 && replicas.stream().allMatch(trust::isOurs);
     }
 
-    /** The replicas whose logs the third or the fourth step needs. Empty if that step cannot be taken or needs none. */
+    /**
+     * Returns the replicas whose log ends an election needs. There are none unless the partition is offline, and its topic is not being
+     * deleted.
+     *
+     * <ul>
+     *   <li>The fourth step ({@code unclean}) asks all online replicas, if they {@link #areWorthQuerying are worth querying}.
+     *   <li>The third step asks the online candidates, or only the online eligible replicas if the candidates are not {@link #comparable}.
+     *       It asks none while the last leader is awaited. It also asks none unless the answers can decide: all comparable candidates are
+     *       online, or {@link ReplicaTrust#areEnough enough} of them, or one whose process was only killed.
+     * </ul>
+     */
     List<Integer> toQuery(TopicPartition partition, boolean unclean) {
         if (context.state(partition) != PartitionState.OFFLINE || context.isQueuedForDeletion(partition.topic())) {
             return List.of();
@@ -117,7 +127,14 @@ final class LastResortElections {
     }
 
     /**
-     * Elects the candidate with the most complete log (the third step), if enough have reported.
+     * Elects the candidate with the most complete log (the third step). It does so at once if all candidates have reported their logs.
+     * Otherwise both of these must hold:
+     *
+     * <ul>
+     *   <li>The wait is over, or all missing candidates are on failed log directories.
+     *   <li>Those that have reported {@link ReplicaTrust#areEnough are enough}. Or one of their logs is known to be complete, and no
+     *       missing candidate is present.
+     * </ul>
      *
      * @param overdue whether the wait for the candidates that have not answered is over
      */

@@ -5,8 +5,8 @@ import java.util.stream.Stream;
 
 /**
  * The replicas that may have all committed records of a partition, besides its ISR (KIP-966). It exists only while the partition has no
- * leader or fewer in-sync replicas than its minimum, and only if that minimum is above 1. No record is committed in that time, so a replica
- * that has left the in-sync set stays complete.
+ * leader or fewer in-sync replicas than its minimum, and only if that minimum is above 1. In that time a record is committed only if all
+ * replicas have it, so a replica that has left the in-sync set stays complete.
  *
  * @param leader the leader, or the last one if there is none
  * @param minIsr the smaller of that leader's min.insync.replicas and the number of replicas; 2 or more

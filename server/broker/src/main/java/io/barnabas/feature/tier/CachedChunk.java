@@ -60,7 +60,17 @@ final class CachedChunk {
         this.path = path;
     }
 
-    /** Whether its file may be closed to make room. A chunk that a reader has waited for stays until that reader can have come back. */
+    /**
+     * Whether its file may be closed to make room. The first case that applies decides:
+     *
+     * <ol>
+     *   <li>It is being downloaded or loaded, has failed, or is being sent and was used within {@link #SEND_MS}: no.
+     *   <li>A reader waits for the room, and only a read-ahead has asked for this chunk: yes.
+     *   <li>Its readers have had their turn: after {@link #HAND_OVER_MS} without use. For a waiting reader, that is when it has served any
+     *       bytes or is retired. For a read-ahead, its last read must have reached its end.
+     *   <li>Otherwise after {@link #RETURN_MS} without use, so that its reader can come back.
+     * </ol>
+     */
     boolean isEvictable(Need need, long nowMs) {
         long idleMs = nowMs - usedMs;
         if (chunk == null || isLoading || (chunk.records().isBeingSent() && idleMs < SEND_MS)) {

@@ -188,7 +188,15 @@ final class ChunkCache {
                 && downloads < (need == Need.NOW ? threads : threads - threads / 5);
     }
 
-    /** Evicts chunks until one of this size fits. Returns whether it does. */
+    /**
+     * Evicts chunks until one of this size fits. Returns whether it may be added.
+     *
+     * <ul>
+     *   <li>A stalled directory takes no chunk.
+     *   <li>While the whole cache is over a limit, any evictable chunk is evicted. While only the directory is, only its own chunks are.
+     *   <li>A reader that waits may exceed a limit with the only chunk of the cache or of the directory. A read-ahead may not.
+     * </ul>
+     */
     private boolean makeRoom(CacheDir dir, int bytes, Need need) {
         if (dir.dir.watch().state().isStalled()) {
             return false;

@@ -64,7 +64,19 @@ final class RemoteReader {
         this.aborts = new RemoteAborts(services.chunks());
     }
 
-    /** See {@link RemoteTier#tryRead}. */
+    /**
+     * See {@link RemoteTier#tryRead}. The first case that applies decides:
+     *
+     * <ol>
+     *   <li>The response has no room, and needs no first batch: an empty result.
+     *   <li>The chunk with the offset is not ready: a pending result.
+     *   <li>The next records are local: the result of the local log.
+     *   <li>The reader needs aborted transactions that are not ready: a pending result.
+     *   <li>Otherwise the batches of one chunk, below the high watermark, or below the last stable offset for {@code read_committed}.
+     * </ol>
+     *
+     * <p>Downloads and read-ahead start only if {@code prepareBytes} is positive.
+     */
     FetchDataInfo tryRead(
             TieredLog log,
             long offset,

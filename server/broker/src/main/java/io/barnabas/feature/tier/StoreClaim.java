@@ -38,7 +38,17 @@ public record StoreClaim(TierRegistry registry, ConfigStore configs, int brokerI
     }
 
     /**
-     * Returns the marker with which a broker may use the store, or nothing if it may write the first one. Leaves nothing in it.
+     * Returns the marker with which a broker may use the store, or nothing if it may write the first one. Leaves nothing in it. The first
+     * case that applies decides:
+     *
+     * <ol>
+     *   <li>The store has the marker that ZooKeeper records: that marker. At a new location, the store must not be a copy of the one at the
+     *       last location.
+     *   <li>ZooKeeper records none, and the store has markers: the first of them.
+     *   <li>ZooKeeper knows the location, and the store has no marker or a topic is tiered: the store counts as away.
+     *   <li>A topic is tiered: the settings name another store.
+     *   <li>Otherwise no topic needs the old store: this store's first marker, if it has one.
+     * </ol>
      *
      * @param entry read before this call, so that the store already has its marker
      * @throws IOException if the store is away, which includes a missing mount, or if it is only a copy

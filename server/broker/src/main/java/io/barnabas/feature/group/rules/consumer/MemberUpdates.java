@@ -45,7 +45,16 @@ final class MemberUpdates {
     }
 
     /**
-     * Applies a member's subscription, reconciles the member, and restarts its session.
+     * Applies a member's subscription, reconciles the member, and restarts its session. It returns these records, in this order:
+     *
+     * <ol>
+     *   <li>the removal of the static member that it replaces
+     *   <li>its subscription, if the member is new, replaces one, or has changed it
+     *   <li>the target that it takes over from a replaced member
+     *   <li>a new group epoch, if the subscription {@link #needsOtherTarget needs another target}, if a member is replaced while a target
+     *       assignment is being computed, or if the group's topics have changed
+     *   <li>its progress, if it replaces a member or {@link Reconciliation} has changed it
+     * </ol>
      *
      * @param before the member so far, or the static member that it replaces; null for a new one
      * @param owned what it says that it consumes; null if it does not say

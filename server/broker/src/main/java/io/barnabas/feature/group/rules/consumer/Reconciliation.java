@@ -17,7 +17,15 @@ final class Reconciliation {
     private Reconciliation() {}
 
     /**
-     * Returns the member's next progress; the same object if nothing changes.
+     * Returns the member's next progress; the same object if nothing changes. The first case that applies decides:
+     *
+     * <ol>
+     *   <li>It is stable in the target's epoch, or may still own a partition that it was told to revoke: nothing changes.
+     *   <li>It has exactly its target: it becomes stable in the target's epoch.
+     *   <li>It may own an assigned partition that is not in its target: it keeps its epoch, and must revoke all such partitions first.
+     *   <li>Otherwise it moves to the target's epoch, and has the partitions of its target that no other member owns. It is stable if those
+     *       are all, and else waits in UNRELEASED_PARTITIONS.
+     * </ol>
      *
      * @param member who has the partitions so far: the member itself, or the static member that it replaces. Null for a new one
      * @param target the partitions that it should have in the target's epoch

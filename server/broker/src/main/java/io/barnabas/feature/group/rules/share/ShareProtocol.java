@@ -128,6 +128,17 @@ public final class ShareProtocol {
         return member;
     }
 
+    /**
+     * Handles a heartbeat that does not leave the group. Share groups revoke nothing, so the member moves to the target's epoch at once.
+     *
+     * <ul>
+     *   <li>A changed subscription is stored. The group epoch rises if the member's topics or the group's topics have changed.
+     *   <li>A member whose epoch is not the target's gets its target, which is empty for a new member.
+     *   <li>The response has the assignment if the request names topics, if its epoch is not the member's stored one, or if the assignment
+     *       has changed.
+     *   <li>The member is asked to come back early if the group epoch rises, or if it has no partitions while a target is being computed.
+     * </ul>
+     */
     private void stay(
             ModernGroup group,
             GroupRequest from,
