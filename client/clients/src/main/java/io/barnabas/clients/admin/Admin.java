@@ -168,12 +168,7 @@ public final class Admin implements AutoCloseable {
 
     /** All topics by name. */
     public CompletableFuture<Map<String, TopicListing>> listTopics(boolean listInternal) {
-        return listTopics(new ListTopicsOptions().listInternal(listInternal));
-    }
-
-    /** All topics by name. */
-    public CompletableFuture<Map<String, TopicListing>> listTopics(ListTopicsOptions options) {
-        return descriptions.listTopics(options.listInternal(), options.timeoutMs());
+        return descriptions.listTopics(listInternal);
     }
 
     /** Describes topics. Returns a future per topic. */
@@ -514,16 +509,6 @@ public final class Admin implements AutoCloseable {
     /** Deletes groups of any type without members, with their offsets; a future per group. */
     public Map<String, CompletableFuture<Void>> deleteConsumerGroups(Collection<String> groupIds) {
         return groups.delete(groupIds);
-    }
-
-    /**
-     * Makes members leave a group; a future per member.
-     *
-     * @param reason for the broker's log
-     */
-    public Map<MemberToRemove, CompletableFuture<Void>> removeMembersFromConsumerGroup(
-            String groupId, Collection<MemberToRemove> members, String reason) {
-        return groups.remove(groupId, members, reason);
     }
 
     /** Makes every member leave a group, static or not. */

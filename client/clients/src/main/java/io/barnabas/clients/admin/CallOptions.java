@@ -11,9 +11,4 @@ public record CallOptions(Integer timeoutMs) {
     public CallOptions() {
         this(null);
     }
-
-    /** Returns a copy with this time-out. */
-    public CallOptions timeoutMs(Integer newTimeoutMs) {
-        return new CallOptions(newTimeoutMs);
-    }
 }

@@ -52,15 +52,14 @@ final class ConfigCalls {
             }
             DescribeConfigsRequestData request = new DescribeConfigsRequestData().setResources(asked);
             submit.accept(new AdminCall(
-                            "describeConfigs",
-                            target,
-                            new RequestSpec(
-                                    ApiKeys.DESCRIBE_CONFIGS,
-                                    version -> inVersion(version, request, options),
-                                    DescribeConfigsResponseData::new),
-                            response -> settle(futures, group, ((DescribeConfigsResponseData) response).results()),
-                            failure -> failAll(futures, group, failure))
-                    .within(options.timeoutMs()));
+                    "describeConfigs",
+                    target,
+                    new RequestSpec(
+                            ApiKeys.DESCRIBE_CONFIGS,
+                            version -> inVersion(version, request, options),
+                            DescribeConfigsResponseData::new),
+                    response -> settle(futures, group, ((DescribeConfigsResponseData) response).results()),
+                    failure -> failAll(futures, group, failure)));
         });
         return futures.asMap();
     }

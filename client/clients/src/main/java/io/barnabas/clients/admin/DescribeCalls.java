@@ -34,19 +34,18 @@ final class DescribeCalls {
         this.submit = submit;
     }
 
-    CompletableFuture<Map<String, TopicListing>> listTopics(boolean listInternal, Integer timeoutMs) {
+    CompletableFuture<Map<String, TopicListing>> listTopics(boolean listInternal) {
         CompletableFuture<Map<String, TopicListing>> future = new CompletableFuture<>();
         submit.accept(metadataCall("listTopics", null, VersionRange.of(ApiKeys.METADATA), future, response -> {
-                    Map<String, TopicListing> listings = new HashMap<>();
-                    for (MetadataResponseData.MetadataResponseTopic each : response.topics()) {
-                        TopicMetadata topic = ClusterMetadata.topic(each);
-                        if (!topic.internal() || listInternal) {
-                            listings.put(topic.name(), new TopicListing(topic.name(), topic.id(), topic.internal()));
-                        }
-                    }
-                    return listings;
-                })
-                .within(timeoutMs));
+            Map<String, TopicListing> listings = new HashMap<>();
+            for (MetadataResponseData.MetadataResponseTopic each : response.topics()) {
+                TopicMetadata topic = ClusterMetadata.topic(each);
+                if (!topic.internal() || listInternal) {
+                    listings.put(topic.name(), new TopicListing(topic.name(), topic.id(), topic.internal()));
+                }
+            }
+            return listings;
+        }));
         return future;
     }
 

@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Calls about groups and their members. */
@@ -189,29 +188,6 @@ final class GroupCalls {
         return futures.asMap();
     }
 
-    Map<MemberToRemove, CompletableFuture<Void>> remove(
-            String groupId, Collection<MemberToRemove> members, String reason) {
-        Futures<MemberToRemove, Void> futures = new Futures<>(members);
-        List<MemberIdentity> leaving = new ArrayList<>();
-        for (MemberToRemove member : members) {
-            leaving.add(new MemberIdentity().setMemberId("").setGroupInstanceId(member.groupInstanceId()));
-        }
-        leave(groupId, leaving, reason, futures::failRest, outcomes -> {
-            for (MemberResponse each : outcomes) {
-                MemberToRemove member = new MemberToRemove(each.groupInstanceId());
-                Errors error = Errors.forCode(each.errorCode());
-                if (error == Errors.NONE) {
-                    futures.complete(member, null);
-                } else {
-                    futures.fail(member, error.exception());
-                }
-            }
-            futures.failRest(Errors.UNKNOWN_SERVER_ERROR.exception(
-                    "The broker's response did not contain a result for the member"));
-        });
-        return futures.asMap();
-    }
-
     CompletableFuture<Void> removeAll(String groupId, String reason) {
         CompletableFuture<Void> future = new CompletableFuture<>();
         describe(List.of(groupId), false).get(groupId).whenComplete((group, failure) -> {
@@ -236,23 +212,10 @@ final class GroupCalls {
                                     .setGroupInstanceId(member.groupInstanceId().get())
                             : new MemberIdentity().setMemberId(member.consumerId()));
         }
-        leave(group.groupId(), leaving, reason, future::completeExceptionally, outcomes -> {
-            for (MemberResponse each : outcomes) {
-                Errors error = Errors.forCode(each.errorCode());
-                if (error != Errors.NONE) {
-                    future.completeExceptionally(error.exception());
-                }
-            }
-            future.complete(null);
-        });
+        leave(group.groupId(), leaving, reason, future);
     }
 
-    private void leave(
-            String groupId,
-            List<MemberIdentity> leaving,
-            String reason,
-            Consumer<ApiException> onFailure,
-            Consumer<List<MemberResponse>> onLeft) {
+    private void leave(String groupId, List<MemberIdentity> leaving, String reason, CompletableFuture<Void> future) {
         String shown = reason == null || reason.isEmpty() ? "" : ": " + reason;
         String sent = "member was removed by an admin" + shown;
         String bounded = sent.length() > MAX_REASON_LENGTH ? sent.substring(0, MAX_REASON_LENGTH) : sent;
@@ -276,10 +239,16 @@ final class GroupCalls {
                             LeaveGroupResponseData left = (LeaveGroupResponseData) response;
                             Errors error = Errors.forCode(left.errorCode());
                             if (error == Errors.NONE) {
-                                onLeft.accept(left.members());
+                                for (MemberResponse each : left.members()) {
+                                    Errors ofMember = Errors.forCode(each.errorCode());
+                                    if (ofMember != Errors.NONE) {
+                                        future.completeExceptionally(ofMember.exception());
+                                    }
+                                }
+                                future.complete(null);
                             }
                             return Map.of(groupId, error);
                         },
-                        (group, failure) -> onFailure.accept(failure)));
+                        (group, failure) -> future.completeExceptionally(failure)));
     }
 }

@@ -34,11 +34,6 @@ public record OffsetSpec(long timestamp) {
         return EARLIEST_LOCAL;
     }
 
-    /** The last offset in remote storage (KIP-1005). */
-    public static OffsetSpec latestTiered() {
-        return LATEST_TIERED;
-    }
-
     /** The first record that is not older, in ms since the epoch. */
     public static OffsetSpec forTimestamp(long timestampMs) {
         return new OffsetSpec(timestampMs);

@@ -55,17 +55,16 @@ final class TopicCalls {
         }
         request.setTopics(creatable);
         submit.accept(new AdminCall(
-                        "createTopics",
-                        Target.CONTROLLER,
-                        new RequestSpec(ApiKeys.CREATE_TOPICS, version -> request, CreateTopicsResponseData::new),
-                        response -> {
-                            for (CreatableTopicResult result : ((CreateTopicsResponseData) response).topics()) {
-                                settle(futures, result.name(), result.errorCode(), result.errorMessage());
-                            }
-                            futures.failRest(notMentioned());
-                        },
-                        futures::failRest)
-                .within(options.timeoutMs()));
+                "createTopics",
+                Target.CONTROLLER,
+                new RequestSpec(ApiKeys.CREATE_TOPICS, version -> request, CreateTopicsResponseData::new),
+                response -> {
+                    for (CreatableTopicResult result : ((CreateTopicsResponseData) response).topics()) {
+                        settle(futures, result.name(), result.errorCode(), result.errorMessage());
+                    }
+                    futures.failRest(notMentioned());
+                },
+                futures::failRest));
         return futures.asMap();
     }
 
@@ -138,19 +137,17 @@ final class TopicCalls {
                 .setTimeoutMs(requestTimeoutMs)
                 .setValidateOnly(options.validateOnly());
         submit.accept(new AdminCall(
-                        "createPartitions",
-                        Target.CONTROLLER,
-                        new RequestSpec(
-                                ApiKeys.CREATE_PARTITIONS, version -> request, CreatePartitionsResponseData::new),
-                        response -> {
-                            for (CreatePartitionsResponseData.CreatePartitionsTopicResult result :
-                                    ((CreatePartitionsResponseData) response).results()) {
-                                settle(futures, result.name(), result.errorCode(), result.errorMessage());
-                            }
-                            futures.failRest(notMentioned());
-                        },
-                        futures::failRest)
-                .within(options.timeoutMs()));
+                "createPartitions",
+                Target.CONTROLLER,
+                new RequestSpec(ApiKeys.CREATE_PARTITIONS, version -> request, CreatePartitionsResponseData::new),
+                response -> {
+                    for (CreatePartitionsResponseData.CreatePartitionsTopicResult result :
+                            ((CreatePartitionsResponseData) response).results()) {
+                        settle(futures, result.name(), result.errorCode(), result.errorMessage());
+                    }
+                    futures.failRest(notMentioned());
+                },
+                futures::failRest));
         return futures.asMap();
     }
 

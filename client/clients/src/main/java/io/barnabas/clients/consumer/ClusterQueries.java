@@ -3,12 +3,10 @@ package io.barnabas.clients.consumer;
 import io.barnabas.clients.ClientRequest;
 import io.barnabas.clients.ClientResponse;
 import io.barnabas.clients.ClusterMetadata;
-import io.barnabas.clients.Metadata;
 import io.barnabas.clients.NetworkClient;
 import io.barnabas.clients.PartitionMetadata;
 import io.barnabas.clients.TopicMetadata;
 import io.barnabas.common.Node;
-import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.MetadataRequestData;
 import io.barnabas.common.message.MetadataRequestData.MetadataRequestTopic;
 import io.barnabas.common.message.MetadataResponseData;
@@ -16,82 +14,24 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
-/** Looks up topics and the offsets of any partition for a consumer. */
+/** Looks up topics for a consumer. */
 final class ClusterQueries {
     private static final int FIRST_VERSION_WITH_CREATION = 4;
 
     private final NetworkClient client;
-    private final Metadata metadata;
-    private final OffsetLookup lookup;
     private final Waiter waiter;
     private final int requestTimeoutMs;
     private final boolean createTopics;
 
-    ClusterQueries(
-            NetworkClient client,
-            Metadata metadata,
-            OffsetLookup lookup,
-            Waiter waiter,
-            int requestTimeoutMs,
-            boolean createTopics) {
+    ClusterQueries(NetworkClient client, Waiter waiter, int requestTimeoutMs, boolean createTopics) {
         this.client = client;
-        this.metadata = metadata;
-        this.lookup = lookup;
         this.waiter = waiter;
         this.requestTimeoutMs = requestTimeoutMs;
         this.createTopics = createTopics;
-    }
-
-    /** Looks up offsets by time stamp. A partition without a match gets a negative offset. */
-    Map<TopicPartition, OffsetAndTimestamp> offsets(Map<TopicPartition, Long> timestamps, long timeoutMs) {
-        Set<String> added = new LinkedHashSet<>();
-        for (TopicPartition partition : timestamps.keySet()) {
-            if (metadata.add(partition.topic())) {
-                added.add(partition.topic());
-            }
-        }
-        try {
-            return find(timestamps, timeoutMs);
-        } finally {
-            added.forEach(metadata::remove);
-        }
-    }
-
-    private Map<TopicPartition, OffsetAndTimestamp> find(Map<TopicPartition, Long> timestamps, long timeoutMs) {
-        Map<TopicPartition, OffsetAndTimestamp> found = new HashMap<>();
-        Map<TopicPartition, Long> left = new HashMap<>(timestamps);
-        Set<TopicPartition> asked = new LinkedHashSet<>();
-        Errors[] failure = {Errors.NONE};
-        OffsetLookup.Sink sink = new OffsetLookup.Sink() {
-            @Override
-            public void found(TopicPartition partition, OffsetAndTimestamp offset) {
-                asked.remove(partition);
-                found.put(partition, offset);
-            }
-
-            @Override
-            public void failed(TopicPartition partition, Errors error) {
-                asked.remove(partition);
-                left.put(partition, timestamps.get(partition));
-                if (!error.retriable()) {
-                    failure[0] = error;
-                }
-            }
-        };
-        waiter.await("the offsets of " + timestamps.keySet() + " could be determined", timeoutMs, () -> {
-            failure[0].maybeThrow();
-            asked.addAll(lookup.sendRequest(left, sink));
-            asked.forEach(left::remove);
-            return found.size() == timestamps.size();
-        });
-        return found;
     }
 
     /** The partitions of a topic; none when it does not exist. */

@@ -13,13 +13,9 @@ import io.barnabas.common.protocol.ApiException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.ConcurrentModificationException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -157,29 +153,6 @@ public final class Consumer<K, V> implements AutoCloseable {
         }
     }
 
-    /**
-     * Reads all partitions of the topics. Partitions that are added later are read from their beginning. There is no
-     * group, and nothing is committed.
-     */
-    public void assignTopics(Collection<String> topics) {
-        access.enter();
-        try {
-            subscriptions.followTopics(topics);
-        } finally {
-            access.exit();
-        }
-    }
-
-    /** Reads all partitions of all topics whose name passes, as {@link #assignTopics} does. */
-    public void assignMatching(Predicate<String> names) {
-        access.enter();
-        try {
-            subscriptions.followMatching(names);
-        } finally {
-            access.exit();
-        }
-    }
-
     /** Leaves the group, or drops what was assigned. */
     public void unsubscribe() {
         access.enter();
@@ -242,26 +215,12 @@ public final class Consumer<K, V> implements AutoCloseable {
 
     /** Continues at this offset. */
     public void seek(TopicPartition partition, long offset) {
-        seek(partition, new SeekTarget(offset, Optional.empty()));
-    }
-
-    /** Continues at this offset. The leader epoch shows whether the log has been truncated there since (KIP-320). */
-    public void seek(TopicPartition partition, OffsetAndMetadata offset) {
-        seek(partition, new SeekTarget(offset.offset(), offset.leaderEpoch()));
-    }
-
-    private record SeekTarget(long offset, Optional<Integer> leaderEpoch) {
-        SeekTarget {
-            if (offset < 0) {
-                throw new IllegalArgumentException("seek offset must not be a negative number");
-            }
+        if (offset < 0) {
+            throw new IllegalArgumentException("seek offset must not be a negative number");
         }
-    }
-
-    private void seek(TopicPartition partition, SeekTarget target) {
         access.enter();
         try {
-            positions.seek(partition, target.offset(), target.leaderEpoch());
+            positions.seek(partition, offset);
         } finally {
             access.exit();
         }
@@ -291,36 +250,6 @@ public final class Consumer<K, V> implements AutoCloseable {
         return partitions.isEmpty() ? List.copyOf(positions.partitions()) : partitions;
     }
 
-    /** Returns no records of these partitions until {@link #resume}. */
-    public void pause(Collection<TopicPartition> partitions) {
-        access.enter();
-        try {
-            partitions.forEach(partition -> positions.pause(partition, true));
-        } finally {
-            access.exit();
-        }
-    }
-
-    /** Resumes partitions that were paused. */
-    public void resume(Collection<TopicPartition> partitions) {
-        access.enter();
-        try {
-            partitions.forEach(partition -> positions.pause(partition, false));
-        } finally {
-            access.exit();
-        }
-    }
-
-    /** The partitions paused. */
-    public Set<TopicPartition> paused() {
-        access.enter();
-        try {
-            return positions.paused();
-        } finally {
-            access.exit();
-        }
-    }
-
     /** Returns the offset of the next record. It asks the brokers if necessary. */
     public long position(TopicPartition partition) {
         return position(partition, apiTimeout);
@@ -341,16 +270,6 @@ public final class Consumer<K, V> implements AutoCloseable {
                         return positions.isSettled(partition);
                     });
             return positions.offset(partition);
-        } finally {
-            access.exit();
-        }
-    }
-
-    /** The number of records between the position and the last known end; empty when it is unknown. */
-    public OptionalLong currentLag(TopicPartition partition) {
-        access.enter();
-        try {
-            return positions.lag(partition, config.readCommitted());
         } finally {
             access.exit();
         }
@@ -388,21 +307,6 @@ public final class Consumer<K, V> implements AutoCloseable {
         try {
             group();
             parts.commits.commitSync(offsets, Waiter.millis(timeout));
-        } finally {
-            access.exit();
-        }
-    }
-
-    /** Begins to commit the positions of all partitions. */
-    public void commitAsync() {
-        commitAsync((OffsetCommitCallback) null);
-    }
-
-    /** Begins to commit the positions of all partitions. */
-    public void commitAsync(OffsetCommitCallback callback) {
-        access.enter();
-        try {
-            group().commits().begin(positions.consumed(), callback);
         } finally {
             access.exit();
         }
@@ -471,93 +375,11 @@ public final class Consumer<K, V> implements AutoCloseable {
         }
     }
 
-    /** The first offset of each partition. */
-    public Map<TopicPartition, Long> beginningOffsets(Collection<TopicPartition> partitions) {
-        return beginningOffsets(partitions, apiTimeout);
-    }
-
-    /** The first offset of each partition. */
-    public Map<TopicPartition, Long> beginningOffsets(Collection<TopicPartition> partitions, Duration timeout) {
-        return offsets(partitions, OffsetResetStrategy.EARLIEST, timeout);
-    }
-
-    /** The offset after the last record of each partition that this consumer may read. */
-    public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) {
-        return endOffsets(partitions, apiTimeout);
-    }
-
-    /** The offset after the last record of each partition that this consumer may read. */
-    public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions, Duration timeout) {
-        return offsets(partitions, OffsetResetStrategy.LATEST, timeout);
-    }
-
-    private Map<TopicPartition, Long> offsets(
-            Collection<TopicPartition> partitions, OffsetResetStrategy where, Duration timeout) {
-        access.enter();
-        try {
-            Map<TopicPartition, Long> timestamps = new HashMap<>();
-            partitions.forEach(partition -> timestamps.put(partition, where.timestamp()));
-            Map<TopicPartition, Long> offsets = new HashMap<>();
-            queries.offsets(timestamps, Waiter.millis(timeout))
-                    .forEach((partition, found) -> offsets.put(partition, found.offset()));
-            return offsets;
-        } finally {
-            access.exit();
-        }
-    }
-
-    /** The first offset whose record is not older than the time; see {@link #offsetsForTimes(Map, Duration)}. */
-    public Map<TopicPartition, OffsetAndTimestamp> offsetsForTimes(Map<TopicPartition, Long> timestamps) {
-        return offsetsForTimes(timestamps, apiTimeout);
-    }
-
-    /**
-     * The first offset whose record is not older than the time, for each partition; a partition without one is left out.
-     *
-     * @param timestamps ms since the epoch, 0 or more
-     */
-    public Map<TopicPartition, OffsetAndTimestamp> offsetsForTimes(
-            Map<TopicPartition, Long> timestamps, Duration timeout) {
-        access.enter();
-        try {
-            timestamps.forEach((partition, time) -> {
-                if (time < 0) {
-                    throw new IllegalArgumentException("The target time for partition " + partition + " is " + time
-                            + ". The target time cannot be negative.");
-                }
-            });
-            Map<TopicPartition, OffsetAndTimestamp> found = queries.offsets(timestamps, Waiter.millis(timeout));
-            found.values().removeIf(offset -> offset.offset() < 0);
-            return found;
-        } finally {
-            access.exit();
-        }
-    }
-
     /** Returns the current group metadata of this member. */
     public ConsumerGroupMetadata groupMetadata() {
         access.enter();
         try {
             return group().groupMetadata();
-        } finally {
-            access.exit();
-        }
-    }
-
-    /** Rejoins the group at the next {@link #poll}. */
-    public void enforceRebalance() {
-        enforceRebalance("rebalance enforced by user");
-    }
-
-    /**
-     * Rejoins the group at the next {@link #poll}.
-     *
-     * @param reason for the logs of this client and of the broker
-     */
-    public void enforceRebalance(String reason) {
-        access.enter();
-        try {
-            group().requestRejoin(reason == null || reason.isEmpty() ? "rebalance enforced by user" : reason);
         } finally {
             access.exit();
         }

@@ -124,9 +124,7 @@ final class ConsumerCoordinator implements GroupProtocol {
                 }
             }
         }
-        if (!subscriptions.isFollowed()) {
-            autoCommit.poll(client.nowMs());
-        }
+        autoCommit.poll(client.nowMs());
         commits.send();
         runCallbacks();
     }
@@ -180,10 +178,6 @@ final class ConsumerCoordinator implements GroupProtocol {
             counts.put(topic, metadata.cluster().partitionCount(topic));
         }
         return counts;
-    }
-
-    void requestRejoin(String reason) {
-        membership.requestRejoin(reason);
     }
 
     @Override
@@ -381,7 +375,7 @@ final class ConsumerCoordinator implements GroupProtocol {
                 }
                 positions.assign(Set.of(), null);
             }
-        } else if (!subscriptions.isFollowed()) {
+        } else {
             autoCommitBeforeLeaving();
         }
         membership.leave(reason);
@@ -403,7 +397,7 @@ final class ConsumerCoordinator implements GroupProtocol {
 
     /** Starts an automatic commit of all positions. Returns null if this consumer does not commit automatically. */
     OffsetCommits.Commit autoCommitNow() {
-        return subscriptions.isFollowed() ? null : autoCommit.now();
+        return autoCommit.now();
     }
 
     ConsumerGroupMetadata groupMetadata() {
@@ -441,7 +435,7 @@ final class ConsumerCoordinator implements GroupProtocol {
     void close(long deadlineMs, Waiter waiter) {
         RuntimeException failure = null;
         try {
-            if (!subscriptions.isFollowed() && metadata.updates() > 0) {
+            if (metadata.updates() > 0) {
                 commitLast(deadlineMs, waiter);
             }
             runCallbacks();

@@ -47,12 +47,7 @@ final class ConsumerParts<K, V> {
                 config.resetStrategy(),
                 config.retryBackoff().initialMs());
         queries = new ClusterQueries(
-                client,
-                metadata,
-                lookup,
-                waiter,
-                config.requestTimeoutMs(),
-                config.flag(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS));
+                client, waiter, config.requestTimeoutMs(), config.flag(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS));
         fetcher = new Fetcher(config, client, metadata, positions, config.requestTimeoutMs(), log);
         loop = new PollLoop<>(
                 config, client, metadata, waiter, subscriptions, positions, updates, coordinator, fetcher, reader);

@@ -184,7 +184,6 @@ final class Fetcher {
     }
 
     private void onData(TopicPartition partition, long offset, PartitionData result) {
-        positions.onEnd(partition, result.highWatermark(), result.lastStableOffset());
         if (!(result.records() instanceof MemoryRecords records) || records.sizeInBytes() == 0) {
             return;
         }

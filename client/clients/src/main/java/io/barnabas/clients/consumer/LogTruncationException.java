@@ -1,7 +1,6 @@
 package io.barnabas.clients.consumer;
 
 import io.barnabas.common.TopicPartition;
-import java.util.Map;
 
 /**
  * After a change of leader, the log was truncated below a position (KIP-320), and {@code auto.offset.reset=none}
@@ -10,20 +9,12 @@ import java.util.Map;
 public final class LogTruncationException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final transient Map<TopicPartition, OffsetAndMetadata> divergentOffsets;
-
-    LogTruncationException(TopicPartition partition, long position, Map<TopicPartition, OffsetAndMetadata> divergent) {
+    LogTruncationException(TopicPartition partition, long position) {
         super(
                 "Detected log truncation for partition " + partition + " at position " + position
                         + " with no configured reset policy: seek to where you want to go on",
                 null,
                 false,
                 false);
-        this.divergentOffsets = Map.copyOf(divergent);
-    }
-
-    /** The first offset that is known to differ from the records that were read; empty if unknown. */
-    public Map<TopicPartition, OffsetAndMetadata> divergentOffsets() {
-        return divergentOffsets;
     }
 }

@@ -29,10 +29,9 @@ final class OffsetLookup {
 
     /** Receives the result of each partition. */
     interface Sink {
-        void found(TopicPartition partition, OffsetAndTimestamp offset);
+        void found(TopicPartition partition, long offset);
 
-        /** The lookup failed; {@code error} shows whether a retry can help. */
-        void failed(TopicPartition partition, Errors error);
+        void failed(TopicPartition partition);
     }
 
     private final NetworkClient client;
@@ -107,9 +106,7 @@ final class OffsetLookup {
 
     private void onResponse(ClientResponse response, Set<TopicPartition> asked, Sink sink) {
         Set<TopicPartition> left = new HashSet<>(asked);
-        Errors rest = Errors.UNKNOWN_SERVER_ERROR;
         if (response.isFailure()) {
-            rest = response.failure().error();
             metadata.requestUpdate();
         } else {
             ListOffsetsResponseData data = response.as();
@@ -122,20 +119,18 @@ final class OffsetLookup {
                 }
             }
         }
-        for (TopicPartition partition : left) {
-            sink.failed(partition, rest);
-        }
+        left.forEach(sink::failed);
     }
 
     private void settle(TopicPartition partition, ListOffsetsPartitionResponse result, Sink sink) {
         Errors error = Errors.forCode(result.errorCode());
         if (error == Errors.NONE) {
-            sink.found(partition, new OffsetAndTimestamp(result.offset(), result.timestamp(), result.leaderEpoch()));
+            sink.found(partition, result.offset());
         } else {
             if (error.retriable()) {
                 metadata.requestUpdate();
             }
-            sink.failed(partition, error);
+            sink.failed(partition);
         }
     }
 }

@@ -23,7 +23,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -171,10 +170,7 @@ final class OffsetValidation {
             return;
         }
         if (resetStrategy == OffsetResetStrategy.NONE) {
-            failure = new LogTruncationException(
-                    partition,
-                    position,
-                    undefined ? Map.of() : Map.of(partition, new OffsetAndMetadata(result.endOffset())));
+            failure = new LogTruncationException(partition, position);
         } else if (undefined) {
             log.info(
                     LOGGER,
@@ -185,7 +181,7 @@ final class OffsetValidation {
                     LOGGER,
                     "Truncation detected for partition " + partition + " at offset " + position
                             + ", resetting offset to the first offset known to diverge " + result.endOffset());
-            positions.seek(partition, result.endOffset(), Optional.empty());
+            positions.seek(partition, result.endOffset());
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.barnabas.clients.consumer;
 
-import io.barnabas.clients.ClusterMetadata;
 import io.barnabas.clients.Metadata;
 import io.barnabas.clients.NetworkClient;
 import io.barnabas.common.TopicPartition;
@@ -20,7 +19,6 @@ final class PollLoop<K, V> {
     private final ConsumerCoordinator coordinator;
     private final Fetcher fetcher;
     private final RecordReader<K, V> reader;
-    private final OffsetResetStrategy resetStrategy;
     private final int maxRecords;
 
     /**
@@ -46,7 +44,6 @@ final class PollLoop<K, V> {
         this.coordinator = coordinator;
         this.fetcher = fetcher;
         this.reader = reader;
-        this.resetStrategy = config.resetStrategy();
         this.maxRecords = config.number(ConsumerConfig.MAX_POLL_RECORDS);
     }
 
@@ -57,7 +54,6 @@ final class PollLoop<K, V> {
         long deadlineMs = waiter.deadlineMs(timeoutMs);
         do {
             waiter.throwIfHopeless();
-            follow();
             if (coordinator != null) {
                 coordinator.poll();
             }
@@ -84,16 +80,6 @@ final class PollLoop<K, V> {
             leftMs = Math.min(leftMs, waiter.roundMs());
         }
         return coordinator == null ? leftMs : Math.min(leftMs, coordinator.waitMs());
-    }
-
-    /** Adds new partitions of the topics. */
-    private void follow() {
-        TopicFollower follower = subscriptions.follower();
-        ClusterMetadata cluster = metadata.cluster();
-        if (follower != null && follower.isNew(cluster)) {
-            boolean first = positions.partitions().isEmpty() && !follower.hasSeenTopics();
-            positions.assign(follower.partitions(cluster), first ? resetStrategy : OffsetResetStrategy.EARLIEST);
-        }
     }
 
     private ConsumerRecords<K, V> collect() {

@@ -3,7 +3,6 @@ package io.barnabas.clients.consumer;
 import io.barnabas.clients.NetworkClient;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
-import io.barnabas.common.protocol.Errors;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -102,12 +101,12 @@ final class PositionUpdates {
         }
         lookup.sendRequest(timestamps, new OffsetLookup.Sink() {
                     @Override
-                    public void found(TopicPartition partition, OffsetAndTimestamp offset) {
-                        positions.found(partition, due.get(partition), offset.offset());
+                    public void found(TopicPartition partition, long offset) {
+                        positions.found(partition, due.get(partition), offset);
                     }
 
                     @Override
-                    public void failed(TopicPartition partition, Errors error) {
+                    public void failed(TopicPartition partition) {
                         positions.requestFailed(partition, client.nowMs() + retryBackoffMs);
                     }
                 })

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -28,10 +27,7 @@ final class Positions {
         private boolean requestInFlight;
         private boolean validate;
         private int validatedEpoch = NO_EPOCH;
-        private boolean paused;
         private boolean beingRevoked;
-        private long highWatermark = UNKNOWN;
-        private long lastStableOffset = UNKNOWN;
 
         private void settle(long settled, int epoch) {
             offset = settled;
@@ -44,7 +40,7 @@ final class Positions {
         }
 
         private boolean isReadable() {
-            return offset != UNKNOWN && !paused && !beingRevoked && !validate;
+            return offset != UNKNOWN && !beingRevoked && !validate;
         }
     }
 
@@ -83,8 +79,8 @@ final class Positions {
         return progress;
     }
 
-    void seek(TopicPartition partition, long offset, Optional<Integer> epoch) {
-        progress(partition).settle(offset, epoch.orElse(NO_EPOCH));
+    void seek(TopicPartition partition, long offset) {
+        progress(partition).settle(offset, NO_EPOCH);
     }
 
     /** Looks up the position again with the next request. */
@@ -214,24 +210,6 @@ final class Positions {
         return progress.offset != UNKNOWN && !progress.validate;
     }
 
-    void pause(TopicPartition partition, boolean paused) {
-        progress(partition).paused = paused;
-    }
-
-    boolean isPaused(TopicPartition partition) {
-        return progress(partition).paused;
-    }
-
-    Set<TopicPartition> paused() {
-        Set<TopicPartition> paused = new TreeSet<>();
-        byPartition.forEach((partition, progress) -> {
-            if (progress.paused) {
-                paused.add(partition);
-            }
-        });
-        return paused;
-    }
-
     /** Stops returning records of these partitions, because they are being revoked. */
     void revoking(Collection<TopicPartition> partitions) {
         partitions.forEach(partition -> progress(partition).beingRevoked = true);
@@ -275,23 +253,5 @@ final class Positions {
             }
         });
         return consumed;
-    }
-
-    /** Sets the partition's end offsets from a fetch response. */
-    void onEnd(TopicPartition partition, long highWatermark, long lastStableOffset) {
-        Progress progress = byPartition.get(partition);
-        if (progress != null) {
-            progress.highWatermark = highWatermark;
-            progress.lastStableOffset = lastStableOffset;
-        }
-    }
-
-    /** The number of records before the last known end. */
-    OptionalLong lag(TopicPartition partition, boolean readCommitted) {
-        Progress progress = progress(partition);
-        long end = readCommitted ? progress.lastStableOffset : progress.highWatermark;
-        return end < 0 || progress.offset == UNKNOWN
-                ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(0, end - progress.offset));
     }
 }

@@ -8,7 +8,6 @@ import io.barnabas.common.protocol.Errors;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** The consumer's subscription or manual assignment, and the metadata that it needs. */
@@ -19,8 +18,7 @@ final class Subscriptions {
         NONE,
         TOPICS,
         PATTERN,
-        PARTITIONS,
-        FOLLOWED
+        PARTITIONS
     }
 
     private final Metadata metadata;
@@ -32,7 +30,6 @@ final class Subscriptions {
     private Pattern pattern;
     private ClusterMetadata matched;
     private ConsumerRebalanceListener listener;
-    private TopicFollower follower;
 
     Subscriptions(Metadata metadata, Positions positions, boolean excludeInternal) {
         this.metadata = metadata;
@@ -66,18 +63,6 @@ final class Subscriptions {
         positions.assign(partitions, start);
     }
 
-    void followTopics(Collection<String> names) {
-        become(Kind.FOLLOWED);
-        metadata.setTopics(names);
-        follower = new TopicFollower(Set.copyOf(names)::contains, false);
-    }
-
-    void followMatching(Predicate<String> names) {
-        become(Kind.FOLLOWED);
-        metadata.setAllTopics();
-        follower = new TopicFollower(names, excludeInternal);
-    }
-
     private void become(Kind wanted) {
         if (kind != Kind.NONE && kind != wanted) {
             throw new IllegalStateException(MIXED);
@@ -91,7 +76,6 @@ final class Subscriptions {
         groupTopics = Set.of();
         pattern = null;
         listener = null;
-        follower = null;
         positions.assign(Set.of(), null);
     }
 
@@ -102,14 +86,6 @@ final class Subscriptions {
 
     boolean isNone() {
         return kind == Kind.NONE;
-    }
-
-    boolean isFollowed() {
-        return kind == Kind.FOLLOWED;
-    }
-
-    TopicFollower follower() {
-        return follower;
     }
 
     /** The topics subscribed to; those that match now for a pattern. */

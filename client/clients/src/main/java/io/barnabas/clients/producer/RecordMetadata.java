@@ -23,8 +23,4 @@ public record RecordMetadata(
     public String topic() {
         return partition.topic();
     }
-
-    public boolean hasOffset() {
-        return offset >= 0;
-    }
 }

@@ -484,24 +484,14 @@ class GroupCallsTest {
         try (Admin admin = connect()) {
             assertNull(
                     admin.removeAllMembersFromConsumerGroup("g", "maintenance").get());
-            MemberToRemove member = new MemberToRemove("i-1");
-            assertNull(admin.removeMembersFromConsumerGroup("g", List.of(member), null)
-                    .get(member)
-                    .get());
         }
     }
 
     @Test
-    void shouldFailForMembersAndPartitionsThatTheBrokerSaysNothingOf() {
-        broker.serve(ApiKeys.LEAVE_GROUP, request -> new LeaveGroupResponseData());
+    void shouldFailForPartitionsThatTheBrokerSaysNothingOf() {
         broker.serve(ApiKeys.OFFSET_COMMIT, request -> new OffsetCommitResponseData());
         broker.serve(ApiKeys.OFFSET_DELETE, request -> new OffsetDeleteResponseData());
         try (Admin admin = connect()) {
-            MemberToRemove member = new MemberToRemove("i-1");
-            assertEquals(
-                    Errors.UNKNOWN_SERVER_ERROR,
-                    failureOf(admin.removeMembersFromConsumerGroup("g", List.of(member), null)
-                            .get(member)));
             assertEquals(
                     Errors.UNKNOWN_SERVER_ERROR,
                     failureOf(admin.alterConsumerGroupOffsets("g", Map.of(ORDERS_0, new OffsetAndMetadata(1)))

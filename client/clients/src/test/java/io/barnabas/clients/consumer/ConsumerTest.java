@@ -254,51 +254,6 @@ class ConsumerTest {
     }
 
     @Test
-    void shouldTakeUpPartitionsThatComeToBeFromTheirBeginning() {
-        write(ORDERS_0, 0, "old");
-        try (Consumer<String, String> consumer = connect("auto.offset.reset", "latest")) {
-            consumer.assignTopics(List.of("orders"));
-            do {
-                assertTrue(consumer.poll(Duration.ofMillis(200)).isEmpty());
-            } while (consumer.assignment().isEmpty());
-            write(new TopicPartition("orders", 2), 0, "new");
-            broker.topic("orders", 3);
-            assertEquals(List.of("2@0 new"), read(consumer, 1));
-        }
-    }
-
-    @Test
-    void shouldReadNothingTwiceWhenABrokerKnowsNothingOfATopicForAWhile() {
-        write(ORDERS_0, 0, "a");
-        try (Consumer<String, String> consumer = connect()) {
-            consumer.assignTopics(List.of("orders"));
-            assertEquals(List.of("0@0 a"), read(consumer, 1));
-            broker.forget("orders");
-            long metadataRequests =
-                    broker.requested().stream().filter(ApiKeys.METADATA::equals).count();
-            while (broker.requested().stream().filter(ApiKeys.METADATA::equals).count() < metadataRequests + 2) {
-                assertTrue(consumer.poll(Duration.ofMillis(20)).isEmpty());
-            }
-            broker.topic("orders", 2);
-            write(ORDERS_0, 1, "b");
-            assertEquals(List.of("0@1 b"), read(consumer, 1));
-        }
-    }
-
-    @Test
-    void shouldHandOutNothingOfAPausedPartition() {
-        write(ORDERS_0, 0, "a");
-        write(new TopicPartition("orders", 1), 0, "b");
-        try (Consumer<String, String> consumer = connect()) {
-            consumer.assign(List.of(ORDERS_0, new TopicPartition("orders", 1)));
-            consumer.pause(List.of(ORDERS_0));
-            assertEquals(List.of("1@0 b"), read(consumer, 1));
-            consumer.resume(List.of(ORDERS_0));
-            assertEquals(List.of("0@0 a"), read(consumer, 1));
-        }
-    }
-
-    @Test
     void shouldLeaveOutWhatWasRolledBack() {
         // Given producer 5 whose transaction at 0 is rolled back at 1, and one at 2 that is committed at 3
         List<MemoryRecords> log = new ArrayList<>();
@@ -342,12 +297,8 @@ class ConsumerTest {
     }
 
     @Test
-    void shouldKnowBeginningAndEnd() {
-        logStart = 2;
-        write(ORDERS_0, 2, "a", "b");
+    void shouldKnowThePartitionsOfATopic() {
         try (Consumer<String, String> consumer = connect()) {
-            assertEquals(Map.of(ORDERS_0, 2L), consumer.beginningOffsets(List.of(ORDERS_0)));
-            assertEquals(Map.of(ORDERS_0, 4L), consumer.endOffsets(List.of(ORDERS_0)));
             assertEquals(2, consumer.partitionsFor("orders").size());
         }
     }

@@ -466,13 +466,6 @@ public enum Errors {
         return new ApiException(this, text == null ? message() : text);
     }
 
-    /** Throws {@link #exception()} unless this is {@link #NONE}. */
-    public void maybeThrow() {
-        if (this != NONE) {
-            throw exception();
-        }
-    }
-
     /** The error with this code. Unknown codes, which newer brokers may send, return {@link #UNKNOWN_SERVER_ERROR}. */
     public static Errors forCode(short code) {
         int index = code + 1;

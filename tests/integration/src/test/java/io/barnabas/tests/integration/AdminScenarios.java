@@ -20,7 +20,6 @@ import io.barnabas.clients.admin.CreateTopicsOptions;
 import io.barnabas.clients.admin.DescribeConfigsOptions;
 import io.barnabas.clients.admin.ElectionType;
 import io.barnabas.clients.admin.ListOffsetsOptions;
-import io.barnabas.clients.admin.ListTopicsOptions;
 import io.barnabas.clients.admin.LogDirDescription;
 import io.barnabas.clients.admin.NewPartitions;
 import io.barnabas.clients.admin.NewTopic;
@@ -62,13 +61,13 @@ abstract class AdminScenarios extends ClientLibraryFixture {
         NewTopic topic = new NewTopic(name, 2, (short) 1).configs(Map.of("retention.ms", "3600000"));
         get(admin().createTopics(List.of(topic), new CreateTopicsOptions().validateOnly(true))
                 .get(name));
-        assertFalse(get(admin().listTopics(new ListTopicsOptions())).containsKey(name));
+        assertFalse(get(admin().listTopics(false)).containsKey(name));
         get(admin().createTopics(List.of(topic)).get(name));
         assertEquals(
                 Errors.TOPIC_ALREADY_EXISTS,
                 failure(admin().createTopics(List.of(topic)).get(name)));
-        Await.until(name + " is listed", LIMIT, () -> get(admin().listTopics(new ListTopicsOptions()))
-                .containsKey(name));
+        Await.until(
+                name + " is listed", LIMIT, () -> get(admin().listTopics(false)).containsKey(name));
 
         get(admin().createPartitions(
                         Map.of(name, NewPartitions.increaseTo(4)), new CreatePartitionsOptions().validateOnly(true))
