@@ -1,8 +1,11 @@
 package io.barnabas.feature.tier;
 
+import io.barnabas.storage.log.index.OffsetIndex;
+import io.barnabas.storage.log.index.OffsetPosition;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteStore;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -10,7 +13,6 @@ import java.util.stream.LongStream;
 
 /** The chunks of a remote segment. It is all that the broker keeps of an offset index: one entry for each chunk. Thread-safe. */
 final class ChunkLayout implements IndexCache.Value {
-    private static final int ENTRY_BYTES = 8;
     private static final int HEAP_PER_CHUNK = 48;
 
     private record Entry(long offset, int position) {
@@ -55,7 +57,8 @@ final class ChunkLayout implements IndexCache.Value {
         List<ChunkRange> chunks = new ArrayList<>();
         Entry end = new Entry(segment.endOffset() + 1, segment.sizeBytes());
         Entry cut = new Entry(-1, 0);
-        try (IndexEntries entries = new IndexEntries(store, segment, RemoteStore.Index.OFFSET, ENTRY_BYTES)) {
+        try (IndexEntries entries =
+                new IndexEntries(store, segment, RemoteStore.Index.OFFSET, OffsetIndex.ENTRY_SIZE)) {
             Entry previous = new Entry(segment.startOffset() - 1, -1);
             for (Entry entry = next(entries, segment, end); !entry.equals(end); ) {
                 Entry next = next(entries, segment, end);
@@ -75,11 +78,12 @@ final class ChunkLayout implements IndexCache.Value {
 
     private static Entry next(IndexEntries entries, RemoteSegment segment, Entry end) throws IOException {
         while (entries.hasNext()) {
-            int relativeOffset = entries.fields().getInt();
-            int position = entries.fields().getInt();
+            ByteBuffer fields = entries.fields();
+            OffsetPosition entry = OffsetIndex.parse(fields, fields.position(), segment.startOffset());
+            fields.position(fields.position() + OffsetIndex.ENTRY_SIZE);
             // Apache Kafka may copy an index before it has trimmed it.
-            if (relativeOffset != 0 || position != 0) {
-                return new Entry(segment.startOffset() + relativeOffset, position);
+            if (entry.offset() != segment.startOffset() || entry.position() != 0) {
+                return new Entry(entry.offset(), entry.position());
             }
         }
         return end;

@@ -1,6 +1,8 @@
 package io.barnabas.storage.log;
 
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.storage.log.index.OffsetIndex;
+import io.barnabas.storage.log.index.OffsetPosition;
 import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,7 +10,6 @@ import java.nio.file.Files;
 
 /** The comparison of a trimmed offset index, which has no checksum, with the batches of its segment. */
 final class OffsetIndexCheck {
-    private static final int ENTRY_BYTES = 8;
     private static final long NONE = Long.MAX_VALUE;
 
     private final long baseOffset;
@@ -25,11 +26,12 @@ final class OffsetIndexCheck {
     }
 
     void onBatch(RecordBatch batch, int position) {
-        if (indexedOffset == NONE
-                && entries.remaining() >= ENTRY_BYTES
-                && entries.getInt(entries.position() + Integer.BYTES) == position) {
-            indexedOffset = baseOffset + entries.getInt();
-            entries.position(entries.position() + Integer.BYTES);
+        if (indexedOffset == NONE && entries.remaining() >= OffsetIndex.ENTRY_SIZE) {
+            OffsetPosition next = OffsetIndex.parse(entries, entries.position(), baseOffset);
+            if (next.position() == position) {
+                indexedOffset = next.offset();
+                entries.position(entries.position() + OffsetIndex.ENTRY_SIZE);
+            }
         }
         if (indexedOffset == batch.lastOffset()) {
             indexedOffset = NONE;

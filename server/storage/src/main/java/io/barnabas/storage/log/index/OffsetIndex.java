@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * (int32). There is at most one entry per {@code index.interval.bytes}, so a reader scans on from the position found.
  */
 public final class OffsetIndex extends IndexFile {
-    private static final int ENTRY_SIZE = 8;
+    public static final int ENTRY_SIZE = 8;
 
     /** The index of the segment at {@code baseOffset}; the file is not touched before it is needed. */
     public OffsetIndex(Path file, long baseOffset, int maxIndexSize) {
@@ -61,13 +61,13 @@ public final class OffsetIndex extends IndexFile {
         long minPosition = (long) fromPosition + spacing;
         for (ByteBuffer run = entriesFrom(next); run.hasRemaining(); run = entriesFrom(next)) {
             for (int at = 0; at < run.limit(); at += ENTRY_SIZE, next++) {
-                int position = run.getInt(at + 4);
-                if (position >= toPosition) {
+                OffsetPosition entry = parse(run, at, baseOffset());
+                if (entry.position() >= toPosition) {
                     return found;
                 }
-                if (position >= minPosition) {
-                    found.add(new OffsetPosition(baseOffset() + run.getInt(at), position));
-                    minPosition = (long) position + spacing;
+                if (entry.position() >= minPosition) {
+                    found.add(entry);
+                    minPosition = (long) entry.position() + spacing;
                 }
             }
         }
@@ -116,8 +116,8 @@ public final class OffsetIndex extends IndexFile {
         ByteBuffer all = entriesInFile();
         OffsetPosition last = null;
         int kept = 0;
-        while (all.remaining() >= ENTRY_SIZE) {
-            OffsetPosition next = new OffsetPosition(baseOffset() + all.getInt(), all.getInt());
+        for (int at = all.position(); at + ENTRY_SIZE <= all.limit(); at += ENTRY_SIZE) {
+            OffsetPosition next = parse(all, at, baseOffset());
             boolean ascends = last == null
                     ? next.offset() >= baseOffset() && next.position() >= 0
                     : next.offset() > last.offset() && next.position() > last.position();
@@ -149,8 +149,11 @@ public final class OffsetIndex extends IndexFile {
     }
 
     private OffsetPosition parse(Slot slot) {
-        return new OffsetPosition(
-                baseOffset() + slot.bytes().getInt(slot.position()),
-                slot.bytes().getInt(slot.position() + 4));
+        return parse(slot.bytes(), slot.position(), baseOffset());
+    }
+
+    /** Parses the entry at a position of a buffer. */
+    public static OffsetPosition parse(ByteBuffer bytes, int at, long baseOffset) {
+        return new OffsetPosition(baseOffset + bytes.getInt(at), bytes.getInt(at + 4));
     }
 }
