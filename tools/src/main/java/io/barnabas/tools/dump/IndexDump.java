@@ -3,6 +3,8 @@ package io.barnabas.tools.dump;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.BufferSupplier;
+import io.barnabas.storage.log.index.OffsetIndex;
+import io.barnabas.storage.log.stopped.StoppedIndex;
 import io.barnabas.tools.ToolException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -41,8 +43,9 @@ final class IndexDump {
     void dumpOffsets(SegmentFiles files, int maxMessageSize) throws IOException {
         String name = files.shown();
         long baseOffset = files.baseOffset();
-        try (SegmentFile log = log(files)) {
-            IndexFile index = new IndexFile(files.path(), baseOffset, IndexFile.OFFSET_ENTRY);
+        try (SegmentFile log = log(files);
+                StoppedIndex index = new StoppedIndex(files.path(), baseOffset, OffsetIndex.ENTRY_SIZE)) {
+            index.map();
             if (index.entries() == 0) {
                 text.text(name).ascii(" is empty.").line();
             } else if (sanityOnly) {
@@ -54,10 +57,11 @@ final class IndexDump {
         }
     }
 
-    private void dumpOffsets(IndexFile index, SegmentFile log, String file, int maxMessageSize) throws IOException {
+    private void dumpOffsets(StoppedIndex index, SegmentFile log, String file, int maxMessageSize) throws IOException {
         for (int entry = 0; entry < index.entries() && !index.isRoom(entry); entry++) {
             long offset = index.offset(entry);
-            SegmentFile.Walk walk = log.from(index.position(entry), maxMessageSize, SegmentFile.HEADER_WINDOW);
+            int position = index.entry(entry).position();
+            SegmentFile.Walk walk = log.from(position, maxMessageSize, SegmentFile.HEADER_WINDOW);
             if (!walk.next()) {
                 throw new ToolException("java.util.NoSuchElementException", null);
             }
@@ -66,12 +70,12 @@ final class IndexDump {
             }
             if (!verifyOnly) {
                 text.ascii("offset: ").number(offset);
-                text.ascii(" position: ").number(index.position(entry)).line();
+                text.ascii(" position: ").number(position).line();
             }
         }
     }
 
-    private static void throwIfInsane(IndexFile index, String file) {
+    private static void throwIfInsane(StoppedIndex index, String file) throws IOException {
         long lastOffset = index.offset(index.entries() - 1);
         if (lastOffset < index.baseOffset()) {
             throw new ToolException(
@@ -79,20 +83,22 @@ final class IndexDump {
                     "Corrupt index found, index file " + file + " has non-zero size but the last offset is "
                             + lastOffset + " which is less than the base offset " + index.baseOffset());
         }
-        if (index.length() % IndexFile.OFFSET_ENTRY != 0) {
+        if (index.length() % OffsetIndex.ENTRY_SIZE != 0) {
             throw new ToolException(
                     CORRUPT_INDEX,
                     "Index file " + file + " is corrupt, found " + index.length()
-                            + " bytes which is neither positive nor a multiple of " + IndexFile.OFFSET_ENTRY);
+                            + " bytes which is neither positive nor a multiple of " + OffsetIndex.ENTRY_SIZE);
         }
     }
 
     /** Dumps a time index. The offset index next to it provides the positions. */
     void dumpTimes(SegmentFiles files) throws IOException {
         long baseOffset = files.baseOffset();
-        try (SegmentFile log = log(files)) {
-            IndexFile offsets = new IndexFile(files.sibling(".index"), baseOffset, IndexFile.OFFSET_ENTRY);
-            IndexFile times = new IndexFile(files.path(), baseOffset, IndexFile.TIME_ENTRY);
+        try (SegmentFile log = log(files);
+                StoppedIndex offsets = new StoppedIndex(files.sibling(".index"), baseOffset, OffsetIndex.ENTRY_SIZE);
+                StoppedIndex times = new StoppedIndex(files.path(), baseOffset, StoppedIndex.TIME_ENTRY)) {
+            offsets.map();
+            times.map();
             if (sanityOnly) {
                 throwIfTimesAreInsane(times, files.absolute());
                 text.text(files.shown()).ascii(" passed sanity check.").line();
@@ -102,7 +108,7 @@ final class IndexDump {
         }
     }
 
-    private void dumpTimes(IndexFile times, Search search, String file) throws IOException {
+    private void dumpTimes(StoppedIndex times, Search search, String file) throws IOException {
         long previous = -1;
         for (int entry = 0; entry < times.entries() && !times.isRoom(entry); entry++) {
             long timestamp = times.timestamp(entry);
@@ -129,7 +135,7 @@ final class IndexDump {
         }
     }
 
-    private static void throwIfTimesAreInsane(IndexFile times, String file) {
+    private static void throwIfTimesAreInsane(StoppedIndex times, String file) throws IOException {
         int last = times.entries() - 1;
         if (last >= 0 && times.timestamp(last) < times.timestamp(0)) {
             throw new ToolException(
@@ -145,30 +151,30 @@ final class IndexDump {
                             + ") has non-zero size but the last offset is " + times.offset(last)
                             + " which is less than the first offset " + times.baseOffset());
         }
-        if (times.length() % IndexFile.TIME_ENTRY != 0) {
+        if (times.length() % StoppedIndex.TIME_ENTRY != 0) {
             throw new ToolException(
                     CORRUPT_INDEX,
                     "Time index file " + file + " is corrupt, found " + times.length()
-                            + " bytes which is neither positive nor a multiple of " + IndexFile.TIME_ENTRY);
+                            + " bytes which is neither positive nor a multiple of " + StoppedIndex.TIME_ENTRY);
         }
     }
 
     /** Finds batches by offset. For increasing offsets it continues from the last position. */
     private static final class Search {
         private final SegmentFile log;
-        private final IndexFile offsets;
+        private final StoppedIndex offsets;
         private final BufferSupplier buffers = new BufferSupplier(1);
         private SegmentFile.Walk walk;
         private long reached = Long.MIN_VALUE;
 
-        Search(SegmentFile log, IndexFile offsets) {
+        Search(SegmentFile log, StoppedIndex offsets) {
             this.log = log;
             this.offsets = offsets;
         }
 
         /** The first batch that ends with the offset or after it, or null. */
         StoredBatch batchReaching(long offset) throws IOException {
-            int start = offsets.lookup(offset);
+            int start = offsets.lookup(offset).position();
             boolean goOn = walk != null && offset > reached && start <= walk.nextPosition();
             if (goOn && walk.batch().lastOffset() >= offset) {
                 reached = offset;

@@ -14,6 +14,7 @@ import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpointFile;
 import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
 import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
 import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.log.stopped.StoppedLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.LongStream;
 
 /** Compares the logs of a broker with the znodes. KRaft trusts every in-sync replica, and starts one empty if it does not find its log. */
 final class LogCheck {
@@ -173,14 +173,17 @@ final class LogCheck {
                     folder,
                     "ZooKeeper or this disk may be an old copy. Repair the cluster first: see docs/backup.md.");
         } else if (replica.isTrusted()
-                && offsets(folder, LogFileNames.INCOMPLETE).findAny().isPresent()) {
+                && !StoppedLog.of(folder).offsets(LogFileNames.INCOMPLETE).isEmpty()) {
             plan.refuseUntilRun(
                     "Logs of in-sync replicas are being copied anew after a damage",
                     folder,
                     "wait until all replicas are in sync.");
         } else if (logStart != null
                 && !Tiering.isOn(configs.getOrDefault(ConfigEntity.topic(partition.topic()), Map.of()))
-                && logStart < offsets(folder, LogFileNames.LOG).min().orElse(0)) {
+                && logStart
+                        < StoppedLog.of(folder).offsets(LogFileNames.LOG).stream()
+                                .findFirst()
+                                .orElse(0L)) {
             plan.refuseUntilRun(
                     "Logs begin in the remote store, which Kafka 4 would not read for them",
                     folder,
@@ -192,7 +195,7 @@ final class LogCheck {
 
     private static long sizeOf(Path folder) throws IOException {
         long bytes = 0;
-        for (long base : offsets(folder, LogFileNames.LOG).toArray()) {
+        for (long base : StoppedLog.of(folder).offsets(LogFileNames.LOG)) {
             bytes += Files.size(LogFileNames.file(folder, base, LogFileNames.LOG));
         }
         return bytes;
@@ -204,13 +207,6 @@ final class LogCheck {
                         .mapToInt(LeaderEpochCheckpoint.Line::epoch)
                         .max()
                         .orElse(-1);
-    }
-
-    private static LongStream offsets(Path folder, String suffix) throws IOException {
-        return LogFileNames.list(folder).stream()
-                .filter(name -> name.endsWith(suffix))
-                .mapToLong(LogFileNames::offset)
-                .filter(offset -> offset >= 0);
     }
 
     String summary() {

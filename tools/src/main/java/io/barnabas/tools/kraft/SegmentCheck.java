@@ -1,34 +1,25 @@
 package io.barnabas.tools.kraft;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.record.CorruptRecordException;
-import io.barnabas.common.record.FileBatchCursor;
-import io.barnabas.common.record.FileRecords;
 import io.barnabas.storage.log.ErasureMark;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpointFile;
 import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
 import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.log.stopped.StoppedLog;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Finds the segments that were deleted by hand from a log directory, for example to free its disk. The directory must be unencrypted and
  * shut down cleanly, so that its checkpoints describe its logs. It changes no file, and reads only the ends of segments.
  */
 final class SegmentCheck {
-
-    private static final int INDEX_ENTRY_BYTES = 8;
 
     private final Map<TopicPartition, Long> starts;
     private final Map<TopicPartition, Long> flushed;
@@ -51,8 +42,8 @@ final class SegmentCheck {
 
     Optional<Gaps> gaps(Path folder, TopicPartition partition, boolean isTiered, boolean isCompacted)
             throws IOException {
-        List<String> names = LogFileNames.list(folder);
-        NavigableSet<Long> segments = offsets(names, LogFileNames.LOG);
+        StoppedLog log = StoppedLog.of(folder);
+        NavigableSet<Long> segments = log.offsets(LogFileNames.LOG);
         // Apache's checkpoint has only the log starts inside a segment, but the leader epochs begin there too.
         long start = new LeaderEpochCheckpointFile(folder)
                 .read().stream()
@@ -61,20 +52,21 @@ final class SegmentCheck {
                         .orElse(segments.isEmpty() ? 0 : segments.first());
         start = Math.max(start, starts.getOrDefault(partition, 0L));
 
-        NavigableSet<Long> gaps = offsets(names, LogFileNames.INDEX);
-        gaps.addAll(offsets(names, LogFileNames.MISSING));
+        NavigableSet<Long> gaps = log.offsets(LogFileNames.INDEX);
+        gaps.addAll(log.offsets(LogFileNames.MISSING));
         gaps.removeAll(segments);
         // What is left of a segment below the log start does not matter.
         Long holdsStart = segments.floor(start);
         gaps.headSet(holdsStart == null ? start : holdsStart).clear();
 
-        boolean isSparse = isCompacted || cleaned.containsKey(partition) || names.contains(ErasureMark.NAME);
+        boolean isSparse =
+                isCompacted || cleaned.containsKey(partition) || log.names().contains(ErasureMark.NAME);
         long end = isTiered && !segments.isEmpty() ? segments.first() : start;
         for (long base : segments) {
             if (base > Math.max(start, end) && (!isSparse || base == segments.first())) {
                 gaps.add(Math.max(start, end));
             }
-            end = isSparse && base < segments.last() ? base : nextOffset(folder, base);
+            end = isSparse && base < segments.last() ? base : log.nextOffset(base);
         }
         long expectedEnd = Math.max(flushed.getOrDefault(partition, 0L), committed.getOrDefault(partition, 0L));
         if (end < expectedEnd) {
@@ -87,52 +79,5 @@ final class SegmentCheck {
                 .mapToLong(gap -> Objects.requireNonNullElse(bounds.higher(gap), Math.max(gap, expectedEnd)) - gap)
                 .sum();
         return gaps.stream().findFirst().map(first -> new Gaps(first, records));
-    }
-
-    private static NavigableSet<Long> offsets(List<String> names, String suffix) {
-        return names.stream()
-                .filter(name -> name.endsWith(suffix))
-                .map(LogFileNames::offset)
-                .filter(offset -> offset >= 0)
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    /** Returns the offset after a segment's last readable batch. A wrong index only costs time, because a broker would rebuild it. */
-    private static long nextOffset(Path folder, long base) throws IOException {
-        try (FileChannel file = FileChannel.open(LogFileNames.file(folder, base, LogFileNames.LOG))) {
-            FileRecords records = new FileRecords(file, 0, (int) Math.min(Integer.MAX_VALUE, file.size()));
-            int indexed = lastIndexedPosition(LogFileNames.file(folder, base, LogFileNames.INDEX));
-            if (indexed > 0 && indexed < records.sizeInBytes()) {
-                FileBatchCursor tail = records.batches(indexed);
-                long next = readToEnd(tail, base);
-                if (tail.nextPosition() == records.sizeInBytes()) {
-                    return next;
-                }
-            }
-            return readToEnd(records.batches(0), base);
-        }
-    }
-
-    private static long readToEnd(FileBatchCursor cursor, long base) throws IOException {
-        long next = base;
-        try {
-            while (cursor.next()) {
-                next = cursor.header().nextOffset();
-            }
-            return next;
-        } catch (CorruptRecordException e) {
-            return next;
-        }
-    }
-
-    private static int lastIndexedPosition(Path index) throws IOException {
-        if (!Files.exists(index) || Files.size(index) < INDEX_ENTRY_BYTES) {
-            return 0;
-        }
-        try (FileChannel file = FileChannel.open(index)) {
-            ByteBuffer position = ByteBuffer.allocate(Integer.BYTES);
-            file.read(position, file.size() - Integer.BYTES);
-            return position.getInt(0);
-        }
     }
 }

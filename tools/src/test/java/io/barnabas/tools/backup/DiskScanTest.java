@@ -134,6 +134,7 @@ class DiskScanTest {
                 1,
                 LogFileNames.INDEX,
                 ByteBuffer.allocate(64).putInt(1).putInt(batch(1, 3).length).array());
+        write(1, LogFileNames.TIME_INDEX, ByteBuffer.allocate(12).putLong(1).array());
         Files.writeString(dir.resolve("recovery-point-offset-checkpoint"), "0\n1\nt 0 3\n");
 
         assertEquals(new Inventory.End(4, 8, 8, 43), scan().logs().get(0).end());
@@ -147,13 +148,15 @@ class DiskScanTest {
         byte[][] batches = new byte[8][];
         ByteBuffer index = ByteBuffer.allocate(7 * 8);
         for (int i = 0; i < batches.length; i++) {
-            batches[i] = 10 + i == recoveryPoint - 1 ? batch(10 + i, 8) : damaged(batch(10 + i, 8));
+            batches[i] = 10 + i == recoveryPoint - 1 ? batch(10 + i, 8) : new byte[batch(10 + i, 8).length];
             if (i > 0) {
                 index.putInt(i).putInt(i * batches[0].length);
             }
         }
         write(10, LogFileNames.LOG, batches);
         write(10, LogFileNames.INDEX, index.array());
+        write(recoveryPoint, LogFileNames.SNAPSHOT, snapshot());
+        write(10, LogFileNames.TIME_INDEX, ByteBuffer.allocate(12).putLong(1).array());
         Files.writeString(dir.resolve("recovery-point-offset-checkpoint"), "0\n1\nt 0 " + recoveryPoint + "\n");
 
         // When / Then

@@ -2,20 +2,15 @@ package io.barnabas.storage.manager;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
-import io.barnabas.common.record.CorruptRecordException;
-import io.barnabas.common.record.FileBatchCursor;
-import io.barnabas.common.record.FileRecords;
-import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
 import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.log.stopped.LastBatch;
+import io.barnabas.storage.log.stopped.StoppedLog;
+import io.barnabas.storage.log.stopped.StoppedSegment;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,36 +84,25 @@ final class DuplicateLogs {
     }
 
     private static Copy read(Path directory) throws IOException {
-        List<String> names = LogFileNames.list(directory).stream().sorted().toList();
-        boolean encrypted = names.contains(TopicKeyFile.NAME);
-        long writtenMs = -1;
-        Deque<Path> segments = new ArrayDeque<>();
-        for (String name : names) {
-            Path file = directory.resolve(name);
-            boolean isSegment = name.endsWith(LogFileNames.LOG) && LogFileNames.offset(name) >= 0;
-            boolean hasRecords = isSegment && Files.size(file) > 0;
-            if (hasRecords) {
-                segments.add(file);
-            }
-            if (hasRecords || name.equals(PartitionMetadataFile.NAME)) {
-                writtenMs = Math.max(writtenMs, Files.getLastModifiedTime(file).toMillis());
-            }
-        }
-        int epoch = -1;
-        long end = -1;
-        while (end < 0 && !encrypted && !segments.isEmpty()) {
-            Path last = segments.removeLast();
-            try (FileChannel channel = FileChannel.open(last, StandardOpenOption.READ)) {
-                int size = (int) Math.min(Integer.MAX_VALUE, channel.size());
-                FileBatchCursor cursor = new FileRecords(channel, 0, size).batches(0);
-                while (cursor.next()) {
-                    epoch = cursor.header().partitionLeaderEpoch();
-                    end = cursor.header().nextOffset();
+        StoppedLog log = StoppedLog.of(directory);
+        Path metadata = directory.resolve(PartitionMetadataFile.NAME);
+        long writtenMs =
+                Files.exists(metadata) ? Files.getLastModifiedTime(metadata).toMillis() : -1;
+        LastBatch last = LastBatch.NONE;
+        for (long base : log.filledSegments().descendingSet()) {
+            writtenMs = Math.max(
+                    writtenMs, Files.getLastModifiedTime(log.segment(base)).toMillis());
+            if (last.nextOffset() < 0 && !log.isEncrypted()) {
+                try (StoppedSegment segment = log.open(base)) {
+                    last = segment.endFrom(0);
                 }
-            } catch (CorruptRecordException e) {
-                LOG.debug("{} is damaged behind offset {}", last, end, e);
             }
         }
-        return new Copy(new PartitionMetadataFile(directory).read(), encrypted, epoch, end, writtenMs);
+        return new Copy(
+                new PartitionMetadataFile(directory).read(),
+                log.isEncrypted(),
+                last.epoch(),
+                last.nextOffset(),
+                writtenMs);
     }
 }

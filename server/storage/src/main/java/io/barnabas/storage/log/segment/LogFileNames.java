@@ -6,9 +6,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The names Kafka gives to the files and directories of a log. */
@@ -89,6 +92,15 @@ public final class LogFileNames {
             offset = offset * 10 + digit;
         }
         return offset;
+    }
+
+    /** The offsets in those names of a segment's files that end with this suffix. */
+    public static NavigableSet<Long> offsets(List<String> names, String suffix) {
+        return names.stream()
+                .filter(name -> name.endsWith(suffix))
+                .map(LogFileNames::offset)
+                .filter(offset -> offset >= 0)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static boolean hasSegmentSuffix(String fileName) {
