@@ -1,5 +1,6 @@
 package io.barnabas.server.replica;
 
+import io.barnabas.server.replica.PartitionRead.Found;
 import io.barnabas.storage.log.FetchDataInfo;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -158,7 +159,7 @@ public abstract class FetchOperation {
     private PartitionRead[] read(ReplicaReader reader) {
         PartitionRead[] reads = reader.read(params, wanted, subscription);
         if (!takesOnlyEmptyBatch()) {
-            Arrays.setAll(reads, i -> reads[i].withoutOnlyEmptyBatch());
+            Arrays.setAll(reads, i -> reads[i] instanceof Found found ? found.withoutOnlyEmptyBatch() : reads[i]);
         }
         return reads;
     }

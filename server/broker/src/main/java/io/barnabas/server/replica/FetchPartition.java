@@ -2,7 +2,6 @@ package io.barnabas.server.replica;
 
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.FetchRequestData;
-import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.ReadPosition;
 import io.barnabas.storage.log.FetchIsolation;
 
@@ -79,10 +78,10 @@ public final class FetchPartition implements ReadPosition {
      * also know that its records are committed, because the high watermark does not notify followers.
      */
     boolean isUpToDate(PartitionRead read) {
-        return read.error() == Errors.NONE
-                && !read.isUrgent()
-                && read.info().highWatermark() == sentHighWatermark
-                && read.info().logStartOffset() == sentLogStartOffset
+        return read instanceof PartitionRead.Found found
+                && !found.isUrgent()
+                && found.info().highWatermark() == sentHighWatermark
+                && found.info().logStartOffset() == sentLogStartOffset
                 && (!params.isFromFollower() || sentHighWatermark == fetchOffset)
                 && hosted != null
                 && !hosted.partition().hasRecordsFor(this);

@@ -10,6 +10,11 @@ import io.barnabas.partition.LogReadInfo;
 import io.barnabas.partition.Partition;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.quota.ReplicationQuotaManager;
+import io.barnabas.server.replica.PartitionRead.ExpectedSoon;
+import io.barnabas.server.replica.PartitionRead.Failed;
+import io.barnabas.server.replica.PartitionRead.FailedInTier;
+import io.barnabas.server.replica.PartitionRead.Found;
+import io.barnabas.server.replica.PartitionRead.MovedToTier;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.List;
@@ -70,7 +75,7 @@ final class ReplicaReader {
             subscription.listen(position, hosted == null ? null : hosted.fetchWaits(params.isolation()));
             reads[i] = read(hosted, position, Math.min(position.maxBytes(), left), minOneMessage);
             FetchDataInfo.Pending pending = reads[i].pending();
-            position.setPending(pending != null || reads[i].isDelayed());
+            position.setPending(pending != null || reads[i] instanceof FailedInTier);
             if (pending != null && isRemote) {
                 pendingRemoteBytes += pending.bytes();
             } else if (pending != null) {
@@ -163,29 +168,29 @@ final class ReplicaReader {
             return notHosted(position, partitions.whyNotHosted(position.topic(), position.partition()));
         }
         if (!hosted.mayBe(position.topicId())) {
-            return PartitionRead.failed(Errors.INCONSISTENT_TOPIC_ID);
+            return new Failed(Errors.INCONSISTENT_TOPIC_ID);
         }
         if (hosted.isHanging() && hosted.partition().hasRecordsFor(position)) {
             // KAFKA_STORAGE_ERROR would mean to a damaged replica that the records are lost here too (OtherReplicas).
-            return PartitionRead.failed(Errors.NOT_LEADER_OR_FOLLOWER);
+            return new Failed(Errors.NOT_LEADER_OR_FOLLOWER);
         }
         Partition partition = hosted.partition();
         try {
             int elsewhere = preferredReadReplica(partition, position);
             return elsewhere == RackAwareReplicaSelector.NONE
-                    ? new PartitionRead(readRecords(partition, position, maxBytes, minOneMessage))
-                    : new PartitionRead(partition.offsetSnapshot(position.currentLeaderEpoch()), elsewhere);
+                    ? new Found(readRecords(partition, position, maxBytes, minOneMessage))
+                    : new Found(partition.offsetSnapshot(position.currentLeaderEpoch()), elsewhere);
         } catch (ApiException e) {
             LOG.debug(
                     "Fetch of {} at offset {}: {}", partition.topicPartition(), position.fetchOffset(), e.getMessage());
             return switch (e.error()) {
                 case OFFSET_MOVED_TO_TIERED_STORAGE ->
-                    PartitionRead.movedToTier(partition.log().logStartOffset());
+                    new MovedToTier(partition.log().logStartOffset());
                 case UNKNOWN_SERVER_ERROR, REPLICA_NOT_AVAILABLE ->
                     isOnlyRemote(partition, position)
-                            ? PartitionRead.failedInTier(e.error())
-                            : PartitionRead.failed(e.error());
-                default -> PartitionRead.failed(e.error());
+                            ? new FailedInTier(e.error())
+                            : new Failed(e.error());
+                default -> new Failed(e.error());
             };
         } catch (RuntimeException | Error e) {
             LOG.error(
@@ -194,7 +199,7 @@ final class ReplicaReader {
                     partition.topicPartition(),
                     Failures.triage(e));
             hosted.traffic().mark(TrafficMetric.FAILED_FETCH_REQUESTS, 1);
-            return PartitionRead.failed(
+            return new Failed(
                     e instanceof CorruptRecordException ? Errors.CORRUPT_MESSAGE : Errors.UNKNOWN_SERVER_ERROR);
         }
     }
@@ -210,8 +215,8 @@ final class ReplicaReader {
      */
     private PartitionRead notHosted(FetchPartition position, Errors error) {
         return position.replicaId() >= 0 && position.isExpectedSoon(clockNs.getAsLong())
-                ? PartitionRead.expectedSoon(error)
-                : PartitionRead.failed(error);
+                ? new ExpectedSoon(error)
+                : new Failed(error);
     }
 
     private LogReadInfo readRecords(Partition partition, FetchPartition position, int maxBytes, boolean minOneMessage) {

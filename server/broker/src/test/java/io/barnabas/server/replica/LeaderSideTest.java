@@ -379,7 +379,7 @@ class LeaderSideTest {
     private int elsewhere(String rack, long offset) {
         FetchParams params = new FetchParams(
                 -1, -1, 0, 1, 1_000_000, FetchIsolation.HIGH_WATERMARK, false, new ClientMetadata(rack, "PLAINTEXT"));
-        return broker.fetch(params, offset, 0).reads[0].preferredReadReplica();
+        return ((PartitionRead.Found) broker.fetch(params, offset, 0).reads[0]).preferredReadReplica();
     }
 
     private static FetchParams follower(int id, long epoch) {

@@ -25,7 +25,7 @@ class TieredReplicaTest {
 
         // Then
         assertEquals(Errors.OFFSET_MOVED_TO_TIERED_STORAGE, read.error());
-        assertEquals(1, read.info().logStartOffset());
+        assertEquals(new PartitionRead.MovedToTier(1), read);
         assertEquals(
                 Errors.OFFSET_OUT_OF_RANGE,
                 broker.fetch(ReplicaFixture.follower(1), 0, 0).reads[0].error());

@@ -313,16 +313,16 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
 
         /** Whether an incremental response must contain the partition. Remembers the offsets that the fetcher gets. */
         private boolean isNews(FetchPartition partition, PartitionRead read) {
-            if (read.isExpectedSoon()) {
+            if (read instanceof PartitionRead.ExpectedSoon) {
                 return false;
             }
-            LogReadInfo info = read.info();
-            if (read.error() != Errors.NONE || info.divergingEpoch() != null) {
+            if (!(read instanceof PartitionRead.Found found) || found.info().divergingEpoch() != null) {
                 partition.onError();
                 return true;
             }
-            boolean moved = partition.isNews(info.highWatermark(), info.logStartOffset());
-            return moved || read.sizeInBytes() > 0 || read.isElsewhere();
+            boolean moved =
+                    partition.isNews(found.info().highWatermark(), found.info().logStartOffset());
+            return moved || found.sizeInBytes() > 0 || found.isElsewhere();
         }
 
         /** Returns the topic's entry in the response. Reuses the last entry if it is for the same topic. */
@@ -346,12 +346,16 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
             PartitionData response = emptyResponse(partition);
             short version = context.apiVersion();
             Errors refusal = oldVersions.refusal(version, partition, params().isFromFollower());
-            Errors error = refusal == Errors.NONE ? read.error() : refusal;
-            if (error != Errors.NONE) {
-                boolean isMoved = error == Errors.OFFSET_MOVED_TO_TIERED_STORAGE;
-                return failed(isMoved ? response.setLogStartOffset(read.info().logStartOffset()) : response, error);
+            if (refusal != Errors.NONE) {
+                return failed(response, refusal);
             }
-            LogReadInfo info = read.info();
+            if (read instanceof PartitionRead.MovedToTier moved) {
+                response.setLogStartOffset(moved.logStartOffset());
+            }
+            if (!(read instanceof PartitionRead.Found found)) {
+                return failed(response, read.error());
+            }
+            LogReadInfo info = found.info();
             try {
                 if (info.data() != null) {
                     Records records =
@@ -366,8 +370,8 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
                     .setLastStableOffset(info.lastStableOffset())
                     .setLogStartOffset(info.logStartOffset())
                     .setAbortedTransactions(abortedTransactions(info));
-            if (read.isElsewhere()) {
-                response.setPreferredReadReplica(read.preferredReadReplica());
+            if (found.isElsewhere()) {
+                response.setPreferredReadReplica(found.preferredReadReplica());
             }
             if (info.divergingEpoch() != null) {
                 response.setDivergingEpoch(new EpochEndOffset()
