@@ -18,9 +18,14 @@ import io.barnabas.feature.tier.BuiltInStoreFeature;
 import io.barnabas.feature.tier.TierFeature;
 import io.barnabas.feature.token.TokenFeature;
 import io.barnabas.feature.transaction.TransactionFeature;
+import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.StoredGroupConfigs;
+import io.barnabas.server.config.keys.DeadLetterConfigs;
+import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.discovery.FindCoordinatorHandler;
+import io.barnabas.server.handler.records.ProduceHandler.BrokerProducer;
 import io.barnabas.server.levels.ClusterFeatures;
+import io.barnabas.storage.tier.MetadataRecords;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -86,6 +91,14 @@ public final class BrokerFeatures {
         }
         all.addAll(ports.logFeatures().all);
         return new BrokerFeatures(all);
+    }
+
+    /** The producers of the features. They count even if their feature is off here, because this broker may lead their partitions. */
+    static List<BrokerProducer> producers(KafkaConfig config) {
+        String deadLetterPrefix = config.get(DeadLetterConfigs.TOPIC_NAME_PREFIX);
+        return List.of(
+                new BrokerProducer(Permissions.BROKER_PRODUCE_ID, topic -> topic.startsWith(deadLetterPrefix)),
+                new BrokerProducer(Permissions.BROKER_METADATA_ID, MetadataRecords.TOPIC::equals));
     }
 
     public List<Feature> all() {

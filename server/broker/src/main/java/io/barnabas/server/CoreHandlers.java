@@ -4,7 +4,6 @@ import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.server.config.BrokerSecrets;
 import io.barnabas.server.config.KafkaConfig;
-import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.controlplane.LocalBroker;
 import io.barnabas.server.fetch.FetchSessions;
 import io.barnabas.server.handler.ApiServices;
@@ -79,7 +78,7 @@ public final class CoreHandlers {
                         services.transactionVerifier(),
                         services::verifiesTransactions,
                         schemaIds,
-                        config.get(DeadLetterConfigs.TOPIC_NAME_PREFIX),
+                        BrokerFeatures.producers(config),
                         unpacking),
                 new FetchHandler(replicas, sessions, config.fetch().fetchMaxBytes(), services.conversions()),
                 new ListOffsetsHandler(replicas, unpacking),

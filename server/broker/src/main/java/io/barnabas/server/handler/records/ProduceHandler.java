@@ -29,7 +29,6 @@ import io.barnabas.server.replica.RequestUnpacking;
 import io.barnabas.server.replica.TransactionCheck;
 import io.barnabas.server.replica.TransactionVerifier;
 import io.barnabas.server.replica.UnpackingQueue;
-import io.barnabas.storage.tier.MetadataRecords;
 import io.barnabas.storage.validation.ProduceRequestRecords;
 import io.barnabas.storage.validation.RecordError;
 import io.barnabas.storage.validation.RecordValidationException;
@@ -52,18 +51,21 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
     /** The first version that adds its partitions to the transaction, which is transaction version 2. */
     private static final short FIRST_VERSION_THAT_ADDS_PARTITIONS = 12;
 
+    /** A producer within the brokers. A broker may have no other permission than ClusterAction. That lets it write only to these topics. */
+    public record BrokerProducer(String clientId, Predicate<String> topics) {}
+
     private final ReplicaManager replicaManager;
     private final TransactionVerifier verifier;
     private final BooleanSupplier verifies;
     private final SchemaIds schemaIds;
-    private final String deadLetterPrefix;
+    private final List<BrokerProducer> brokerProducers;
     private final UnpackingQueue unpackingQueue;
 
     /**
      * @param verifier asks coordinators about transactions
      * @param verifies transaction.partition.verification.enable, now
      * @param schemaIds for topics that demand records with schemas
-     * @param deadLetterPrefix errors.deadletterqueue.topic.name.prefix
+     * @param brokerProducers the producers within brokers
      * @param unpackingQueue checks the batches that unpack to too much for a network thread
      */
     public ProduceHandler(
@@ -71,10 +73,10 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
             TransactionVerifier verifier,
             BooleanSupplier verifies,
             SchemaIds schemaIds,
-            String deadLetterPrefix,
+            List<BrokerProducer> brokerProducers,
             UnpackingQueue unpackingQueue) {
         this.unpackingQueue = unpackingQueue;
-        this.deadLetterPrefix = deadLetterPrefix;
+        this.brokerProducers = brokerProducers;
         this.replicaManager = replicaManager;
         this.verifier = verifier;
         this.verifies = verifies;
@@ -165,21 +167,18 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
                                         .setLogStartOffset(INVALID_OFFSET)))));
     }
 
-    /**
-     * Whether a broker writes dead letters or the metadata of remote segments with this request. A broker may have no other permission than
-     * ClusterAction. That lets it write only to those topics.
-     */
+    /** Whether a {@link BrokerProducer} writes to its own topics with this request. */
     private boolean hasRecordsOfBroker(RequestContext context, ProduceRequestData request) {
-        Predicate<String> isOpen;
-        if (Permissions.isBroker(context, Permissions.BROKER_PRODUCE_ID)) {
-            isOpen = topic -> topic.startsWith(deadLetterPrefix);
-        } else if (Permissions.isBroker(context, Permissions.BROKER_METADATA_ID)) {
-            isOpen = MetadataRecords.TOPIC::equals;
-        } else {
-            return false;
+        for (int i = 0; i < brokerProducers.size(); i++) {
+            BrokerProducer producer = brokerProducers.get(i);
+            if (Permissions.isBroker(context, producer.clientId())) {
+                return request.transactionalId() == null
+                        && request.topicData().stream()
+                                .map(TopicProduceData::name)
+                                .allMatch(producer.topics());
+            }
         }
-        return request.transactionalId() == null
-                && request.topicData().stream().allMatch(topic -> isOpen.test(topic.name()));
+        return false;
     }
 
     /** Returns the error of the request as a whole, or NONE. */
