@@ -50,6 +50,7 @@ import io.barnabas.server.handler.AutoTopicCreation;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.handler.RequestObserver;
+import io.barnabas.server.handler.config.ConfigAlteration;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
@@ -162,9 +163,9 @@ public final class Broker {
         this.features = BrokerFeatures.of(context, ports);
         ClientQuotas limits = clientLimits();
         this.clientQuotas = new StoredClientQuotas(ports.coordination().configStore(), limits, executors.scheduler());
-        this.services = services(clusterId, context);
+        this.services = services(context);
         this.handlers = new RequestHandlers(
-                allHandlers(),
+                allHandlers(clusterId),
                 ports.auditor().watch(ports.authorizer()),
                 features.collect(Feature::observers).stream().reduce(ports.observer(), RequestObserver::and),
                 ports.auditor(),
@@ -262,7 +263,7 @@ public final class Broker {
         return new QuotaWindows(config.get(count), TimeUnit.SECONDS.toMillis(config.get(seconds)));
     }
 
-    private ApiServices services(String clusterId, FeatureContext context) {
+    private ApiServices services(FeatureContext context) {
         MetadataWaits waits = new MetadataWaits(metadataCache, ports.executors().scheduler());
         PurgatoryMetrics.register(ports.metrics(), "topic", waits::size);
         ports.metrics()
@@ -275,33 +276,30 @@ public final class Broker {
                 ? coordination.topicAdmin()
                 : new PolicyTopicAdmin(coordination.topicAdmin(), plugins.topicPolicy());
         return new ApiServices(
-                brokerId,
-                clusterId,
                 replicaManager,
                 metadataCache,
                 waits,
                 topicAdmin,
                 new AutoTopicCreation(topicAdmin, config, ports.auditor()),
                 coordination.configStore(),
-                features.collect(Feature::configChecks),
                 context::brokerClient,
                 () -> controller,
                 dynamicConfig::current,
-                transactionVerifier,
-                ports.executors().conversions(),
-                ports.executors().slowWork(),
-                ports.executors().unpackers(),
-                plugins.configPolicy(),
-                plugins.brokerConfigPolicy(dynamicConfig::current));
+                transactionVerifier);
     }
 
-    private List<RequestHandler<?>> allHandlers() {
+    private List<RequestHandler<?>> allHandlers(String clusterId) {
         FetchSessionCache cache =
                 new FetchSessionCache(config.fetch().incrementalFetchSessionCacheSlots(), ports.sessionIds());
         cache.register(ports.metrics());
         FetchSessions sessions = new FetchSessions(cache, replicaManager::topicName, ports.time()::milliseconds);
         List<RequestHandler<?>> all = new ArrayList<>(features.collect(feature -> feature.handlers(services)));
-        all.addAll(CoreHandlers.of(services, sessions, ports.schemaIds(), localBroker));
+        var checks = new ConfigAlteration.Checks(
+                ports.plugins().configPolicy(),
+                ports.plugins().brokerConfigPolicy(dynamicConfig::current),
+                features.collect(Feature::configChecks));
+        all.addAll(CoreHandlers.of(
+                brokerId, clusterId, services, ports.executors(), checks, sessions, ports.schemaIds(), localBroker));
         return all;
     }
 

@@ -76,7 +76,7 @@ public final class BrokerFeatures {
                 shareGroups,
                 transactions,
                 services -> List.of(new FindCoordinatorHandler(
-                        services, groups.coordinator()::partitionFor, transactions.coordinator()::partitionFor)),
+                        services.metadataCache(), services.metadataWaits(), services.autoCreation(), services.config(), groups.coordinator()::partitionFor, transactions.coordinator()::partitionFor)),
                 new TokenFeature(context),
                 new AuditFeature(ports.auditor()),
                 new ClientsFeature(context),

@@ -40,9 +40,12 @@ import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.UnpackingQueue;
+import io.barnabas.server.threads.BrokerExecutors;
 import io.barnabas.storage.validation.SchemaIds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /** The handlers of the APIs that need no service of a feature. */
 public final class CoreHandlers {
@@ -51,15 +54,23 @@ public final class CoreHandlers {
     /**
      * Creates the handlers, except that of ApiVersions.
      *
+     * @param configChecks may veto changes of settings
      * @param sessions the fetch sessions
      * @param schemaIds the ids that a schema registry knows
      * @param localBroker carries out the orders of another broker's controller
      */
     public static List<RequestHandler<?>> of(
-            ApiServices services, FetchSessions sessions, SchemaIds schemaIds, LocalBroker localBroker) {
-        List<RequestHandler<?>> handlers = new ArrayList<>(partitions(services, sessions, schemaIds));
-        handlers.addAll(cluster(services));
-        handlers.addAll(configs(services));
+            int brokerId,
+            String clusterId,
+            ApiServices services,
+            BrokerExecutors executors,
+            ConfigAlteration.Checks configChecks,
+            FetchSessions sessions,
+            SchemaIds schemaIds,
+            LocalBroker localBroker) {
+        List<RequestHandler<?>> handlers = new ArrayList<>(partitions(services, executors, sessions, schemaIds));
+        handlers.addAll(cluster(clusterId, services));
+        handlers.addAll(configs(brokerId, services, executors.slowWork(), configChecks));
         handlers.addAll(security(services));
         handlers.addAll(ControllerOrderHandler.all(localBroker));
         handlers.addAll(ControllerRequestHandler.all(services.controller()));
@@ -68,10 +79,10 @@ public final class CoreHandlers {
     }
 
     private static List<RequestHandler<?>> partitions(
-            ApiServices services, FetchSessions sessions, SchemaIds schemaIds) {
+            ApiServices services, BrokerExecutors executors, FetchSessions sessions, SchemaIds schemaIds) {
         ReplicaManager replicas = services.replicaManager();
         KafkaConfig config = services.config();
-        UnpackingQueue unpacking = new UnpackingQueue(services.unpackers());
+        UnpackingQueue unpacking = new UnpackingQueue(executors.unpackers());
         return List.of(
                 new ProduceHandler(
                         replicas,
@@ -80,7 +91,7 @@ public final class CoreHandlers {
                         schemaIds,
                         BrokerFeatures.producers(config),
                         unpacking),
-                new FetchHandler(replicas, sessions, config.fetch().fetchMaxBytes(), services.conversions()),
+                new FetchHandler(replicas, sessions, config.fetch().fetchMaxBytes(), executors.conversions()),
                 new ListOffsetsHandler(replicas, unpacking),
                 new DeleteRecordsHandler(replicas),
                 new OffsetForLeaderEpochHandler(replicas),
@@ -88,37 +99,32 @@ public final class CoreHandlers {
                 new AlterReplicaLogDirsHandler(replicas));
     }
 
-    private static List<RequestHandler<?>> cluster(ApiServices services) {
+    private static List<RequestHandler<?>> cluster(String clusterId, ApiServices services) {
         MetadataCache metadata = services.metadataCache();
         MetadataWaits waits = services.metadataWaits();
         TopicAdmin topics = services.topicAdmin();
         boolean deleteEnable = services.config().topicDefaults().deleteEnable();
         return List.of(
-                new MetadataHandler(metadata, waits, services.clusterId(), services.autoCreation()),
+                new MetadataHandler(metadata, waits, clusterId, services.autoCreation()),
                 new CreateTopicsHandler(topics, waits, services::isController, services.brokerConfigs()),
                 new DeleteTopicsHandler(topics, metadata, waits, services::isController, deleteEnable),
                 new CreatePartitionsHandler(topics, waits, services::isController),
-                new DescribeClusterHandler(metadata, services.clusterId()),
+                new DescribeClusterHandler(metadata, clusterId),
                 new ElectLeadersHandler(services.controller(), metadata, waits));
     }
 
-    private static List<RequestHandler<?>> configs(ApiServices services) {
+    private static List<RequestHandler<?>> configs(
+            int brokerId, ApiServices services, Function<String, Executor> slowWork, ConfigAlteration.Checks checks) {
         ConfigStore store = services.configStore();
         MetadataCache metadata = services.metadataCache();
         ConfigAlteration alteration = new ConfigAlteration(
-                services.brokerId(),
-                store,
-                metadata,
-                new BrokerSecrets(services.config()),
-                services.slowWork().apply("configs"),
-                new ConfigAlteration.Checks(
-                        services.topicConfigPolicy(), services.brokerConfigPolicy(), services.configChecks()));
+                brokerId, store, metadata, new BrokerSecrets(services.config()), slowWork.apply("configs"), checks);
         return List.of(
-                new DescribeConfigsHandler(store, metadata, services.brokerConfigs(), services.brokerId()),
+                new DescribeConfigsHandler(store, metadata, services.brokerConfigs(), brokerId),
                 new AlterConfigsHandler(alteration, services.brokerConfigs()),
                 new IncrementalAlterConfigsHandler(alteration, services.brokerConfigs()),
                 new DescribeClientQuotasHandler(store),
-                new AlterClientQuotasHandler(store, services.slowWork().apply("host-lookup")));
+                new AlterClientQuotasHandler(store, slowWork.apply("host-lookup")));
     }
 
     private static List<RequestHandler<?>> security(ApiServices services) {

@@ -38,7 +38,7 @@ public final class EncryptionFeature implements Feature {
 
     @Override
     public List<RequestHandler<?>> handlers(ApiServices services) {
-        return EncryptionHandlers.of(encryption, services.slowWork().apply("master-key"));
+        return EncryptionHandlers.of(encryption, context.executors().slowWork().apply("master-key"));
     }
 
     @Override

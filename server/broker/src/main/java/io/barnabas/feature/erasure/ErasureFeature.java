@@ -39,7 +39,7 @@ public final class ErasureFeature implements Feature {
         return ErasureHandlers.of(
                 new ErasureRequests(erasures, context.rewrites(), tieringCheck()),
                 services.metadataCache(),
-                services.slowWork().apply("erasure"),
+                context.executors().slowWork().apply("erasure"),
                 new Loop(context.executors().scheduler(), context.rewrites().time()));
     }
 

@@ -26,7 +26,9 @@ public final class RestartFeature implements Feature {
 
     @Override
     public List<RequestHandler<?>> handlers(ApiServices services) {
-        return new RestartHandlers(context, brokers, services.slowWork().apply("restart-check"), this::problem).all();
+        return new RestartHandlers(
+                        context, brokers, context.executors().slowWork().apply("restart-check"), this::problem)
+                .all();
     }
 
     /** Says why no partition should rely on this broker. Its replicas can still be in the ISR then, the idle ones for long. */

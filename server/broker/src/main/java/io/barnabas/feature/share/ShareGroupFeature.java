@@ -31,7 +31,7 @@ public final class ShareGroupFeature implements Feature {
 
     @Override
     public List<RequestHandler<?>> handlers(ApiServices services) {
-        return ShareGroupHandlers.of(services, groups, levels, progress);
+        return ShareGroupHandlers.of(services.metadataCache(), groups, levels, progress);
     }
 
     @Override

@@ -6,13 +6,14 @@ import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordination.ConfigStore;
+import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.feature.FeatureContext;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.TopicHold;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.config.RemoteLogMetadataConfig;
-import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.NewTopics;
 import io.barnabas.storage.log.LogConfig;
 import java.util.ArrayList;
@@ -67,30 +68,30 @@ final class MetadataTopic {
     }
 
     /** Creates the topic whenever it is missing, and else reads its settings. It repeats itself on the loop. */
-    void maintain(ApiServices services) {
+    void maintain(TopicAdmin admin, ConfigStore configs) {
         if (context.metadataCache().image().brokers().isEmpty()) {
             // The controller has not described the cluster yet.
-            loop.schedule(() -> maintain(services), CREATION_BACKOFF.initialMs());
+            loop.schedule(() -> maintain(admin, configs), CREATION_BACKOFF.initialMs());
             return;
         }
         if (image() == null) {
-            create(services).whenComplete((created, failure) -> {
+            create(admin).whenComplete((created, failure) -> {
                 onCreation(failure);
-                loop.schedule(() -> maintain(services), CREATION_BACKOFF.afterFailures(++creations));
+                loop.schedule(() -> maintain(admin, configs), CREATION_BACKOFF.afterFailures(++creations));
             });
             return;
         }
         creations = 0;
         creationFailure = null;
-        loop.adopt(services.configStore().read(ConfigEntity.topic(TOPIC)))
+        loop.adopt(configs.read(ConfigEntity.topic(TOPIC)))
                 .thenAccept(this::check)
-                .whenComplete((checked, failure) -> loop.schedule(() -> maintain(services), CHECK_INTERVAL_MS));
+                .whenComplete((checked, failure) -> loop.schedule(() -> maintain(admin, configs), CHECK_INTERVAL_MS));
     }
 
-    private CompletableFuture<?> create(ApiServices services) {
+    private CompletableFuture<?> create(TopicAdmin admin) {
         return loop.adopt(CompletableFuture.completedFuture(List.of(NewTopics.creation(TOPIC, context.config())))
-                .thenCompose(topics -> Futures.all(
-                        services.topicAdmin().createTopics(topics, false).values())));
+                .thenCompose(
+                        topics -> Futures.all(admin.createTopics(topics, false).values())));
     }
 
     private void onCreation(@Nullable Throwable failure) {

@@ -107,7 +107,7 @@ public final class TierFeature implements Feature, RemoteTier {
 
     @Override
     public void start(ApiServices services) {
-        metadata.start(services);
+        metadata.start(services.topicAdmin(), services.configStore());
         deletedTopics.start();
         replicas.start();
     }

@@ -7,11 +7,12 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordination.ConfigStore;
+import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.feature.FeatureContext;
 import io.barnabas.feature.tier.rules.PartitionSegments;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.config.HeapBudget;
-import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PartitionOffsets;
@@ -67,10 +68,10 @@ public final class TierMetadata implements SegmentSource {
     }
 
     /** Begins to read the topic, and creates it if it is missing. */
-    public void start(ApiServices services) {
+    public void start(TopicAdmin admin, ConfigStore configs) {
         context.metadataCache().addListener((image, delta) -> loop.execute(this::onMetadataChange));
         loop.execute(() -> {
-            topic.maintain(services);
+            topic.maintain(admin, configs);
             onMetadataChange();
         });
     }

@@ -11,8 +11,6 @@ import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.TransactionVerifier;
-import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -20,44 +18,28 @@ import java.util.function.Supplier;
  * The parts of a broker that the handlers of several features share. A feature passes its own services to its handlers
  * directly, so it adds nothing here.
  *
- * @param brokerId this broker
- * @param clusterId the cluster's id
  * @param replicaManager this broker's partitions
  * @param metadataCache the metadata of the cluster
  * @param metadataWaits requests waiting for the cluster to change
  * @param topicAdmin creates and deletes topics
  * @param autoCreation creates the missing topics that requests need
  * @param configStore overrides of topics and brokers
- * @param configChecks the features' checks of changes of settings
  * @param brokerClients creates a client for other brokers, with this client id
  * @param controller this broker's part in the controllership; null while it is starting
  * @param brokerConfigs the configuration in force
  * @param transactionVerifier asks coordinators about transactions
- * @param conversions rewrites records for old consumers
- * @param slowWork creates an executor for one named kind of work that may block for long. It runs one task at a time, in order
- * @param unpackers unpacks the batches that are too large for a network thread
- * @param topicConfigPolicy may veto changes of the settings of topics and groups; null if there is none
- * @param brokerConfigPolicy the same for brokers
  */
 public record ApiServices(
-        int brokerId,
-        String clusterId,
         ReplicaManager replicaManager,
         MetadataCache metadataCache,
         MetadataWaits metadataWaits,
         TopicAdmin topicAdmin,
         AutoTopicCreation autoCreation,
         ConfigStore configStore,
-        List<ConfigCheck> configChecks,
         Function<String, BrokerClient> brokerClients,
         Supplier<Controller> controller,
         Supplier<BrokerConfigs> brokerConfigs,
-        TransactionVerifier transactionVerifier,
-        Executor conversions,
-        Function<String, Executor> slowWork,
-        Executor unpackers,
-        ConfigPolicy topicConfigPolicy,
-        ConfigPolicy brokerConfigPolicy) {
+        TransactionVerifier transactionVerifier) {
     /** Whether this broker is the active controller now. */
     public boolean isController() {
         Controller current = controller.get();

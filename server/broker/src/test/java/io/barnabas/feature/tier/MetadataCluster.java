@@ -99,7 +99,7 @@ final class MetadataCluster {
                 null,
                 null);
         TierMetadata metadata = new TierMetadata(context, new Loop(links.loop, time), maxHeapBytes);
-        metadata.start(services());
+        metadata.start(services().topicAdmin(), services().configStore());
         run(STEP_MS);
         return metadata;
     }
@@ -113,24 +113,7 @@ final class MetadataCluster {
                         : onCreation(
                                 (NewTopic) ((Collection<?>) args[0]).iterator().next()));
         return new ApiServices(
-                1,
-                "",
-                null,
-                cache,
-                null,
-                (TopicAdmin) store,
-                null,
-                (ConfigStore) store,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null);
+                null, cache, null, (TopicAdmin) store, null, (ConfigStore) store, null, null, null, null);
     }
 
     private Map<String, CompletableFuture<?>> onCreation(NewTopic topic) {

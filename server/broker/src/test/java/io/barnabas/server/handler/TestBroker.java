@@ -38,6 +38,7 @@ import io.barnabas.server.config.keys.QuotaConfigs;
 import io.barnabas.server.controlplane.LocalBroker;
 import io.barnabas.server.fetch.FetchSessionCache;
 import io.barnabas.server.fetch.FetchSessions;
+import io.barnabas.server.handler.config.ConfigAlteration;
 import io.barnabas.server.levels.ClusterFeatures;
 import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.metadata.MetadataCache;
@@ -195,8 +196,7 @@ public final class TestBroker implements AutoCloseable {
         new StoredClientQuotas(cluster, quotas, Runnable::run).start().join();
         ApiServices services = services(config, context);
         List<RequestHandler<?>> served = new ArrayList<>(features.collect(feature -> feature.handlers(services)));
-        served.addAll(CoreHandlers.of(
-                services,
+        served.addAll(CoreHandlers.of(FakeCluster.BROKER_ID, CLUSTER_ID, services, context.executors(), new ConfigAlteration.Checks(null, null, features.collect(Feature::configChecks)),
                 new FetchSessions(sessionCache, replicaManager::topicName, Time.SYSTEM::milliseconds),
                 schemaIds,
                 new LocalBroker(replicaManager, controllerThread)));
@@ -222,24 +222,16 @@ public final class TestBroker implements AutoCloseable {
     private ApiServices services(KafkaConfig config, FeatureContext context) {
         BrokerConfigs configs = BrokerConfigs.of(config);
         return new ApiServices(
-                FakeCluster.BROKER_ID,
-                CLUSTER_ID,
                 replicaManager,
                 metadataCache,
                 new MetadataWaits(metadataCache, scheduler),
                 cluster,
                 new AutoTopicCreation(cluster, config, Auditor.NONE),
                 cluster,
-                features.collect(Feature::configChecks),
                 context::brokerClient,
                 () -> controller,
                 () -> configs,
-                verifier,
-                scheduler,
-                kind -> scheduler,
-                task -> unpackersInUse.execute(task),
-                null,
-                null);
+                verifier);
     }
 
     private EndPoint endPoint(int broker) {
@@ -258,8 +250,7 @@ public final class TestBroker implements AutoCloseable {
                 scheduler,
                 scheduler,
                 scheduler,
-                kind -> scheduler,
-                scheduler,
+                kind -> scheduler, task -> unpackersInUse.execute(task),
                 scheduler,
                 scheduler,
                 scheduler,

@@ -2,7 +2,6 @@ package io.barnabas.feature.share.handler;
 
 import io.barnabas.feature.group.coordinator.GroupCoordinator;
 import io.barnabas.feature.share.coordinator.ShareProgress;
-import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.levels.ClusterFeatures;
 import io.barnabas.server.metadata.MetadataCache;
@@ -13,8 +12,7 @@ public final class ShareGroupHandlers {
     private ShareGroupHandlers() {}
 
     public static List<RequestHandler<?>> of(
-            ApiServices services, GroupCoordinator coordinator, ClusterFeatures features, ShareProgress progress) {
-        MetadataCache metadata = services.metadataCache();
+            MetadataCache metadata, GroupCoordinator coordinator, ClusterFeatures features, ShareProgress progress) {
         return List.of(
                 new ShareGroupHeartbeatHandler(coordinator, features),
                 new ShareGroupDescribeHandler(coordinator, features),

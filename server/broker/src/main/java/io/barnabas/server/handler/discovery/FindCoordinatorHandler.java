@@ -16,11 +16,13 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
-import io.barnabas.server.handler.ApiServices;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.handler.AutoTopicCreation;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.server.metadata.MetadataWaits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -62,22 +64,18 @@ public final class FindCoordinatorHandler implements RequestHandler<FindCoordina
      * @param transactions maps a transactional id to its partition
      */
     public FindCoordinatorHandler(
-            ApiServices services, ToIntFunction<String> groups, ToIntFunction<String> transactions) {
-        this.metadataCache = services.metadataCache();
-        this.groups =
-                new Kind(InternalTopics.GROUP_METADATA, groups, creation(CoordinatorTopic.Kind.OFFSETS, services));
+            MetadataCache metadataCache,
+            MetadataWaits waits,
+            AutoTopicCreation autoCreation,
+            KafkaConfig config,
+            ToIntFunction<String> groups,
+            ToIntFunction<String> transactions) {
+        Function<CoordinatorTopic.Kind, CoordinatorTopic> creation =
+                kind -> new CoordinatorTopic(kind, autoCreation, metadataCache, waits, config, Time.SYSTEM);
+        this.metadataCache = metadataCache;
+        this.groups = new Kind(InternalTopics.GROUP_METADATA, groups, creation.apply(CoordinatorTopic.Kind.OFFSETS));
         this.transactions = new Kind(
-                InternalTopics.TRANSACTION_STATE, transactions, creation(CoordinatorTopic.Kind.TRANSACTIONS, services));
-    }
-
-    private static CoordinatorTopic creation(CoordinatorTopic.Kind kind, ApiServices services) {
-        return new CoordinatorTopic(
-                kind,
-                services.autoCreation(),
-                services.metadataCache(),
-                services.metadataWaits(),
-                services.config(),
-                Time.SYSTEM);
+                InternalTopics.TRANSACTION_STATE, transactions, creation.apply(CoordinatorTopic.Kind.TRANSACTIONS));
     }
 
     @Override
