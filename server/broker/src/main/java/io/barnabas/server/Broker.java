@@ -160,7 +160,7 @@ public final class Broker {
         });
         this.localBroker = new LocalBroker(replicaManager, executors.stateChanges());
         FeatureContext context = featureContext();
-        this.features = BrokerFeatures.of(context, ports);
+        this.features = BrokerFeatures.of(context, ports.storage(), ports.auditor());
         ClientQuotas limits = clientLimits();
         this.clientQuotas = new StoredClientQuotas(ports.coordination().configStore(), limits, executors.scheduler());
         this.services = services(context);
@@ -224,7 +224,7 @@ public final class Broker {
         BrokerExecutors executors = ports.executors();
         return new ReplicaManager(
                 ReplicaManagerConfig.of(brokerId, config, heap.state()),
-                ports.logs(),
+                ports.storage().logs(),
                 metadataCache,
                 new RequestTimer(executors.scheduler()),
                 new ReplicaPeers(
@@ -339,7 +339,7 @@ public final class Broker {
 
     /** Registers this broker, and publishes with it whether it may have lost records. Completes with the broker epoch. */
     public CompletableFuture<Long> register(BrokerRegistration registration) {
-        List<BrokerStart.LogDir> dirs = ports.logs().atStart().stream()
+        List<BrokerStart.LogDir> dirs = ports.storage().logs().atStart().stream()
                 .map(dir -> new BrokerStart.LogDir(
                         dir.path(),
                         dir.mayHaveLost(),
@@ -359,8 +359,8 @@ public final class Broker {
     public void start() {
         ScheduledExecutorService logScheduler = ports.executors().logScheduler();
         // Before the first LeaderAndIsr request.
-        ports.logs().setSettledListener(tp -> localBroker.onLogSettled(tp, this::requestLeaderAndIsr));
-        ports.logs().setFreeSpaceListener(this::requestLeaderAndIsr);
+        ports.storage().logs().setSettledListener(tp -> localBroker.onLogSettled(tp, this::requestLeaderAndIsr));
+        ports.storage().logs().setFreeSpaceListener(this::requestLeaderAndIsr);
         followDisks();
         followConfigs(ports.coordination().configStore());
         controller = ports.coordination()
@@ -387,7 +387,7 @@ public final class Broker {
     private void followDisks() {
         Executor stateChanges = ports.executors().stateChanges();
         replicaManager.useWorkers(ports.executors().stateWorkers(), stateChanges);
-        ports.logManager().watcher().addListener(new LogDirWatcher.Listener() {
+        ports.storage().logManager().watcher().addListener(new LogDirWatcher.Listener() {
             @Override
             public void onStateChange(DiskState state) {
                 replicaManager.onDiskState(state, stateChanges);

@@ -21,6 +21,7 @@ import io.barnabas.feature.transaction.TransactionFeature;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.config.keys.DeadLetterConfigs;
+import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.discovery.FindCoordinatorHandler;
 import io.barnabas.server.handler.records.ProduceHandler.BrokerProducer;
@@ -51,8 +52,8 @@ public final class BrokerFeatures {
         return new BrokerFeatures(List.of(new EncryptionFeature(context), new ErasureFeature(context)));
     }
 
-    /** Creates the other features, and appends {@link BrokerPorts#logFeatures}. */
-    public static BrokerFeatures of(FeatureContext context, BrokerPorts ports) {
+    /** Creates the other features, and appends {@link BrokerPorts.Storage#logFeatures}. */
+    public static BrokerFeatures of(FeatureContext context, BrokerPorts.Storage storage, Auditor auditor) {
         var levels = new ClusterFeatures(
                 context.config(),
                 context.coordination(),
@@ -76,20 +77,25 @@ public final class BrokerFeatures {
                 shareGroups,
                 transactions,
                 services -> List.of(new FindCoordinatorHandler(
-                        services.metadataCache(), services.metadataWaits(), services.autoCreation(), services.config(), groups.coordinator()::partitionFor, transactions.coordinator()::partitionFor)),
+                        services.metadataCache(),
+                        services.metadataWaits(),
+                        services.autoCreation(),
+                        services.config(),
+                        groups.coordinator()::partitionFor,
+                        transactions.coordinator()::partitionFor)),
                 new TokenFeature(context),
-                new AuditFeature(ports.auditor()),
+                new AuditFeature(auditor),
                 new ClientsFeature(context),
-                new CoreFeatures.ReplicaChecks(context, ports.logs(), ports.logManager()),
-                new RestartFeature(context, ports.logManager()),
+                new CoreFeatures.ReplicaChecks(context, storage.logs(), storage.logManager()),
+                new RestartFeature(context, storage.logManager()),
                 new BalancerFeature(context)));
-        if (ports.store() != null) {
-            all.add(new TierFeature(context, ports.store(), ports.logManager()));
+        if (storage.store() != null) {
+            all.add(new TierFeature(context, storage.store(), storage.logManager()));
         }
         if (context.config().builtInStore().isPresent()) {
             all.add(new BuiltInStoreFeature(context.coordination().tierRegistry()));
         }
-        all.addAll(ports.logFeatures().all);
+        all.addAll(storage.logFeatures().all);
         return new BrokerFeatures(all);
     }
 

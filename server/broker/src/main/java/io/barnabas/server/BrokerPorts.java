@@ -21,9 +21,7 @@ import java.util.function.Supplier;
  *
  * @param coordination its access to the cluster's metadata and controller
  * @param links its connections to other brokers
- * @param logs its disks
- * @param logManager the logs behind {@code logs}
- * @param logFeatures the result of {@link BrokerFeatures#ofLogs}
+ * @param storage its disks and its remote store
  * @param executors its threads
  * @param time its clock
  * @param uuids fresh random ids
@@ -34,14 +32,11 @@ import java.util.function.Supplier;
  * @param auditor sees changes, denials and failed logins
  * @param metrics the registry for the metrics of its components
  * @param plugins third-party code that takes part in requests
- * @param store the remote store of tiered storage; null if that is off
  */
 public record BrokerPorts(
         ClusterCoordination coordination,
         BrokerLinks links,
-        PartitionLogs logs,
-        LogManager logManager,
-        BrokerFeatures logFeatures,
+        Storage storage,
         BrokerExecutors executors,
         Time time,
         Supplier<Uuid> uuids,
@@ -51,5 +46,13 @@ public record BrokerPorts(
         RequestObserver observer,
         Auditor auditor,
         Metrics metrics,
-        BrokerPlugins plugins,
-        StoreCalls store) {}
+        BrokerPlugins plugins) {
+    /**
+     * The places where a broker keeps records.
+     *
+     * @param logManager the logs behind {@code logs}
+     * @param logFeatures the result of {@link BrokerFeatures#ofLogs}
+     * @param store the remote store of tiered storage; null if that is off
+     */
+    public record Storage(PartitionLogs logs, LogManager logManager, BrokerFeatures logFeatures, StoreCalls store) {}
+}

@@ -293,9 +293,8 @@ public final class KafkaServer {
                 new BrokerPorts(
                         coordination,
                         links,
-                        new LogManagerLogs(logManager, overrides),
-                        logManager,
-                        logFeatures,
+                        new BrokerPorts.Storage(
+                                new LogManagerLogs(logManager, overrides), logManager, logFeatures, store),
                         executors(),
                         time,
                         Uuid::randomUuid,
@@ -305,8 +304,7 @@ public final class KafkaServer {
                         monitoring.observer(config, time),
                         auditor,
                         monitoring.metrics(),
-                        loaded,
-                        store));
+                        loaded));
         links.followAddresses(broker::endPointOf);
         socketServer = new SocketServer(
                 Listeners.socketServerConfig(brokerId, config, security), broker.handlers(), broker.heap(), time);

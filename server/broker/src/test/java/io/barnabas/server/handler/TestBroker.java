@@ -25,7 +25,6 @@ import io.barnabas.feature.share.rules.state.ShareStateStore;
 import io.barnabas.feature.token.FakeDelegationTokenStore;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.BrokerFeatures;
-import io.barnabas.server.BrokerPlugins;
 import io.barnabas.server.BrokerPorts;
 import io.barnabas.server.CoreFeatures;
 import io.barnabas.server.CoreHandlers;
@@ -169,20 +168,19 @@ public final class TestBroker implements AutoCloseable {
         all.put("delegation.token.secret.key", "key");
         all.put("delegation.token.max.lifetime.ms", "86400000");
         KafkaConfig withTokens = KafkaConfig.of(all);
-        BrokerPorts ports = ports();
         FeatureContext context = new FeatureContext(
                 FakeCluster.BROKER_ID,
                 () -> withTokens,
                 metadataCache,
                 replicaManager,
-                ports.coordination(),
-                ports.links(),
+                coordination(),
+                (broker, endPoint, clientId) -> linksInUse.open(broker, endPoint, clientId),
                 this::endPoint,
-                ports.executors(),
-                ports.time(),
-                ports.uuids(),
-                ports.metrics());
-        features = BrokerFeatures.of(context, ports);
+                executors(),
+                Time.SYSTEM,
+                Uuid::randomUuid,
+                new Metrics());
+        features = BrokerFeatures.of(context, storage(), Auditor.NONE);
         groupCoordinator = features.get(GroupFeature.class).coordinator();
         levels = features.get(CoreFeatures.Levels.class).levels();
         groupConfigs = features.get(CoreFeatures.GroupSettings.class).configs();
@@ -196,7 +194,12 @@ public final class TestBroker implements AutoCloseable {
         new StoredClientQuotas(cluster, quotas, Runnable::run).start().join();
         ApiServices services = services(config, context);
         List<RequestHandler<?>> served = new ArrayList<>(features.collect(feature -> feature.handlers(services)));
-        served.addAll(CoreHandlers.of(FakeCluster.BROKER_ID, CLUSTER_ID, services, context.executors(), new ConfigAlteration.Checks(null, null, features.collect(Feature::configChecks)),
+        served.addAll(CoreHandlers.of(
+                FakeCluster.BROKER_ID,
+                CLUSTER_ID,
+                services,
+                context.executors(),
+                new ConfigAlteration.Checks(null, null, features.collect(Feature::configChecks)),
                 new FetchSessions(sessionCache, replicaManager::topicName, Time.SYSTEM::milliseconds),
                 schemaIds,
                 new LocalBroker(replicaManager, controllerThread)));
@@ -238,9 +241,8 @@ public final class TestBroker implements AutoCloseable {
         return linksInUse == null ? null : new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "127.0.0.1", port());
     }
 
-    /** Has only the ports that features use. */
-    private BrokerPorts ports() {
-        BrokerExecutors executors = new BrokerExecutors(
+    private BrokerExecutors executors() {
+        return new BrokerExecutors(
                 scheduler,
                 scheduler,
                 scheduler,
@@ -250,35 +252,25 @@ public final class TestBroker implements AutoCloseable {
                 scheduler,
                 scheduler,
                 scheduler,
-                kind -> scheduler, task -> unpackersInUse.execute(task),
+                kind -> scheduler,
+                task -> unpackersInUse.execute(task),
                 scheduler,
                 scheduler,
                 scheduler,
                 scheduler);
-        return new BrokerPorts(
+    }
+
+    private BrokerPorts.Storage storage() {
+        var rewrites =
+                new LogRewrites(logManager, new SegmentRewriter(Double.MAX_VALUE, Time.SYSTEM), scheduler, Time.SYSTEM);
+        var context = new StorageContext(
+                FakeCluster.BROKER_ID,
                 coordination(),
-                (broker, endPoint, clientId) -> linksInUse.open(broker, endPoint, clientId),
-                logs,
-                logManager,
-                BrokerFeatures.ofLogs(new StorageContext(
-                        FakeCluster.BROKER_ID,
-                        coordination(),
-                        new LogRewrites(
-                                logManager, new SegmentRewriter(Double.MAX_VALUE, Time.SYSTEM), scheduler, Time.SYSTEM),
-                        Keyring.WITHOUT_MASTER_KEY,
-                        executors,
-                        new Metrics())),
-                executors,
-                Time.SYSTEM,
-                Uuid::randomUuid,
-                null,
-                schemaIds,
-                Authorizer.ALLOW_ALL,
-                RequestObserver.NONE,
-                Auditor.NONE,
-                new Metrics(),
-                BrokerPlugins.NONE,
-                null);
+                rewrites,
+                Keyring.WITHOUT_MASTER_KEY,
+                executors(),
+                new Metrics());
+        return new BrokerPorts.Storage(logs, logManager, BrokerFeatures.ofLogs(context), null);
     }
 
     private ClusterCoordination coordination() {

@@ -407,9 +407,11 @@ public final class SimBroker {
         return new BrokerPorts(
                 coordination,
                 links(),
-                logs,
-                storage.manager(),
-                logFeatures,
+                new BrokerPorts.Storage(
+                        logs,
+                        storage.manager(),
+                        logFeatures,
+                        bucket == null ? null : new SimStoreCalls(queue, process, bucket, hooks::remoteStore)),
                 executors,
                 time,
                 this::uuid,
@@ -419,8 +421,7 @@ public final class SimBroker {
                 RequestObserver.NONE,
                 Auditor.NONE,
                 new Metrics(),
-                BrokerPlugins.NONE,
-                bucket == null ? null : new SimStoreCalls(queue, process, bucket, hooks::remoteStore));
+                BrokerPlugins.NONE);
     }
 
     private StorageContext storageContext(BrokerExecutors executors) {
