@@ -54,7 +54,7 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     /** Connections that came too fast and are closed later. */
     private final Set<Channel> refused = new HashSet<>();
 
-    private Runnable resume;
+    private Runnable resume = () -> {};
     private long nextWarningNs;
 
     /**

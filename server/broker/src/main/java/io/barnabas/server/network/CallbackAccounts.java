@@ -8,6 +8,7 @@ import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the result of a quota callback for one connection. Only a client's first request waits for the callback. Later ones call it again
@@ -22,7 +23,7 @@ final class CallbackAccounts {
     private final PluginPool pool;
     private final Time time;
     private final AtomicBoolean isCalling = new AtomicBoolean();
-    private volatile CachedResult last;
+    private volatile @Nullable CachedResult last;
 
     CallbackAccounts(ClientQuotas quotas, PluginPool pool, Time time) {
         this.quotas = quotas;
@@ -31,6 +32,7 @@ final class CallbackAccounts {
     }
 
     /** The cached accounts of the request's client, or null if the callback must be called first. Does not block. */
+    @Nullable
     ClientAccounts known(RequestContext request) {
         CachedResult result = last;
         KafkaPrincipal principal = request.principal();

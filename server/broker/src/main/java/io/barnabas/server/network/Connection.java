@@ -4,6 +4,7 @@ import io.barnabas.common.Failures;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.network.FrameAccumulator;
 import io.barnabas.common.network.InvalidFrameException;
+import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.SchemaException;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.handler.ClientInformation;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +54,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
 
     private static final Logger LOG = LoggerFactory.getLogger("kafka.network.Processor");
 
-    private final ConnectionServices services;
+    final ConnectionServices services;
     final Channel channel;
     private final ListenerEndpoint listener;
     private final int index;
@@ -69,7 +71,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     private final ActivityWatch watch = new ActivityWatch();
 
     private ClientInformation clientInformation = ClientInformation.UNKNOWN;
-    private InFlightRequest exclusive;
+    private @Nullable InFlightRequest exclusive;
     private ConnectionState state = ConnectionState.OPEN;
     private ConnectionActivity activity = ConnectionActivity.IDLE;
     private FlushState flushState = FlushState.FLUSHED;
@@ -77,10 +79,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     private long lastReadNs;
     private long receivedBytes;
     /** The current throttling of this connection; null unless the client has exceeded a quota. */
-    private MutedConnections.Mute mute;
+    private MutedConnections.@Nullable Mute mute;
 
     /** The cached result of the quota callback; null without a callback. */
-    private CallbackAccounts callbackAccounts;
+    private @Nullable CallbackAccounts callbackAccounts;
 
     Connection(ConnectionServices services, Channel channel, ListenerEndpoint listener, int index) {
         this.services = services;
@@ -391,10 +393,6 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         return services.handlers().authorizer();
     }
 
-    int brokerId() {
-        return services.brokerId();
-    }
-
     ConnectionMetrics metrics() {
         return metrics;
     }
@@ -434,8 +432,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         activity = activity.onDispatch();
         try {
             while (canBegin()) {
-                if (memory.hasPostponed()) {
-                    services.dispatcher().resume(this, memory.takePostponed());
+                ConnectionMemory.Postponed postponed = memory.takePostponed();
+                if (postponed != null) {
+                    services.dispatcher().resume(this, postponed);
                     continue;
                 }
                 ByteBuf frame = accumulator.next();
@@ -527,10 +526,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         if (request.response() == null) {
             return false;
         }
-        RuntimeException failure = encode(request);
+        RuntimeException failure = encode(request, request.response());
         if (failure != null) {
             request.replaceResponse(request.errorResponse(failure));
-            if (request.response() == null || encode(request) != null) {
+            if (request.response() == null || encode(request, request.response()) != null) {
                 close();
                 return false;
             }
@@ -543,10 +542,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     }
 
     /** Writes the response. Returns null on success. Otherwise returns the failure, and nothing has been written. */
-    private RuntimeException encode(InFlightRequest request) {
+    private @Nullable RuntimeException encode(InFlightRequest request, ApiMessage response) {
         try {
             int bytes = services.encoder()
-                    .write(channel, request.responseHeader(), request.response(), request.responseVersion(), unsent);
+                    .write(channel, request.responseHeader(), response, request.responseVersion(), unsent);
             unsent.add(request.heapBytes(), 0);
             unsent.allow(request.responseRoomBytes);
             metrics.onSent(bytes);

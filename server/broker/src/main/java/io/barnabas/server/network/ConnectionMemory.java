@@ -4,6 +4,7 @@ import io.barnabas.common.network.FrameAccumulator;
 import io.barnabas.common.network.FrameMemory;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The memory that one connection holds for the frame it receives. The client and the frame's size decide which of the {@link
@@ -18,7 +19,7 @@ final class ConnectionMemory implements FrameMemory {
     private MemoryLease usual;
     private MemoryLease large;
     private MemoryLease ofArrivingFrame;
-    private Postponed postponed;
+    private @Nullable Postponed postponed;
 
     ConnectionMemory(MemoryPools.Halves pools, Runnable wakeUp) {
         this.wakeUp = wakeUp;
@@ -110,7 +111,8 @@ final class ConnectionMemory implements FrameMemory {
         return postponed == null || postponed.heap().recheck();
     }
 
-    /** Hands the postponed request over to the caller. */
+    /** Hands the postponed request over to the caller, if there is one. */
+    @Nullable
     Postponed takePostponed() {
         Postponed taken = postponed;
         postponed = null;
@@ -129,8 +131,8 @@ final class ConnectionMemory implements FrameMemory {
 
     /** Cancels any wait for memory when the connection is closed. */
     void close() {
-        if (postponed != null) {
-            Postponed dropped = takePostponed();
+        Postponed dropped = takePostponed();
+        if (dropped != null) {
             dropped.heap().release();
             dropped.frame().release();
             release(dropped.reservedBytes());

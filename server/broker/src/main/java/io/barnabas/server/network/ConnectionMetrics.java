@@ -6,14 +6,15 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 
 /** Counts what happens on one connection. Used on its event loop. */
 final class ConnectionMetrics {
     private final ProcessorMetrics processor;
     /** The connections with the same software as this one. */
-    private AtomicInteger sameSoftware;
+    private @Nullable AtomicInteger sameSoftware;
     /** The connections with the same cipher as this one. Null without TLS. */
-    private AtomicInteger sameCipher;
+    private @Nullable AtomicInteger sameCipher;
 
     ConnectionMetrics(ProcessorMetrics processor) {
         this.processor = processor;
@@ -91,7 +92,7 @@ final class ConnectionMetrics {
         return number;
     }
 
-    private static void leave(AtomicInteger number) {
+    private static void leave(@Nullable AtomicInteger number) {
         if (number != null) {
             number.decrementAndGet();
         }

@@ -1,5 +1,7 @@
 package io.barnabas.server.network;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.Time;
 import io.barnabas.server.handler.RequestHandlers;
 import io.netty.channel.EventLoop;
@@ -34,6 +36,6 @@ record ConnectionServices(
     }
 
     ConnectionSweeper sweeperOf(EventLoop loop) {
-        return sweepers.get(loop);
+        return requireNonNull(sweepers.get(loop));
     }
 }

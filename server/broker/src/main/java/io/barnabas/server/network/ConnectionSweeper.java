@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the connections of one event loop with a single timer. It closes those that are idle or take too long to log in, and those
@@ -29,7 +30,7 @@ final class ConnectionSweeper implements Runnable {
     private final Time time;
     private final long intervalMs;
     private final ConnectionQuotas quotas;
-    private ScheduledFuture<?> timer;
+    private @Nullable ScheduledFuture<?> timer;
     private long lastSweepNs;
     private boolean draining;
 

@@ -4,6 +4,7 @@ import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.server.handler.RequestObserver;
 import io.netty.channel.ChannelFuture;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,9 +23,9 @@ final class ConnectionTimer {
     /** The time from which the next request could begin, ignoring the requests that are handled before it. */
     private long readyNs;
     /** The requests whose responses are written and not flushed. */
-    private TimedRequest firstWritten;
+    private @Nullable TimedRequest firstWritten;
 
-    private TimedRequest lastWritten;
+    private @Nullable TimedRequest lastWritten;
 
     ConnectionTimer(RequestObserver observer, Time time) {
         this.observer = observer;
@@ -39,7 +40,7 @@ final class ConnectionTimer {
 
     /** Starts timing a request that is about to be handled. */
     void begin(TimedRequest request) {
-        request.onBegin(time, readyNs, nowNs);
+        request.onBegin(readyNs, nowNs);
     }
 
     /** Notes that a handler has returned without a response. */
@@ -58,7 +59,7 @@ final class ConnectionTimer {
     /** Notes that the response is written. It leaves with the next flush. */
     void onWritten(TimedRequest request, int bytes) {
         request.onWritten(nowNs, bytes);
-        if (firstWritten == null) {
+        if (lastWritten == null) {
             firstWritten = request;
         } else {
             lastWritten.nextWritten = request;
@@ -86,14 +87,14 @@ final class ConnectionTimer {
         sent.addListener(done -> endAll(flushed));
     }
 
-    private TimedRequest takeWritten() {
+    private @Nullable TimedRequest takeWritten() {
         TimedRequest oldest = firstWritten;
         firstWritten = null;
         lastWritten = null;
         return oldest;
     }
 
-    private void endAll(TimedRequest oldest) {
+    private void endAll(@Nullable TimedRequest oldest) {
         long sentNs = time.nanoseconds();
         for (TimedRequest each = oldest; each != null; each = each.nextWritten) {
             end(each, sentNs);

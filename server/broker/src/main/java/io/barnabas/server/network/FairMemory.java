@@ -107,7 +107,7 @@ final class FairMemory {
     final class Claim {
         private final KafkaPrincipal user;
         private final long bytes;
-        private Runnable wakeUp;
+        private Runnable wakeUp = () -> {};
         private volatile boolean granted;
 
         private Claim(KafkaPrincipal user, long bytes) {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads parts of files piece by piece as the client takes them, because encrypted connections and files cannot use sendfile. The
@@ -134,7 +135,7 @@ final class FileChunker extends ChannelDuplexHandler {
         }
     }
 
-    private void onSent(ChannelHandlerContext context, Future<?> sent, int bytes, ChannelPromise promise) {
+    private void onSent(ChannelHandlerContext context, Future<?> sent, int bytes, @Nullable ChannelPromise promise) {
         unsentBytes -= bytes;
         if (promise != null && !promise.isVoid()) {
             if (sent.isSuccess()) {

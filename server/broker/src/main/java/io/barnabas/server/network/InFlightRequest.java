@@ -1,5 +1,7 @@
 package io.barnabas.server.network;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.protocol.ApiException;
@@ -26,6 +28,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +51,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
             AtomicReferenceFieldUpdater.newUpdater(InFlightRequest.class, ByteBuf.class, "frame");
 
     /** The next request of the connection. {@link ResponseOrderer} owns this field. */
+    @Nullable
     InFlightRequest next;
 
     /** The room for unread responses that this request has been granted, or 0. */
@@ -59,28 +63,28 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     private final ApiMessage request;
     private final int requestBytes;
     private final int bodyBytes;
-    private volatile ByteBuf frame;
+    private volatile @Nullable ByteBuf frame;
     private volatile int reservedBytes;
     private MemoryLease lease;
     private final long heapBytes;
-    private MemoryPools pools;
+    private final MemoryPools pools;
     /** The heap granted to this request, or the room for its response; null if the request is small, or its heap is not counted. */
-    private FairMemory.Claim heap;
+    private FairMemory.@Nullable Claim heap;
 
     /** The room for the frame while it waits for a disk or to be unpacked. It replaces the reserved bytes. */
-    private volatile FairMemory.Claim longWait;
+    private volatile FairMemory.@Nullable Claim longWait;
 
     private boolean isSmall;
 
     private volatile int state = OPEN;
-    private ApiMessage response;
-    private String closeReason;
+    private @Nullable ApiMessage response;
+    private @Nullable String closeReason;
     private boolean completed;
     /** The request's use of its client's quotas; null while no client has a quota. */
-    private RequestUsage usage;
+    private @Nullable RequestUsage usage;
 
     /** The runner of the request's steps on plugin threads; null unless the request waits for plugins. */
-    private PluginRequest plugins;
+    private @Nullable PluginRequest plugins;
 
     private Auditor auditor = Auditor.NONE;
 
@@ -93,7 +97,10 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
             int requestBytes,
             int bodyBytes,
             long heapBytes) {
+        super(connection.services.time());
         this.connection = connection;
+        this.pools = connection.services.memory();
+        this.lease = connection.memory().ofArrivingFrame();
         this.handler = handler;
         this.header = header;
         this.request = request;
@@ -118,7 +125,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     }
 
     @Override
-    public ApiMessage response() {
+    public @Nullable ApiMessage response() {
         return response;
     }
 
@@ -137,6 +144,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     }
 
     /** The reason to close the connection instead of responding, or null. */
+    @Nullable
     String closeReason() {
         return closeReason;
     }
@@ -146,6 +154,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     }
 
     /** The client's quotas under the stored limits, or null if there are none. */
+    @Nullable
     ClientAccounts storedAccounts(ClientQuotas quotas) {
         // Until a client has logged in, it is not known whose quotas apply.
         return quotas.isActive() && connection.gate().isPrincipalKnown()
@@ -156,7 +165,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     /**
      * Begins to count the request against the accounts, unless they are null. Call it on the thread that is about to handle the request.
      */
-    void beginUsage(ClientQuotas quotas, ClientAccounts accounts, Time time) {
+    void beginUsage(ClientQuotas quotas, @Nullable ClientAccounts accounts, Time time) {
         if (accounts != null) {
             usage = new RequestUsage(quotas, accounts, this, request, time);
         }
@@ -177,7 +186,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     @Override
     public void authorizing(Runnable work) {
         if (authorizer().mayBlock()) {
-            plugins.submit(work);
+            requireNonNull(plugins).submit(work);
             return;
         }
         try {
@@ -283,8 +292,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
      *
      * @param small whether it was taken from the {@link SmallRequestHeap}
      */
-    void holdHeap(MemoryPools from, FairMemory.Claim granted, boolean small) {
-        pools = from;
+    void holdHeap(FairMemory.@Nullable Claim granted, boolean small) {
         heap = granted;
         isSmall = small;
     }
@@ -298,7 +306,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     }
 
     @Override
-    public Runnable tryHoldHeap(long bytes) {
+    public @Nullable Runnable tryHoldHeap(long bytes) {
         FairMemory.Claim claim = pools.requestHeap().claim(principal(), bytes);
         return claim.tryTake() ? claim::release : null;
     }
@@ -400,7 +408,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     }
 
     @Override
-    public SaslServerAuthenticator login() {
+    public @Nullable SaslServerAuthenticator login() {
         return connection.gate().login();
     }
 
@@ -511,6 +519,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     }
 
     /** The error response for a failed request, or null if there is none. Unexpected exceptions are logged here. */
+    @Nullable
     ApiMessage errorResponse(Throwable cause) {
         Errors error = Errors.UNKNOWN_SERVER_ERROR;
         String message = error.message();
@@ -520,7 +529,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         } else {
             LOG.error(
                     "[KafkaApi-{}] Unexpected error handling request {} from connection {}",
-                    connection.brokerId(),
+                    connection.services.brokerId(),
                     describe(),
                     connection.id(),
                     cause);
@@ -537,7 +546,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     }
 
     /** Replaces the response that could not be written, or removes it if the handler allows no other. */
-    void replaceResponse(ApiMessage message) {
+    void replaceResponse(@Nullable ApiMessage message) {
         response = handler.mayReplaceResponse() ? message : null;
     }
 
@@ -546,7 +555,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         return state == ENDED;
     }
 
-    private void end(ApiMessage message, String reason) {
+    private void end(@Nullable ApiMessage message, @Nullable String reason) {
         if (!STATE.compareAndSet(this, OPEN, ENDED)) {
             throw new IllegalStateException("The request is answered already: " + describe());
         }

@@ -1,6 +1,7 @@
 package io.barnabas.server.network;
 
 import io.barnabas.server.security.listener.ListenerSecurity;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One entry of {@code listeners}.
@@ -10,7 +11,7 @@ import io.barnabas.server.security.listener.ListenerSecurity;
  * @param host address to bind, null or empty for all
  * @param port 0 for any free one
  */
-public record ListenerEndpoint(String listenerName, ListenerSecurity security, String host, int port) {
+public record ListenerEndpoint(String listenerName, ListenerSecurity security, @Nullable String host, int port) {
     /** The host as Apache prints it: {@code 0.0.0.0} for all addresses. */
     public String printableHost() {
         return host == null || host.isEmpty() ? "0.0.0.0" : host;

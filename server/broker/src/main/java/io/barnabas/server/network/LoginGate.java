@@ -1,5 +1,7 @@
 package io.barnabas.server.network;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.security.SecurityProtocol;
@@ -19,6 +21,7 @@ import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates the client of one connection, by TLS or by SASL, and counts and logs the result. Used on the
@@ -56,7 +59,7 @@ final class LoginGate {
     private final Connection connection;
     private final Channel channel;
     /** The SASL login; null on a listener without SASL. */
-    private final SaslServerAuthenticator login;
+    private final @Nullable SaslServerAuthenticator login;
 
     /** The client's identity on a listener without SASL. */
     private Identity identity = Identity.ANONYMOUS;
@@ -86,6 +89,7 @@ final class LoginGate {
     }
 
     /** The SASL login, or null if the listener has none. */
+    @Nullable
     SaslServerAuthenticator login() {
         return login;
     }
@@ -172,7 +176,7 @@ final class LoginGate {
     }
 
     /** Passes the connection to the principal builder: at once, or with SASL after the login. */
-    private void introduce(SSLSession session) {
+    private void introduce(@Nullable SSLSession session) {
         Peer peer = new Peer(connection.clientAddress(), session);
         if (login != null) {
             login.setPeer(peer);
@@ -181,7 +185,7 @@ final class LoginGate {
         }
     }
 
-    private void onBuilt(Identity built, Throwable failure) {
+    private void onBuilt(Identity built, @Nullable Throwable failure) {
         if (failure != null) {
             fail(failure.getMessage());
         } else if (connection.isOpen()) {
@@ -228,7 +232,7 @@ final class LoginGate {
     }
 
     /** Closes the connection at once, because its client has broken the rules of the login. */
-    void fail(String reason) {
+    void fail(@Nullable String reason) {
         if (login != null && login.isExpired()) {
             connection.metrics().onExpired();
         } else {
@@ -248,7 +252,7 @@ final class LoginGate {
     }
 
     private void refuse(String reason, Runnable end) {
-        connection.metrics().onFailedLogin(login.isReauthentication());
+        connection.metrics().onFailedLogin(requireNonNull(login).isReauthentication());
         logFailure(reason);
         afterFailureDelay(end);
     }
@@ -258,7 +262,7 @@ final class LoginGate {
         channel.eventLoop().schedule(action, security.limits().failureDelayMs(), TimeUnit.MILLISECONDS);
     }
 
-    private void logFailure(String reason) {
+    private void logFailure(@Nullable String reason) {
         peerLogger.failedLogin(String.valueOf(connection.clientAddress()), connection.id(), reason);
         InetAddress address = connection.clientAddress();
         boolean usesTls = security.protocol().usesTls();
@@ -304,18 +308,18 @@ final class LoginGate {
             return false;
         }
         checkSize(frame.readableBytes());
-        if (isOldGssapi(frame) && login.choose(GSSAPI)) {
+        if (isOldGssapi(login, frame) && login.choose(GSSAPI)) {
             next = Next.TOKEN;
         }
         if (next == Next.TOKEN && login.isExchanging()) {
-            evaluate(frame);
+            evaluate(login, frame);
             return true;
         }
-        throwIfNotAllowed(frame);
+        throwIfNotAllowed(login, frame);
         return false;
     }
 
-    private boolean isOldGssapi(ByteBuf frame) {
+    private static boolean isOldGssapi(SaslServerAuthenticator login, ByteBuf frame) {
         boolean first = !login.isExchanging() && !login.isComplete();
         return first
                 && frame.isReadable()
@@ -323,7 +327,7 @@ final class LoginGate {
                 && login.servers().names().contains(GSSAPI);
     }
 
-    private void throwIfNotAllowed(ByteBuf frame) {
+    private void throwIfNotAllowed(SaslServerAuthenticator login, ByteBuf frame) {
         if (frame.readableBytes() < MIN_HEADER_BYTES) {
             throw new LoginFailedException("Invalid request during SASL handshake.");
         }
@@ -339,7 +343,7 @@ final class LoginGate {
         }
     }
 
-    private void evaluate(ByteBuf frame) {
+    private void evaluate(SaslServerAuthenticator login, ByteBuf frame) {
         byte[] token = new byte[frame.readableBytes()];
         frame.readBytes(token);
         next = Next.NOTHING;

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the memory of connections that are not authenticated yet, for one listener on one event loop. Used only there.
@@ -88,9 +89,12 @@ final class LoginMemory {
         private long startNs;
         private long receivedBytes;
         private boolean ended;
+
+        @SuppressWarnings("NullAway.Init") // Set by the first read. Only a share that has read uses it.
         private ChannelHandlerContext context;
+
         /** The first bytes of a login that waits; otherwise null. */
-        private ByteBuf firstBytes;
+        private @Nullable ByteBuf firstBytes;
 
         private Share(int fixedBytes, ToIntFunction<ByteBuf> newBytes, Consumer<String> close) {
             this.fixedBytes = fixedBytes;

@@ -21,6 +21,7 @@ final class MeasuredIoHandler implements IoHandler, IoHandlerContext {
     /** Since when the thread may be waiting; 0 while it runs tasks. */
     private volatile long waitsSinceNs;
     /** The context of the current iteration of the event loop. */
+    @SuppressWarnings("NullAway.Init") // Set before the transport gets this object as its context.
     private IoHandlerContext context;
 
     private long workedNs;

@@ -4,6 +4,7 @@ import io.barnabas.common.Time;
 import java.util.TreeSet;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The connections of one event loop whose next request has to wait, because their client has exceeded a quota (KIP-219).
@@ -23,7 +24,7 @@ final class MutedConnections implements Runnable {
     private final TreeSet<Mute> mutes = new TreeSet<>();
     private final Time time;
     private long nextNumber;
-    private ScheduledFuture<?> timer;
+    private @Nullable ScheduledFuture<?> timer;
     private long timerNs;
 
     MutedConnections(Time time) {
@@ -35,7 +36,7 @@ final class MutedConnections implements Runnable {
      *
      * @param before the connection's present mute, or null; the later end counts
      */
-    Mute mute(Connection connection, Mute before, int delayMs) {
+    Mute mute(Connection connection, @Nullable Mute before, int delayMs) {
         long endNs = time.nanoseconds() + TimeUnit.MILLISECONDS.toNanos(delayMs);
         if (before != null && before.endNs() - endNs >= 0) {
             return before;
@@ -52,7 +53,7 @@ final class MutedConnections implements Runnable {
      *
      * @param mute null for none
      */
-    void remove(Mute mute) {
+    void remove(@Nullable Mute mute) {
         if (mute != null) {
             mutes.remove(mute);
         }

@@ -1,5 +1,7 @@
 package io.barnabas.server.network;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The values of the listeners and network threads, under Apache Kafka's names. Apache's processors read requests for other
@@ -39,6 +42,10 @@ public final class NetworkMetrics {
         Processor(EventExecutor loop) {
             this.loop = (SingleThreadEventExecutor) loop;
         }
+
+        ProcessorMetrics of(String listener) {
+            return requireNonNull(ofListeners.get(listener));
+        }
     }
 
     private final MemoryPools memory;
@@ -47,7 +54,7 @@ public final class NetworkMetrics {
     private final List<Processor> processors = new ArrayList<>();
     private final IdentityHashMap<EventExecutor, Processor> byLoop = new IdentityHashMap<>();
     /** The registry of the metrics; null until {@link #register}. */
-    private Metrics registry;
+    private @Nullable Metrics registry;
 
     NetworkMetrics(EventLoopGroup threads, IdleTime idleTime, MemoryPools memory) {
         this.memory = memory;
@@ -69,7 +76,7 @@ public final class NetworkMetrics {
         processors.forEach(processor -> processor.ofListeners.put(listener, new ProcessorMetrics()));
         listeners.put(listener, added);
         if (registry != null) {
-            registerListener(listener, added);
+            registerListener(registry, listener, added);
         }
         return added;
     }
@@ -77,26 +84,30 @@ public final class NetworkMetrics {
     /** Returns the metrics for a new connection of a listener that has called {@link #ofListener}. Spare threads count as the first. */
     ConnectionMetrics ofConnection(EventLoop loop, String listener) {
         return new ConnectionMetrics(
-                byLoop.getOrDefault(loop, processors.get(0)).ofListeners.get(listener));
+                byLoop.getOrDefault(loop, processors.get(0)).of(listener));
     }
 
     /** Registers the metrics. Call it once, and only if the metrics have a reader. */
     public synchronized void register(Metrics metrics) {
         registry = metrics;
         idleTime.start(metrics);
-        registerQueues();
-        registerIdleTime();
-        registerConnections();
+        registerQueues(metrics);
+        registerIdleTime(metrics);
+        registerConnections(metrics);
     }
 
-    private void registerQueues() {
-        gauge("RequestChannel", "RequestQueueSize", memory::waiting);
-        gauge("RequestChannel", "ResponseQueueSize", () -> processors.stream()
+    private void registerQueues(Metrics registry) {
+        gauge(registry, "RequestChannel", "RequestQueueSize", memory::waiting);
+        gauge(registry, "RequestChannel", "ResponseQueueSize", () -> processors.stream()
                 .mapToInt(processor -> processor.loop.pendingTasks())
                 .sum());
         memory.counted().forEach(pool -> registry.attribute(pool.depletedNs()));
-        gauge("SocketServer", "MemoryPoolUsed", memory::usedBytes);
-        gauge("SocketServer", "MemoryPoolAvailable", () -> Math.max(memory.capacity() - memory.usedBytes(), 0));
+        gauge(registry, "SocketServer", "MemoryPoolUsed", memory::usedBytes);
+        gauge(
+                registry,
+                "SocketServer",
+                "MemoryPoolAvailable",
+                () -> Math.max(memory.capacity() - memory.usedBytes(), 0));
         for (int i = 0; i < processors.size(); i++) {
             Processor processor = processors.get(i);
             registry.gauge(
@@ -106,15 +117,15 @@ public final class NetworkMetrics {
         }
     }
 
-    private void registerIdleTime() {
+    private void registerIdleTime(Metrics registry) {
         registry.register(
                 MetricName.of("kafka.server", "KafkaRequestHandlerPool", "RequestHandlerAvgIdlePercent"),
                 idleTime.average());
-        gauge("SocketServer", "NetworkProcessorAvgIdlePercent", () -> idleTime.average()
+        gauge(registry, "SocketServer", "NetworkProcessorAvgIdlePercent", () -> idleTime.average()
                 .rate(1));
         // There is no control plane, as in a broker of Apache without control.plane.listener.name.
-        gauge("SocketServer", "ControlPlaneNetworkProcessorAvgIdlePercent", () -> Double.NaN);
-        gauge("SocketServer", "ControlPlaneExpiredConnectionsKilledCount", () -> 0.0);
+        gauge(registry, "SocketServer", "ControlPlaneNetworkProcessorAvgIdlePercent", () -> Double.NaN);
+        gauge(registry, "SocketServer", "ControlPlaneExpiredConnectionsKilledCount", () -> 0.0);
         for (int i = 0; i < processors.size(); i++) {
             int index = i;
             registry.gauge(
@@ -123,8 +134,8 @@ public final class NetworkMetrics {
         }
     }
 
-    private void registerConnections() {
-        gauge("SocketServer", "ExpiredConnectionsKilledCount", () -> sum(each -> each.expired.count()));
+    private void registerConnections(Metrics registry) {
+        gauge(registry, "SocketServer", "ExpiredConnectionsKilledCount", () -> sum(each -> each.expired.count()));
         registry.readings(
                 socketMetrics(),
                 new Readings(Map.of(
@@ -134,17 +145,17 @@ public final class NetworkMetrics {
                                         .sum(),
                         "MemoryPoolAvgDepletedPercent", memory::depletedRatio,
                         "MemoryPoolDepletedTimeTotal", memory::depletedMs)));
-        listeners.forEach(this::registerListener);
+        listeners.forEach((listener, metrics) -> registerListener(registry, listener, metrics));
     }
 
-    private void registerListener(String listener, ListenerMetrics metrics) {
+    private void registerListener(Metrics registry, String listener, ListenerMetrics metrics) {
         metrics.register(registry, socketMetrics().with("listener", listener));
         // Always 0: the acceptor never waits for network threads.
         registry.register(
                 MetricName.of(NETWORK, "Acceptor", "AcceptorBlockedPercent").with("listener", listener),
                 new Meter("blocked time", TimeUnit.NANOSECONDS));
         for (int i = 0; i < processors.size(); i++) {
-            processors.get(i).ofListeners.get(listener).register(registry, processorName(listener, i), idleTime, i);
+            processors.get(i).of(listener).register(registry, processorName(listener, i), idleTime, i);
         }
     }
 
@@ -159,12 +170,13 @@ public final class NetworkMetrics {
             processors
                     .get(i)
                     .ofListeners
-                    .forEach((listener, metrics) -> showKinds(processorName(listener, thread), metrics));
+                    .forEach((listener, metrics) ->
+                            showKinds(requireNonNull(registry), processorName(listener, thread), metrics));
         }
     }
 
     /** Shows new kinds of connections. */
-    private void showKinds(MetricName processor, ProcessorMetrics metrics) {
+    private static void showKinds(Metrics registry, MetricName processor, ProcessorMetrics metrics) {
         metrics.kinds().forEach((tags, number) -> {
             Map<String, String> all = new LinkedHashMap<>(tags);
             all.putAll(processor.tags());
@@ -190,7 +202,7 @@ public final class NetworkMetrics {
         return MetricName.of("kafka.server", "socket-server-metrics", "");
     }
 
-    private void gauge(String type, String name, Gauge gauge) {
+    private static void gauge(Metrics registry, String type, String name, Gauge gauge) {
         registry.gauge(MetricName.of(NETWORK, type, name), gauge);
     }
 }

@@ -3,6 +3,7 @@ package io.barnabas.server.network;
 import io.barnabas.common.LogLimit;
 import io.barnabas.common.LogText;
 import io.barnabas.common.Time;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +47,7 @@ public final class PeerLogger {
     }
 
     /** Logs that a client could not log in, and why. */
-    public void failedLogin(String peer, String connectionId, String reason) {
+    public void failedLogin(String peer, String connectionId, @Nullable String reason) {
         String text = printable(reason);
         String end = limit.admit();
         if (end == null) {
@@ -57,8 +58,8 @@ public final class PeerLogger {
     }
 
     /** Shortens and escapes a reason. It can contain text that the client has chosen, such as a mechanism or the name in a certificate. */
-    private static String printable(String reason) {
-        boolean tooLong = reason != null && reason.length() > MAX_REASON_CHARS;
-        return LogText.escape(tooLong ? reason.substring(0, MAX_REASON_CHARS) + "..." : reason);
+    private static String printable(@Nullable String reason) {
+        String text = String.valueOf(reason);
+        return LogText.escape(text.length() > MAX_REASON_CHARS ? text.substring(0, MAX_REASON_CHARS) + "..." : text);
     }
 }

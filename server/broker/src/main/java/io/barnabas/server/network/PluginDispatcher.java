@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles requests on the threads of plugins if they need a third-party authorizer, or the first answer of a quota callback.
@@ -34,7 +35,7 @@ final class PluginDispatcher {
     private final PluginPool ofClaims;
 
     /** The threads of the quota callback; null without one. */
-    private final PluginPool ofQuotas;
+    private final @Nullable PluginPool ofQuotas;
 
     private final List<String> brokerListeners;
 
@@ -55,9 +56,9 @@ final class PluginDispatcher {
      * @param readBody reads a request that is too large to be read without a permission; null if it is read
      * @return whether the request has begun
      */
-    boolean dispatch(InFlightRequest request, Runnable readBody) {
+    boolean dispatch(InFlightRequest request, @Nullable Runnable readBody) {
         Connection connection = request.connection();
-        CallbackAccounts accounts = ofQuotas == null ? null : connection.callbackAccounts(this::newAccounts);
+        CallbackAccounts accounts = accountsOf(connection);
         if (isLogin(request.apiKey()) || !handlers.authorizer().mayBlock() && !lacksAccounts(request, accounts)) {
             return false;
         }
@@ -119,12 +120,12 @@ final class PluginDispatcher {
                 || request.request() instanceof ListOffsetsRequestData offsets && offsets.replicaId() >= 0;
     }
 
-    private void handle(InFlightRequest request, CallbackAccounts accounts) {
+    private void handle(InFlightRequest request, @Nullable CallbackAccounts accounts) {
         if (!request.handler().keepsRequestBuffer()) {
             request.releaseFrame();
         }
         ClientAccounts found = accounts == null ? request.storedAccounts(handlers.quotas()) : accounts.known(request);
-        if (found == null && lacksAccounts(request, accounts)) {
+        if (found == null && accounts != null && lacksAccounts(request, accounts)) {
             found = accounts.call(request.principal(), request.clientId());
         }
         request.beginUsage(handlers.quotas(), found, time);
@@ -138,13 +139,15 @@ final class PluginDispatcher {
     }
 
     /** Whether the request must wait for the quota callback. Brokers are exempt from quotas, so they never wait for the callback. */
-    private static boolean lacksAccounts(InFlightRequest request, CallbackAccounts accounts) {
+    private static boolean lacksAccounts(InFlightRequest request, @Nullable CallbackAccounts accounts) {
         return accounts != null
                 && accounts.known(request) == null
                 && !(claimsToBeBroker(request) && Permissions.isClusterAllowed(request, AclOperation.CLUSTER_ACTION));
     }
 
-    private CallbackAccounts newAccounts() {
-        return new CallbackAccounts(handlers.quotas(), ofQuotas, time);
+    private @Nullable CallbackAccounts accountsOf(Connection connection) {
+        return ofQuotas == null
+                ? null
+                : connection.callbackAccounts(() -> new CallbackAccounts(handlers.quotas(), ofQuotas, time));
     }
 }

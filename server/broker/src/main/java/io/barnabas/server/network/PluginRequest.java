@@ -1,5 +1,7 @@
 package io.barnabas.server.network;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.Failures;
 import io.barnabas.server.plugin.PluginException;
 import io.barnabas.server.plugin.PluginPool;
@@ -8,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,10 +45,10 @@ final class PluginRequest implements Executor {
     private final Owner owner;
 
     /** The pool of the latest step. */
-    private volatile PluginPool pool;
+    private volatile @Nullable PluginPool pool;
 
     /** The tasks that wait for the end of the current step; null between steps. Guarded by this. */
-    private List<Runnable> deferred;
+    private @Nullable List<Runnable> deferred;
 
     /** Whether a plugin's failure has aborted the request. Guarded by this. */
     private boolean aborted;
@@ -73,7 +76,7 @@ final class PluginRequest implements Executor {
             }
             deferred = new ArrayList<>(4);
         }
-        pool.execute(new Step(work));
+        requireNonNull(pool).execute(new Step(work));
     }
 
     @Override
@@ -88,12 +91,12 @@ final class PluginRequest implements Executor {
     private synchronized void abort(PluginException cause) {
         if (!aborted) {
             aborted = true;
-            owner.abort(cause.getMessage());
+            owner.abort(String.valueOf(cause.getMessage()));
         }
     }
 
     private synchronized void endStep() {
-        List<Runnable> tasks = deferred;
+        List<Runnable> tasks = requireNonNull(deferred);
         deferred = null;
         try {
             tasks.forEach(eventLoop::execute);

@@ -22,6 +22,7 @@ import io.barnabas.server.security.Authorizer.Audit;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.netty.buffer.ByteBuf;
 import java.net.InetAddress;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a frame in place and calls the handler of its API, on the network thread unless a plugin takes part. Stateless; shared by all connections.
@@ -49,7 +50,7 @@ final class RequestDispatcher {
     private final int maxBytesByHeap;
 
     /** The dispatcher for plugin threads; null unless requests wait for plugins. */
-    private final PluginDispatcher plugins;
+    private final @Nullable PluginDispatcher plugins;
 
     RequestDispatcher(RequestHandlers handlers, MemoryPools pools, Time time) {
         this.handlers = handlers;
@@ -97,7 +98,7 @@ final class RequestDispatcher {
         dispatch(connection, request.frame(), request.reservedBytes(), request.heap());
     }
 
-    private void dispatch(Connection connection, ByteBuf frame, int reservedBytes, FairMemory.Claim granted) {
+    private void dispatch(Connection connection, ByteBuf frame, int reservedBytes, FairMemory.@Nullable Claim granted) {
         MemoryLease lease = connection.memory().ofArrivingFrame();
         int start = frame.readerIndex();
         FairMemory.Claim claim = granted;
@@ -124,7 +125,7 @@ final class RequestDispatcher {
             }
             throw e;
         }
-        request.holdHeap(pools, claim, isSmall);
+        request.holdHeap(claim, isSmall);
         if (reservedBytes > 0) {
             request.reserved(reservedBytes, lease);
         }
@@ -148,7 +149,7 @@ final class RequestDispatcher {
         if (!request.connection().gate().isPrincipalKnown()) {
             return false;
         }
-        return handlers.authorizer().mayBlock()
+        return plugins != null && handlers.authorizer().mayBlock()
                 ? !(BrokerRequests.claims(request, request.request()) && plugins.isKnownBroker(request))
                 : !BrokerRequests.isFromBroker(request, request.request());
     }
@@ -200,7 +201,7 @@ final class RequestDispatcher {
     }
 
     /** Returns the work that reads the request on a plugin's thread, or null if it is read. */
-    private Runnable unreadBody(InFlightRequest request, ByteBuf frame) {
+    private @Nullable Runnable unreadBody(InFlightRequest request, ByteBuf frame) {
         if (!isReadLater(request.handler(), request.requestBytes())) {
             return null;
         }

@@ -6,6 +6,7 @@ import io.barnabas.server.security.KafkaPrincipal;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The memory that large requests of all connections share while they arrive, and until they are answered if they still
@@ -38,7 +39,7 @@ final class RequestMemory {
     private final AtomicLong used = new AtomicLong();
     private final ArrayDeque<MemoryLease> queue = new ArrayDeque<>();
     private volatile int waiting;
-    private volatile MemoryLease overdraft;
+    private volatile @Nullable MemoryLease overdraft;
     private long firstWaitsSinceNs;
 
     RequestMemory(long capacity, Time time) {

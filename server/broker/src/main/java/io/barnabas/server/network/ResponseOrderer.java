@@ -1,12 +1,14 @@
 package io.barnabas.server.network;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The requests of one connection that are not answered yet, in the order they came; gives them out in that order as
  * they are completed. Used on the connection's thread alone.
  */
 final class ResponseOrderer {
-    private InFlightRequest first;
-    private InFlightRequest last;
+    private @Nullable InFlightRequest first;
+    private @Nullable InFlightRequest last;
     private int size;
 
     /** Appends a request that begins. */
@@ -21,6 +23,7 @@ final class ResponseOrderer {
     }
 
     /** The next request whose response may leave now, or null while the oldest is not completed. Releases its heap. */
+    @Nullable
     InFlightRequest poll() {
         InFlightRequest request = first;
         if (request == null || !request.isCompleted()) {

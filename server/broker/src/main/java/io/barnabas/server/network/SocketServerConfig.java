@@ -3,6 +3,7 @@ package io.barnabas.server.network;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of {@code server.properties} that shape the sockets.
@@ -68,7 +69,7 @@ public record SocketServerConfig(
             long maxIdleMs,
             int creationRate,
             Map<String, ListenerLimits> listeners,
-            String brokerListener) {
+            @Nullable String brokerListener) {
         /** Kafka's defaults. */
         public static final ConnectionLimits DEFAULT =
                 new ConnectionLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, Map.of(), 600_000);

@@ -2,14 +2,16 @@ package io.barnabas.server.network;
 
 import io.barnabas.common.Time;
 import io.barnabas.server.handler.ObservedRequest;
+import org.jspecify.annotations.Nullable;
 
 /** The times of one request, as the timer of its connection reads them. They are a part of the request, so that they cost no object. */
 abstract class TimedRequest implements ObservedRequest {
     /** The response written after this one, in the timer of the connection. */
+    @Nullable
     TimedRequest nextWritten;
 
-    /** The clock; null until the request begins. */
-    private Time time;
+    private final Time time;
+    private boolean hasBegun;
 
     private long queuedNs;
     private long beginNs;
@@ -23,11 +25,15 @@ abstract class TimedRequest implements ObservedRequest {
     private int responseBytes;
     private int throttleMs;
     private long pluginNs;
-    private String plugin;
+    private @Nullable String plugin;
+
+    TimedRequest(Time time) {
+        this.time = time;
+    }
 
     /** Starts the timing when the request is about to be handled. */
-    final void onBegin(Time clock, long readyNs, long nowNs) {
-        time = clock;
+    final void onBegin(long readyNs, long nowNs) {
+        hasBegun = true;
         queuedNs = nowNs - readyNs;
         beginNs = nowNs;
         processedNs = nowNs;
@@ -36,7 +42,7 @@ abstract class TimedRequest implements ObservedRequest {
     /** Ends the queue time when the request gets a plugin's thread. */
     final void onDequeued() {
         long nowNs = time.nanoseconds();
-        onBegin(time, beginNs - queuedNs, nowNs);
+        onBegin(beginNs - queuedNs, nowNs);
     }
 
     public final void onPluginTime(String className, long durationNs) {
@@ -52,13 +58,13 @@ abstract class TimedRequest implements ObservedRequest {
     }
 
     @Override
-    public final String plugin() {
+    public final @Nullable String plugin() {
         return plugin;
     }
 
     /** Whether a handler has got the request. */
     final boolean hasBegun() {
-        return time != null;
+        return hasBegun;
     }
 
     /** Notes that the handler has returned, or that the request's records are in the logs. Any thread. Returns the time. */

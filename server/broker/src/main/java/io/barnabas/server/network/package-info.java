@@ -20,4 +20,7 @@
  *
  * <p>The APIs are implemented in {@code server.handler}. No code here may block a network thread.
  */
+@NullMarked
 package io.barnabas.server.network;
+
+import org.jspecify.annotations.NullMarked;

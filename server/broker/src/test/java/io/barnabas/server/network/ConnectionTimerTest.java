@@ -17,7 +17,7 @@ class ConnectionTimerTest {
     private final ConnectionTimer timer = new ConnectionTimer(ended::add, time);
 
     private TimedRequest begin() {
-        TimedRequest request = new TimedRequest() {
+        TimedRequest request = new TimedRequest(time) {
             @Override
             public RequestContext context() {
                 return null;

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects to a broker. It tries the addresses in order until one accepts, then sets up TLS and logs in. The attempt counts as
@@ -32,10 +33,10 @@ final class ConnectAttempt {
     private final NettyBrokerLink link;
     private final EndPoint endPoint;
     private final ClientSecurity security;
-    private List<InetAddress> addresses;
+    private List<InetAddress> addresses = List.of();
     private int next;
     private boolean refusedByAll = true;
-    private LinkConnection current;
+    private @Nullable LinkConnection current;
 
     ConnectAttempt(NettyBrokerLinks links, NettyBrokerLink link, EndPoint endPoint) {
         this.links = links;
@@ -105,25 +106,28 @@ final class ConnectAttempt {
         if (!tried.isSuccess()) {
             Throwable cause = tried.cause();
             refusedByAll &= cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException);
-            tryNext(cause.getMessage());
+            tryNext(String.valueOf(cause.getMessage()));
             return;
         }
-        current = tried.channel().pipeline().get(LinkConnection.class);
-        if (current.isToItself()) {
-            current.end();
+        LinkConnection connection = tried.channel().pipeline().get(LinkConnection.class);
+        current = connection;
+        if (connection.isToItself()) {
+            connection.end();
             tryNext("nobody listens there");
             return;
         }
         refusedByAll = false;
         SslHandler tls = tried.channel().pipeline().get(SslHandler.class);
         if (tls == null) {
-            logIn();
+            logIn(connection);
         } else {
             tls.handshakeFuture().addListener(handshake -> {
                 if (handshake.isSuccess()) {
-                    logIn();
+                    logIn(connection);
                 } else {
-                    refused("TLS handshake failed: " + handshake.cause().getMessage());
+                    refused(
+                            connection,
+                            "TLS handshake failed: " + handshake.cause().getMessage());
                 }
             });
         }
@@ -133,70 +137,70 @@ final class ConnectAttempt {
      * Starts the login, and refuses the connection if that throws. It runs in a listener of a future: Netty would only log a failure, and
      * the link would wait for ever.
      */
-    private void logIn() {
+    private void logIn(LinkConnection connection) {
         try {
-            startLogin();
+            startLogin(connection);
         } catch (RuntimeException | Error e) {
-            refused("login failed: " + Failures.triage(e));
+            refused(connection, "login failed: " + Failures.triage(e));
         }
     }
 
-    private void startLogin() {
+    private void startLogin(LinkConnection connection) {
         if (security.login() == null) {
-            link.onConnected(this, current);
+            link.onConnected(this, connection);
             return;
         }
-        newLogin(new LinkLogin.Listener() {
+        newLogin(connection, new LinkLogin.Listener() {
                     @Override
                     public void onLoggedIn(long lifetimeMs) {
-                        repeatLater(lifetimeMs);
-                        link.onConnected(ConnectAttempt.this, current);
+                        repeatLater(connection, lifetimeMs);
+                        link.onConnected(ConnectAttempt.this, connection);
                     }
 
                     @Override
-                    public void onRefused(String reason) {
-                        refused("login failed: " + reason);
+                    public void onRefused(@Nullable String reason) {
+                        refused(connection, "login failed: " + reason);
                     }
                 })
                 .start(endPoint.host());
     }
 
-    private LinkLogin newLogin(LinkLogin.Listener listener) {
+    private LinkLogin newLogin(LinkConnection connection, LinkLogin.Listener listener) {
         long deadlineNs = links.time().nanoseconds() + LOGIN_TIMEOUT_NS;
         return new LinkLogin(
-                security.login(), current, link.loop(), links.hosts().executor(), deadlineNs, listener);
+                security.login(), connection, link.loop(), links.hosts().executor(), deadlineNs, listener);
     }
 
     /** Schedules the re-authentication. The other broker closes the connection if the login has expired. */
-    private void repeatLater(long lifetimeMs) {
+    private void repeatLater(LinkConnection connection, long lifetimeMs) {
         if (lifetimeMs > 0) {
             double part = ThreadLocalRandom.current().nextDouble(MIN_LIFETIME_SHARE, MAX_LIFETIME_SHARE);
-            link.loop().schedule(this::repeat, (long) (lifetimeMs * part), TimeUnit.MILLISECONDS);
+            link.loop().schedule(() -> repeat(connection), (long) (lifetimeMs * part), TimeUnit.MILLISECONDS);
         }
     }
 
-    private void repeat() {
-        if (!current.isOpen()) {
+    private void repeat(LinkConnection connection) {
+        if (!connection.isOpen()) {
             return;
         }
-        current.hold();
-        newLogin(new LinkLogin.Listener() {
+        connection.hold();
+        newLogin(connection, new LinkLogin.Listener() {
                     @Override
                     public void onLoggedIn(long lifetimeMs) {
-                        repeatLater(lifetimeMs);
-                        current.release();
+                        repeatLater(connection, lifetimeMs);
+                        connection.release();
                     }
 
                     @Override
-                    public void onRefused(String reason) {
-                        link.onRefused(current, "re-authentication failed: " + reason);
+                    public void onRefused(@Nullable String reason) {
+                        link.onRefused(connection, "re-authentication failed: " + reason);
                     }
                 })
                 .start(endPoint.host());
     }
 
-    private void refused(String reason) {
-        current.end();
+    private void refused(LinkConnection connection, String reason) {
+        connection.end();
         NettyBrokerLink.LOG.error("Could not connect to {}: {}", link, reason);
         link.onNotConnected(this, false, reason);
     }

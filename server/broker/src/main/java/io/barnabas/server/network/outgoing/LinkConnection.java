@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One connection to another broker. It sends requests and receives their responses in the same order, on its event
@@ -56,7 +57,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
     private final FrameReceiveAllocator receiveAllocator;
     private final Deque<PendingRequest> inFlight = new ArrayDeque<>();
     /** Requests that wait until a re-authentication is complete; null if there is none. */
-    private Deque<PendingRequest> held;
+    private @Nullable Deque<PendingRequest> held;
 
     private int nextCorrelationId;
     private int guessBytes = FIRST_BYTES;
@@ -107,12 +108,14 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
         held = new ArrayDeque<>();
     }
 
-    /** Sends what was held back. */
+    /** Sends what was held back, unless the connection has ended meanwhile. */
     void release() {
         Deque<PendingRequest> waiting = held;
-        held = null;
-        waiting.forEach(this::write);
-        maybeFlush();
+        if (waiting != null) {
+            held = null;
+            waiting.forEach(this::write);
+            maybeFlush();
+        }
     }
 
     private void write(PendingRequest request) {
@@ -159,7 +162,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
      *
      * @param shared the end of the body if it is written separately, else null
      */
-    private ByteBuf encode(RequestHeader header, ApiMessage body, byte[] shared) {
+    private @Nullable ByteBuf encode(RequestHeader header, ApiMessage body, byte @Nullable [] shared) {
         ByteBuf frame = channel.alloc().ioBuffer(guessBytes);
         try {
             frame.writeInt(0);
@@ -227,7 +230,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
                 frame = ended ? null : accumulator.next();
             }
         } catch (SchemaException | InvalidFrameException e) {
-            link.onBroken(this, LinkException.Cause.MALFORMED, e.getMessage());
+            link.onBroken(this, LinkException.Cause.MALFORMED, String.valueOf(e.getMessage()));
         }
     }
 

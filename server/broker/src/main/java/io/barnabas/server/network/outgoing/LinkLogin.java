@@ -1,5 +1,6 @@
 package io.barnabas.server.network.outgoing;
 
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
@@ -10,6 +11,7 @@ import io.barnabas.server.link.ResponseHandler;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import javax.security.sasl.SaslException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Logs a connection in to another broker. Steps that can wait for other servers run on a thread for blocking work. Everything
@@ -25,7 +27,7 @@ final class LinkLogin {
          */
         void onLoggedIn(long lifetimeMs);
 
-        void onRefused(String reason);
+        void onRefused(@Nullable String reason);
     }
 
     private final SaslLogin login;
@@ -36,6 +38,8 @@ final class LinkLogin {
     private final Executor sending;
     private final long deadlineNs;
     private final Listener listener;
+
+    @SuppressWarnings("NullAway.Init") // Set by the first step, because creating it may block.
     private SaslClientAuthenticator authenticator;
 
     /** @param deadlineNs when an unanswered request counts as lost */
@@ -68,6 +72,7 @@ final class LinkLogin {
 
     /** Computes the next request, which is null after the last one. */
     private interface Step {
+        @Nullable
         ApiMessage next() throws SaslException;
     }
 
@@ -77,7 +82,7 @@ final class LinkLogin {
                     .whenCompleteAsync(
                             (request, failure) -> {
                                 if (failure != null) {
-                                    listener.onRefused(failure.getCause().getMessage());
+                                    listener.onRefused(Futures.cause(failure).getMessage());
                                 } else if (request == null) {
                                     listener.onLoggedIn(authenticator.sessionLifetimeMs());
                                 } else {
@@ -90,7 +95,7 @@ final class LinkLogin {
         }
     }
 
-    private static ApiMessage compute(Step step) {
+    private static @Nullable ApiMessage compute(Step step) {
         try {
             return step.next();
         } catch (SaslException e) {

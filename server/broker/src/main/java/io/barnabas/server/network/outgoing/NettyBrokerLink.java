@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,9 +54,9 @@ final class NettyBrokerLink implements BrokerLink {
     private final AtomicInteger outstanding = new AtomicInteger();
 
     private final Deque<PendingRequest> unsent = new ArrayDeque<>();
-    private LinkConnection connection;
-    private ConnectAttempt attempt;
-    private ScheduledFuture<?> alarm;
+    private @Nullable LinkConnection connection;
+    private @Nullable ConnectAttempt attempt;
+    private @Nullable ScheduledFuture<?> alarm;
     private long alarmNs;
     private boolean draining;
     private boolean notReached;
@@ -71,7 +71,7 @@ final class NettyBrokerLink implements BrokerLink {
     }
 
     @Override
-    public ScheduledExecutorService loop() {
+    public EventLoop loop() {
         return loop;
     }
 

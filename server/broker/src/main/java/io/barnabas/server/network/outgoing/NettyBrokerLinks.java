@@ -155,7 +155,7 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
     }
 
     synchronized void onClosed(NettyBrokerLink link) {
-        links.get(link.loop()).remove(link);
+        linksOf(link.loop()).remove(link);
     }
 
     Bootstrap bootstrap(EventLoop loop) {

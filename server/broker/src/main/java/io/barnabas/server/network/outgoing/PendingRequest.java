@@ -1,11 +1,14 @@
 package io.barnabas.server.network.outgoing;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.Failures;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.RequestHeader;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.ResponseHandler;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +21,7 @@ final class PendingRequest {
     private final long deadlineNs;
     private final ResponseHandler handler;
     /** The request's header; null until it is sent. */
-    private RequestHeader header;
+    private @Nullable RequestHeader header;
 
     PendingRequest(ApiMessage message, short version, long deadlineNs, ResponseHandler handler) {
         this.message = message;
@@ -47,7 +50,7 @@ final class PendingRequest {
     }
 
     RequestHeader header() {
-        return header;
+        return requireNonNull(header);
     }
 
     void respond(ApiMessage response, Runnable release) {
